@@ -364,6 +364,7 @@
   addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 
   const query = new URLSearchParams({ embed: location.origin, profile, ...(lang && { lang }) });
+  if (revision > ownRevision() && solved.size > 0) query.set('resume', '');
   frame.title = document.title;
   frame.src = `index.html?${query}${fragment}`;
   if (isExam) {

@@ -3,12 +3,14 @@ import './ui/theme.css';
 import '../scene/scene.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
+import { preloadText } from './page/preload-text.ts';
 import { exposeTestHooks } from './page/test-hooks.ts';
 import { openingRoute, currentRoute, onNavigate } from './route/address.ts';
 import { can } from './route/capabilities.ts';
 import { pageOptions } from './route/page-options.ts';
 import { refreshBugAddress } from './session/bug-address.svelte.ts';
 import { watchPageErrors } from './session/bug-report.ts';
+import { workerDownload } from './state/connection/worker-download.svelte.ts';
 import { lifecycle } from './state/lifecycle.svelte.ts';
 import { followAddress } from './state/navigation.svelte.ts';
 import { saver } from './state/sessions/saver.ts';
@@ -17,11 +19,13 @@ import { settings } from './state/settings.svelte.ts';
 import { setLanguage } from './locales/i18n.svelte.ts';
 import { watchProblems } from './storage/problems.ts';
 import { world } from './state/world.svelte.ts';
+import { watchPresses } from './ui/press-feedback.ts';
 import { showNotice } from './ui/notices.svelte.ts';
 
 addEventListener('vite:preloadError', () => showNotice(missingFileNotice()));
 watchPageErrors(world);
 if (can.interact && navigator.onLine) void lifecycle.started.then(refreshBugAddress);
+watchPresses();
 
 if (navigator.webdriver) exposeTestHooks();
 
@@ -30,6 +34,11 @@ const target = document.getElementById('app');
 if (target === null) throw new Error('the page has no #app');
 const mixesColors = CSS.supports('color', 'color-mix(in srgb, red, red)');
 if (!mixesColors) void import('./older-browsers/color-mix.ts');
+const worker = import.meta.env.PROD && can.cacheOffline ? navigator.serviceWorker : undefined;
+if (can.openSessions && openingRoute.is === 'lesson') {
+  const text = preloadText(openingRoute.id);
+  if (!worker?.controller) workerDownload.yieldTo(text);
+}
 // Load the language first, so that the first render is already translated.
 void setLanguage(settings.language).then(async () => {
   if (pageOptions.kind === 'audience')
@@ -61,9 +70,11 @@ watchProblems(
     void lifecycle.started.then(loadUpkeep).then(({ showProblem }) => showProblem(problem)),
 );
 
-const worker = import.meta.env.PROD && can.cacheOffline ? navigator.serviceWorker : undefined;
-// Load the fonts after the director, unless they are cached. Nothing waits for them.
-const canLoadFonts = worker?.controller ? Promise.resolve() : world.connected;
+// Load the fonts after the director, unless they are cached, or would then move a lesson's text.
+const canLoadFonts =
+  worker?.controller || (can.openSessions && openingRoute.is === 'lesson')
+    ? Promise.resolve()
+    : Promise.race([world.connected, lifecycle.until(() => lifecycle.isSettingUp)]);
 void canLoadFonts.then(() => import('./ui/fonts.css'));
 
 /**

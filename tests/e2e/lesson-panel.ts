@@ -14,7 +14,7 @@ const viewOf = (page: Page): Promise<LessonView> => page.evaluate(() => kubarium
 export const inPanel = (page: Page, selector: string): Locator =>
   page.locator('.reader').locator(selector);
 
-/** Waits until the step with this zero-based index has started. */
+/** Waits until the step with this zero-based index has started. The first step's text appears earlier. */
 export async function atStep(page: Page, index: number): Promise<void> {
   await expect(inPanel(page, '.head li').nth(index)).toHaveAttribute('aria-current', 'step');
   await expect(inPanel(page, '.scroller:has(.task)')).toBeVisible();
@@ -59,6 +59,7 @@ export async function chooseHelp(page: Page, name = ''): Promise<void> {
 /** Asks for all hints. */
 export async function askForHints(page: Page): Promise<void> {
   await expect(inPanel(page, '.stuck')).toBeVisible();
+  await expect(page.locator('[data-open=true]')).toBeAttached();
   const { hints } = await viewOf(page);
   for (let asked = 0; asked < hints.length; asked++) await chooseHelp(page);
 }

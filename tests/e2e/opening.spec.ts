@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, type Page, test } from '@playwright/test';
 import { sendFile } from '../../src/cli/bridge/static-files.ts';
+import { atStep, chooseHelp, finishStep, guess, inPanel, press } from './lesson-panel.ts';
 import {
   advanceToCount,
   consoleText,
@@ -161,4 +162,89 @@ test('keeps trying to download the worker, and offers a reload meanwhile', async
   await page.context().unroute(worker);
   await expect.poll(() => consoleText(page)).toMatch(/worker-2\s+Ready/);
   await expect(reload).toHaveCount(0);
+});
+
+test('Begin shows the first step before the worker has loaded, and a newer choice overtakes it', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  const release = await hold(page, /director\.worker/);
+  await page.goto('./?lang=en');
+  await page.getByRole('button', { name: 'Begin' }).click();
+  const task = inPanel(page, '.task');
+  await expect(task).toContainText('A busy website');
+  await expect(readyPods(page, 'web-')).toHaveCount(0);
+  await page.goBack();
+  await expect(inPanel(page, '.welcome')).toBeVisible();
+  await page.goForward();
+  await expect(task).toContainText('A busy website');
+  await startCommand(page, 'kubectl run stray --image=nginx');
+  await expect(page.getByText('1 command waits')).toBeVisible();
+
+  await page.goto('./?lang=en#lesson=your-first-pod');
+  await expect(page.getByText('These commands did not run')).toContainText('stray');
+  await guess(page);
+  await chooseHelp(page);
+  await chooseHelp(page);
+  await press(page, '.command');
+  await expect(inPanel(page, '.command')).toContainText('Waiting');
+  await press(page, '.command');
+  await expect(inPanel(page, '.foot')).toContainText('Preparing your cluster');
+  release();
+  await advanceUntil(page, inPanel(page, '.outcome'));
+  await waitUntilStored(page, 'kubectl run web');
+  expect(await storeText(page)).toContain('"prediction":"what-is-created"');
+  await expect(inPanel(page, '.guess')).toContainText('You guessed');
+  expect(await consoleText(page)).not.toMatch(/stray|AlreadyExists/);
+  expect(errors).toEqual([]);
+});
+
+test('a linked lesson keeps its text in place, and is not shown from its start to a returning learner', async ({
+  page,
+}) => {
+  const worker = /director\.worker/;
+  await page.context().route(worker, (route) => route.abort());
+  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  const text = await inPanel(page, '.task p').first().elementHandle();
+  await page.waitForFunction(() =>
+    [...document.fonts].some(
+      ({ family, status }) => /Inter Variable/.test(family) && status === 'loaded',
+    ),
+  );
+  await expect.poll(() => consoleText(page)).toContain('learner@laptop:~$');
+  const box = await text?.boundingBox();
+  await startCommand(page, 'kubectl get nodes');
+  await expect(page.getByText('The download failed')).toBeVisible();
+  await page.context().unroute(worker);
+  await atStep(page, 0);
+  expect(await text?.boundingBox()).toEqual(box);
+  await finishStep(page);
+  await waitUntilStored(page, 'run-a-container');
+
+  // Without a snapshot, only the replay can tell the step.
+  await page.addInitScript(() => {
+    sessionStorage.removeItem('kubarium.picture');
+    indexedDB.deleteDatabase('kubarium.snapshots');
+  });
+  const release = await hold(page, worker);
+  await page.reload();
+  await expect(inPanel(page, '.body').getByText('Type your first commands')).toBeVisible();
+  await expect(inPanel(page, '.task')).toHaveCount(0);
+  release();
+  await atStep(page, 1);
+});
+
+test('a control is busy while its press waits for code or for the worker', async ({ page }) => {
+  await hold(page, /director\.worker/);
+  const release = await hold(page, /assets\/Help-/);
+  await page.goto('./?lang=en&empty');
+  const help = page.getByRole('button', { name: 'Help and shortcuts' });
+  await help.click();
+  await expect(help).toHaveAttribute('data-busy');
+  release();
+  await page.getByRole('dialog').press('Escape');
+  await expect(page.locator('[data-busy]')).toHaveCount(0);
+  const toggle = page.getByRole('button', { name: /^(Pause|Play)$/ });
+  await toggle.click();
+  await expect(toggle).toHaveAttribute('data-busy');
 });

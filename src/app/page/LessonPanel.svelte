@@ -1,14 +1,14 @@
 <script lang="ts">
   /** The lesson panel beside the cluster view. */
   import Button from '../ui/Button.svelte';
-  import { lessonInAddress } from '../route/address.ts';
   import { pageOptions } from '../route/page-options.ts';
   import { lifecycle } from '../state/lifecycle.svelte.ts';
   import type { Action } from '../workspace/actions/actions.ts';
   import { settings } from '../state/settings.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import LessonPreview from '../learning/lesson/LessonPreview.svelte';
+  import { FIRST_LESSON } from '../session/first-sessions.ts';
+  import { preloadText } from './preload-text.ts';
   import Welcome from '../learning/welcome/Welcome.svelte';
   import MaximiseButton from '../workspace/layout/MaximiseButton.svelte';
   import { shows } from '../workspace/layout/controls.ts';
@@ -29,11 +29,15 @@
     if (pageOptions.world !== undefined) return false;
     return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');
   });
+
+  // Begin then has nothing left to download.
+  $effect(() => {
+    if (lifecycle.isDemo) void preloadText(FIRST_LESSON);
+  });
 </script>
 
-{#snippet preview()}
-  {@const id = lessonInAddress()}
-  {#if id !== undefined}<LessonPreview {id} />{/if}
+{#snippet loading()}
+  <div class="body"><p class="course">{i18n.current.loading}</p></div>
 {/snippet}
 
 <section class="reader" aria-label={i18n.current.reader}>
@@ -48,10 +52,10 @@
   <MaximiseButton pane="panel" />
   {#if world.version === 0 && world.lessonId === undefined}
     <!-- It is not yet known whether this is a new visitor. -->
-    {@render preview()}
+    {@render loading()}
   {:else if isNew}<Welcome />
   {:else}
-    {#await import('./PanelContent.svelte')}{@render preview()}{:then { default: PanelContent }}<PanelContent
+    {#await import('./PanelContent.svelte')}{@render loading()}{:then { default: PanelContent }}<PanelContent
         {onact}
       />{/await}
   {/if}

@@ -11,7 +11,7 @@ export function exposeTestHooks(): void {
   Object.defineProperties(world, {
     opened: { value: lifecycle.started },
     isOpen: { get: () => lifecycle.hasStarted },
-    isOpening: { get: () => lifecycle.isOpening },
+    isOpening: { get: () => lifecycle.isOpening || lifecycle.isSettingUp },
     hovered: { get: () => selection.hovered },
     crash: { get: () => lifecycle.crash },
     openLesson: { value: (id: string, isAnew: boolean) => openLesson(id, { isAnew }) },

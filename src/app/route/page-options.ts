@@ -12,6 +12,8 @@ export interface PageOptions {
   readonly hasClass: boolean;
   /** Whether this is the frame in which a teacher looks at a learner's session. */
   readonly isReview: boolean;
+  /** Whether the host page will open a saved session, so that the first step may not be the learner's. */
+  readonly hostResumes: boolean;
   /** Whether the query asks for nothing in particular, so that a first visit gets the demo. */
   readonly isPlain: boolean;
   /** Whether the page is in another page's frame, with or without `embed`. */
@@ -52,6 +54,7 @@ export function parsePageOptions(search: string, isFramed = false): PageOptions 
     isServed: query.has('served'),
     hasClass: query.has('class'),
     isReview: query.has('review'),
+    hostResumes: query.has('resume'),
     isPlain: !REQUESTS.some((name) => query.has(name)),
     isFramed,
     embed: get('embed'),

@@ -1,6 +1,6 @@
 /** The life of the page's session, from its opening until another one replaces it. */
 import { assign, setup } from 'xstate';
-import type { CrashReport } from '../../worker/protocol.ts';
+import type { CrashReport, LessonView } from '../../worker/protocol.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
 
 export interface SessionIdentity {
@@ -29,6 +29,8 @@ interface Context {
   /** The owner of the views on the page, which stay until the next session's first update. */
   readonly shownOwner: SessionIdentity['owner'];
   readonly resumption: Resumption | undefined;
+  /** A new lesson's first step, from the request until the world has begun it. */
+  readonly firstStep: LessonView | undefined;
   readonly position: Position;
   readonly crash: CrashReport | undefined;
 }
@@ -38,13 +40,14 @@ export type LifecycleEvent =
       readonly type: 'open';
       readonly session: SessionIdentity;
       readonly resumption?: Resumption | undefined;
+      readonly firstStep?: LessonView | undefined;
     }
   /** `refuse` has the session that stays open. `identify` describes the open one anew. */
   | { readonly type: 'refuse' | 'identify'; readonly session: SessionIdentity }
   /** `reset` is an update that replaces all views, as a session's first does. */
   | { readonly type: 'reset' | 'update'; readonly position: Position }
   | { readonly type: 'crash'; readonly crash: CrashReport }
-  | { readonly type: 'start' | 'resume' | 'drag' | 'release' }
+  | { readonly type: 'start' | 'resume' | 'beginStep' | 'drag' | 'release' }
   | { readonly type: 'repeatInputs' | 'compare' | 'showComparison' | 'closeComparison' };
 
 /** Goes to the state that an update's position calls for. */
@@ -61,6 +64,7 @@ export const lifecycleMachine = setup({
     remember: assign(({ event: { type: _, ...values } }) => values),
     ownViews: assign({ shownOwner: ({ context }) => context.session.owner }),
     clearResumption: assign({ resumption: undefined }),
+    clearFirstStep: assign({ firstStep: undefined }),
     clearCrash: assign({ crash: undefined }),
   },
 }).createMachine({
@@ -70,6 +74,7 @@ export const lifecycleMachine = setup({
     session: { lessonId: undefined, owner: 'learner', isNew: true },
     shownOwner: 'learner',
     resumption: undefined,
+    firstStep: undefined,
     position: { views: 'current', isBehind: false },
     crash: undefined,
   },
@@ -80,7 +85,8 @@ export const lifecycleMachine = setup({
       initial: 'none',
       on: {
         open: { target: '.opening', actions: 'remember' },
-        refuse: relocate,
+        refuse: { ...relocate, actions: ['remember', 'clearFirstStep'] },
+        beginStep: { actions: 'clearFirstStep' },
         identify: { actions: ['remember', 'ownViews'] },
         crash: { target: '.failed', actions: 'remember' },
         reset: { actions: 'remember' },
@@ -145,7 +151,7 @@ export const lifecycleMachine = setup({
             },
           },
         },
-        failed: { exit: 'clearCrash' },
+        failed: { entry: 'clearFirstStep', exit: 'clearCrash' },
       },
     },
   },

@@ -2,6 +2,7 @@
 import { createActor, type SnapshotFrom, waitFor } from 'xstate';
 import type { Playback, ViewUpdate } from '../../worker/protocol.ts';
 import { PRESENT_MS } from '../session/playback-position.ts';
+import { showWait } from '../ui/press-feedback.ts';
 import { type LifecycleEvent, lifecycleMachine, type Position } from './lifecycle-machine.ts';
 
 /** While the world plays, the page lags behind it by up to this many simulated ms. */
@@ -24,9 +25,14 @@ class Lifecycle {
 
   /** Whether the page's first session is open. */
   readonly hasStarted = $derived(state.matches({ page: 'started' }));
-  readonly started: Promise<void> = this.until(() => this.hasStarted);
+  readonly #started: Promise<void> = this.until(() => this.hasStarted);
   /** Whether a session was requested, and its first update has not arrived. */
   readonly isOpening = $derived(state.matches({ session: { opening: 'waiting' } }));
+  /** Resolves when the page has requested its first session. Another one may then overtake it. */
+  readonly requested: Promise<void> = this.until(() => this.isOpening || this.hasStarted);
+  /** The step that is shown while a new lesson's cluster loads, boots and is set up. Inputs and moves wait. */
+  readonly firstStep = $derived(state.context.firstStep);
+  readonly isSettingUp = $derived(this.firstStep !== undefined);
   /** Whether a stored session is being replayed. Inputs and queries wait, and a snapshot may be shown. */
   readonly isResuming = $derived(state.context.resumption !== undefined);
   readonly snapshot = $derived(state.context.resumption?.snapshot);
@@ -44,7 +50,8 @@ class Lifecycle {
   /** Whether a time is only being looked at, so that nothing should be asked, saved or reported. */
   readonly isPreviewing = $derived(state.hasTag('preview'));
   readonly isInPast = $derived.by(() => {
-    const { position, resumption } = state.context;
+    const { position, resumption, firstStep } = state.context;
+    if (firstStep) return false;
     const { until = 0, at = until } = resumption?.snapshot ?? {};
     if (resumption?.snapshot) return until - at > PRESENT_MS;
     return position.isBehind || state.matches({ session: { open: 'scrubbing' } });
@@ -55,23 +62,33 @@ class Lifecycle {
   );
   readonly crash = $derived(state.context.crash);
 
+  /** Resolves when the page's first session is open. */
+  get started(): Promise<void> {
+    return showWait(this.#started);
+  }
+
   send(event: LifecycleEvent): void {
     actor.send(event);
   }
 
   /** Passes on an update of the director, if it can change the state. */
-  follow({ now, reset }: ViewUpdate, { isKept, isSeeking, isPlaying, until }: Playback): void {
+  follow(
+    { now, reset, lesson }: ViewUpdate,
+    { isKept, isSeeking, isPlaying, until }: Playback,
+  ): void {
     const views: Position['views'] = isKept ? 'kept' : isSeeking ? 'outdated' : 'current';
     const isBehind =
       views !== 'outdated' && until - now > (isPlaying ? PLAYING_LAG_MS : PRESENT_MS);
     const last = actor.getSnapshot().context.position;
     if (reset || views !== last.views || isBehind !== last.isBehind)
       actor.send({ type: reset ? 'reset' : 'update', position: { views, isBehind } });
+    if (this.isSettingUp && !this.isOpening && (lesson?.step !== undefined || isBehind))
+      actor.send({ type: 'beginStep' });
   }
 
   /** Resolves when a condition on this object holds. */
   async until(holds: () => boolean): Promise<void> {
-    await waitFor(actor, holds);
+    await showWait(waitFor(actor, holds));
   }
 }
 

@@ -2,6 +2,7 @@
 import { openingRoute, currentRoute, lessonInAddress, navigate } from '../route/address.ts';
 import { can } from '../route/capabilities.ts';
 import { fragmentOf, type CataloguePage, type Route, type CatalogueRoute } from '../route/route.ts';
+import { showWait } from '../ui/press-feedback.ts';
 import { lifecycle } from './lifecycle.svelte.ts';
 import { sessionParts } from './parts.ts';
 import { returnToDemo } from './sessions/demo-session.ts';
@@ -9,6 +10,7 @@ import { openLesson } from './sessions/lesson-sessions.ts';
 import { openSandbox, openStart } from './sessions/sandbox-sessions.ts';
 import { openShareLink } from './sessions/saved-sessions.ts';
 import { holdAddress, showInAddress } from './sessions/session-address.ts';
+import { untilShown } from './sessions/switch-session.ts';
 import { world } from './world.svelte.ts';
 
 const catalogueOf = (route: Route): CatalogueRoute | undefined =>
@@ -45,16 +47,26 @@ export async function followAddress(): Promise<void> {
   const asked = lessonInAddress();
   // The catalogue stays until the lesson is downloaded.
   if (catalogue !== undefined && asked !== undefined)
-    await holdAddress(sessionParts.current.fetchLesson(asked));
+    await holdAddress(showWait(sessionParts.current.fetchLesson(asked)));
   const route = currentRoute();
   catalogue = catalogueOf(route);
   if (!can.openSessions || route.is === 'catalogue' || route.is === 'unknown') return;
-  await holdAddress(inTurn(openSession));
+  await holdAddress(showWait(openInTurn()));
   showInAddress();
 }
 
+/** Ends its turn when the session is shown, so that the next choice does not wait for this one's cluster. */
+async function openInTurn(): Promise<void> {
+  let opening: Promise<void> | undefined;
+  await inTurn(async () => {
+    await lifecycle.requested;
+    opening = openSession();
+    await untilShown(opening);
+  });
+  await opening;
+}
+
 async function openSession(): Promise<void> {
-  await lifecycle.started;
   const route = currentRoute();
   if (route.is === 'start') await openStart(route.name);
   else if (route.is === 'session') await openShareLink(route.fragment);

@@ -15,6 +15,7 @@ import { heldInputs } from './sessions/held-inputs.svelte.ts';
 import { saveSnapshot } from './sessions/reopening.ts';
 import { keeper, saver } from './sessions/saver.ts';
 import { showInAddress } from './sessions/session-address.ts';
+import { untilSwitched } from './sessions/switch-session.ts';
 import { stall } from './stall-recovery.ts';
 import { world } from './world.svelte.ts';
 
@@ -36,6 +37,7 @@ export async function startPage(director?: Director): Promise<void> {
   if (can.openSessions) {
     followSession();
     await openFirstSession();
+    await untilSwitched();
   }
   await attached;
   void heldInputs.release((input) => world.act(input));

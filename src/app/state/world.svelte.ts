@@ -25,6 +25,7 @@ import { can } from '../route/capabilities.ts';
 import { pageOptions } from '../route/page-options.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
 import { download } from '../ui/download.ts';
+import { showWait } from '../ui/press-feedback.ts';
 import { IDLE_PLAYBACK } from './idle.ts';
 import type { Notice } from '../ui/notice.ts';
 import { offerBugReport } from '../session/bug-report.ts';
@@ -134,18 +135,27 @@ class ShownWorld {
     });
   }
 
+  /** Calls the director once the session is ready, unless another lesson has been chosen meanwhile. */
+  async #whenReady<Result>(
+    call: (director: Director) => Promise<Result>,
+  ): Promise<Result | undefined> {
+    const { lessonId, firstStep } = lifecycle;
+    if (firstStep) await lifecycle.until(() => lifecycle.firstStep !== firstStep);
+    await lifecycle.started;
+    const isSame = lessonId === lifecycle.lessonId && !lifecycle.isSettingUp;
+    return isSame && this.director ? call(this.director) : undefined;
+  }
+
   /** Starts a lesson step, or answers a lesson's question. */
   async move(move: LessonMove): Promise<void> {
-    await lifecycle.started;
-    const moved = this.director?.move(move);
+    const moved = this.#whenReady((director) => director.move(move));
     this.#report(moved);
-    await moved?.catch(() => undefined);
+    await moved.catch(() => undefined);
     this.changes.emit('step');
   }
 
   async restartStep(): Promise<void> {
-    await lifecycle.started;
-    await this.director?.restartStep();
+    await this.#whenReady((director) => director.restartStep());
     this.changes.emit('branch');
   }
 
@@ -160,11 +170,16 @@ class ShownWorld {
     // This update is still of the session before.
     if (this.#showsPicture && !update.reset) return;
     this.#showsPicture = false;
-    const isFirst = lifecycle.isOpening && update.reset;
+    const isOvertaken =
+      can.openSessions &&
+      lifecycle.isOpening &&
+      update.reset &&
+      update.lesson?.id !== lifecycle.lessonId;
+    const isFirst = lifecycle.isOpening && update.reset && !isOvertaken;
     const snapshot = isFirst ? lifecycle.snapshot : undefined;
     if (isFirst) this.#forgetFuture(snapshot && { ...snapshot, playback });
     else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(update, playback);
-    lifecycle.follow(update, playback);
+    if (!isOvertaken) lifecycle.follow(update, playback);
     this.#apply(update, playback, snapshot !== undefined && update.now >= this.now);
   }
 
@@ -237,7 +252,7 @@ class ShownWorld {
   /** Sends an input to the world. The session is saved within a second. */
   async act(input: Input): Promise<void> {
     if (currentNotice()?.closesOnInput === true) closeNotice();
-    if (heldInputs.isHolding) return heldInputs.add(input);
+    if (heldInputs.isHolding) return showWait(heldInputs.add(input));
     await lifecycle.started;
     this.inputs.emit(input);
     const acted = this.director?.act(input);
@@ -260,7 +275,7 @@ class ShownWorld {
 
   play = (): void => this.#report(this.director?.play());
   /** Waits for the world to open, because a world starts playing when it opens. */
-  pause = (): void => this.#report(lifecycle.started.then(() => this.director?.pause()));
+  pause = (): void => this.#report(this.#whenReady((director) => director.pause()));
   toggle = (): void => (this.playback.isPlaying ? this.pause() : this.play());
   setPace = (pace: Pace): void => this.#report(this.director?.setPace(pace));
   /** Also waits for the world to open. */
@@ -268,24 +283,23 @@ class ShownWorld {
   /** Calls `scrub` or `seek` for the timeline, and resolves when the director has answered. */
   async moveInTime(method: 'scrub' | 'seek', at: number): Promise<void> {
     lifecycle.send({ type: method === 'scrub' ? 'drag' : 'release' });
-    const moved = lifecycle.started.then(() => this.director?.[method](at));
+    const moved = this.#whenReady((director) => director[method](at));
     this.#report(moved);
     await moved.catch(() => undefined);
   }
   /** Seeks to a time and plays from there. */
   replay = (at: number): void => {
     this.seek(at);
-    this.#report(lifecycle.started.then(() => this.director?.play()));
+    this.#report(this.#whenReady((director) => director.play()));
   };
   step = (direction: 1 | -1): void =>
-    this.#report(lifecycle.started.then(() => this.director?.step(direction)));
+    this.#report(this.#whenReady((director) => director.step(direction)));
 
   /** Undoes the last input, and shows a notice with a Redo button. */
   undo = async (): Promise<void> => {
     const { playback, now } = this;
-    if (!playback.canUndo || lifecycle.isDemo) return;
-    await lifecycle.started;
-    const undone = await this.director?.undo();
+    if (!playback.canUndo || lifecycle.isDemo || lifecycle.isSettingUp) return;
+    const undone = await this.#whenReady((director) => director.undo());
     this.changes.emit('branch');
     if (undone === undefined) return;
     const isEnd = undone.branch === playback.branch && playback.until - now <= PRESENT_MS;

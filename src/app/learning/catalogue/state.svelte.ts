@@ -4,6 +4,7 @@ import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { Difficulty, Topic } from '../../../worker/protocol.ts';
 import { addressOfLesson } from '../../route/address.ts';
 import { can } from '../../route/capabilities.ts';
+import { untilShown } from '../../state/sessions/switch-session.ts';
 import { openLesson } from '../../state/sessions/lesson-sessions.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
 import { goToLesson } from '../../state/navigation.svelte.ts';
@@ -39,6 +40,6 @@ export const linkTarget = (): string | undefined => (can.leaveCluster ? undefine
 /** Opens a lesson from a button. A finished one starts again with a new cluster, and stays finished. */
 export async function play(id: string): Promise<void> {
   if (!can.leaveCluster) return void window.open(addressOfLesson(id), '_blank', 'noopener');
-  if (isFinished(id)) await openLesson(id, { isAnew: true });
+  if (isFinished(id)) await untilShown(openLesson(id, { isAnew: true }));
   goToLesson(id);
 }

@@ -37,7 +37,7 @@ export function helpLevels(): readonly Level[] {
     {
       id: 'hint',
       label: lesson.hints.length === 0 ? words.hint : words.nextHint,
-      isAvailable: isOpen && lesson.hasMoreHints,
+      isAvailable: (isOpen || lifecycle.isSettingUp) && lesson.hasMoreHints,
       run: inPanel(() => lesson.askForHint()),
     },
     {
@@ -61,7 +61,7 @@ export function helpLevels(): readonly Level[] {
     {
       id: 'restore',
       label: restoreMessages.current.title,
-      isAvailable: !lifecycle.isInPast,
+      isAvailable: !lifecycle.isInPast && !lifecycle.isSettingUp,
       run: inPanel(() => restore.ask()),
     },
   ];

@@ -2,7 +2,6 @@
   /** The hints that the learner has requested. */
   import type { StepWords } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { world } from '../../state/world.svelte.ts';
   import Blocks from './text/Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
   import Note from './text/Note.svelte';
@@ -11,7 +10,7 @@
 
   let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();
 
-  const count = $derived(world.lesson?.hints.length ?? 0);
+  const count = $derived(lesson.view?.hints.length ?? 0);
 </script>
 
 <div class="hints" {@attach readChanges}>

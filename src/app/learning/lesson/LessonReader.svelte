@@ -37,7 +37,7 @@
 
   const isLoaded = $derived(lesson.module?.lesson.id === id);
   const step = $derived(isLoaded ? lesson.step : undefined);
-  const stepId = $derived(world.lesson?.step);
+  const stepId = $derived(lesson.view?.step);
   const isSolved = $derived(isLoaded && world.lesson?.id === id && lesson.isSolved);
   const isLastSolved = $derived(isSolved && lesson.stepIndex === lesson.steps.length - 1);
 
@@ -59,7 +59,9 @@
     if (isLastSolved && isOwn && lesson.module?.lesson.controls === undefined) showAllControls();
   });
 
-  const isAtLastStep = $derived(isLoaded && lesson.stepIndex === lesson.steps.length - 1);
+  const isAtLastStep = $derived(
+    isLoaded && !lifecycle.isSettingUp && lesson.stepIndex === lesson.steps.length - 1,
+  );
   // A pack's lesson is in no course.
   const upcoming = $derived(isAtLastStep && lesson.course ? lesson.nextLesson : undefined);
   $effect(() => upcoming && prepareLesson(upcoming.id));
@@ -83,7 +85,9 @@
 
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
   const file = $derived.by(
-    holdWhileScrubbing(() => (step === undefined || lesson.isAtEnd ? undefined : lesson.file)),
+    holdWhileScrubbing(() =>
+      step === undefined || lesson.isAtEnd || lifecycle.isSettingUp ? undefined : lesson.file,
+    ),
   );
   const fileStep = $derived.by(holdWhileScrubbing(() => stepId));
   $effect(() => {
@@ -148,7 +152,7 @@
       </div>
     {:else if lesson.isAtEnd}<End {onact} />
     {:else if isLoaded && step === undefined}
-      <!-- Before the first step: it is being set up, or the timeline is before it. -->
+      <!-- The step is not known until a replay has ended, or the timeline is before the first. -->
       {#if lifecycle.isInPast}<PastBanner />{/if}
       <div class="body">
         <p>{lesson.words?.about}</p>
@@ -156,10 +160,10 @@
             {messages.current.preparing}
           </p>{/if}
       </div>
-    {:else if step && world.lesson?.isShown}<DemonstrationPanel words={step} {onact} />
+    {:else if step && lesson.view?.isShown}<DemonstrationPanel words={step} {onact} />
     {:else if step}
       {#if lifecycle.isInPast && !lesson.isPreparing}<PastBanner />{/if}
-      {#key `${id}/${stepId}`}<Step {step} {onact} />{/key}
+      {#key lifecycle.session}{#key `${id}/${stepId}`}<Step {step} {onact} />{/key}{/key}
     {/if}
   </div>
 </div>

@@ -41,8 +41,8 @@
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
-  const cue = $derived(world.lesson?.cue);
-  const quiz = $derived(step.quiz && world.lesson?.quiz);
+  const cue = $derived(lesson.view?.cue);
+  const quiz = $derived(step.quiz && lesson.view?.quiz);
   const isSolved = $derived(lesson.isSolved);
   const isAsking = $derived(lesson.isAsking);
   const look = $derived<ButtonState>(
@@ -50,7 +50,7 @@
   );
 
   // A question stays on screen with its feedback until Next is pressed.
-  const questions = $derived(world.lesson?.questions ?? []);
+  const questions = $derived(lesson.view?.questions ?? []);
   const firstOpen = $derived(questions.filter((_, at) => areRight(at + 1)).length);
   const areRight = (count: number): boolean =>
     questions.slice(0, count).every(({ isRight }) => isRight === true);
@@ -71,7 +71,7 @@
   });
 
   /** A file that was open before this step was shown. Typed commands would go into it. */
-  const earlierFile = untrack(() => world.openFiles[0]);
+  const earlierFile = untrack(() => (lifecycle.isSettingUp ? undefined : world.openFiles[0]));
   const leftOpen = $derived(world.openFiles.find(({ pid }) => pid === earlierFile?.pid));
 
   function passQuestion(): void {
@@ -153,7 +153,7 @@
       {/if}
     {/key}
   {/if}
-  {#if world.lesson?.troubleAt}<LessonFault />{/if}
+  {#if lesson.view?.troubleAt}<LessonFault />{/if}
   {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
   {#if lesson.isSandbox}<DiagnosisNote />{/if}
   {#if cue && !lifecycle.isInPast}
@@ -170,6 +170,9 @@
   {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
   {#if lesson.isPreparing}
     <p class="busy" {@attach readOnce}>{messages.current.preparingStep}</p>
+  {:else if lifecycle.isSettingUp}
+    <!-- The cluster view's status announces it. -->
+    <p class="busy">{messages.current.preparing}</p>
   {:else if lesson.isSandbox}
     <Button onclick={() => void restartLesson()}>{messages.current.sandboxAnew}</Button>
     <AskForDiagnosis isInFoot />

@@ -1,21 +1,24 @@
 <script lang="ts">
   /** The lesson's progress, with one bar per step. The bar of an earlier step opens its text. */
-  import { world } from '../../state/world.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
   import { solvedStepsOf } from '../../../worker/for-lessons.ts';
 
   let { canReread = false }: { canReread?: boolean } = $props();
+
+  /** The index of the step that has begun, or -1. */
+  const begun = $derived(lifecycle.isSettingUp ? -1 : lesson.stepIndex);
 </script>
 
 <ol>
   {#each lesson.steps as { id }, index (id)}
-    {@const isHere = index === lesson.stepIndex && !lesson.isAtEnd}
-    {@const isSolved = world.lesson !== undefined && solvedStepsOf(world.lesson).includes(id)}
+    {@const isHere = index === begun && !lesson.isAtEnd}
+    {@const isSolved = lesson.view !== undefined && solvedStepsOf(lesson.view).includes(id)}
     {@const position = messages.current.stepOf(index + 1, lesson.steps.length)}
     {@const name = isSolved ? `${position}, ${messages.current.solved}` : position}
     <li class:solved={isSolved} class:here={isHere} aria-current={isHere ? 'step' : undefined}>
-      {#if canReread && index <= lesson.stepIndex}
+      {#if canReread && index <= begun}
         <button
           class="segment"
           title={isHere ? position : messages.current.reread(index + 1)}

@@ -6,6 +6,7 @@ import type {
   Course,
   GoalView,
   LessonModule,
+  LessonView,
   LessonWords,
   PredictionView,
   StepCost,
@@ -24,6 +25,12 @@ import { minorOfWorld, releaseOfWorld } from '../../../lib/kubernetes/world-name
 const UPDATE_MS = 2_000;
 const POLL_MS = 10;
 
+async function untilUpdated(isUpdated: () => boolean): Promise<void> {
+  for (let waited = 0; !isUpdated() && waited < UPDATE_MS; waited += POLL_MS) {
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}
+
 class OpenLesson {
   course = $state.raw<Course | undefined>();
   /** The lesson after it in the courses or in its pack. */
@@ -33,10 +40,14 @@ class OpenLesson {
   prerequisites = $state.raw<Course['lessons']>([]);
   /** The lesson as it is written. */
   source = $state.raw<LessonModule | undefined>();
-  readonly #release = $derived(world.playback.world && releaseOfWorld(world.playback.world));
+  /** The progress that the panel shows. Unlike `world.lesson`, it has the first step before the cluster is ready. */
+  readonly view: LessonView | undefined = $derived(lifecycle.firstStep ?? world.lesson);
+  /** Undefined during a setup, when the playback may still be that of the session before. */
+  readonly #worldName = $derived(lifecycle.isSettingUp ? undefined : world.playback.world);
+  readonly #release = $derived(this.#worldName && releaseOfWorld(this.#worldName));
   readonly module = $derived(this.forSession(this.source));
-  readonly #newestWords = $derived.by(() => this.words?.steps[world.lesson?.step ?? '']);
-  readonly #earlierEdition = $derived(world.lesson?.earlierEdition ?? 0);
+  readonly #newestWords = $derived.by(() => this.words?.steps[this.view?.step ?? '']);
+  readonly #earlierEdition = $derived(this.view?.earlierEdition ?? 0);
   /** The step's texts, if it began with an earlier edition of its goals. */
   readonly #earlierWords = $derived.by(() => {
     const earlier = this.#newestWords?.earlierEditions?.[this.#earlierEdition - 1];
@@ -53,13 +64,15 @@ class OpenLesson {
   rereadIndex = $state<number | undefined>();
   /** The prediction whose answer is being changed. */
   #reopened = $state<string | undefined>();
+  /** The guess that waits for the cluster. */
+  #heldGuess = $state.raw<{ readonly answer: string }>();
   /** The ids of the skipped predictions. */
   #skipped = $state.raw<ReadonlySet<string>>(new Set());
   /** The number of requested hints, by step. */
   #hintCounts = $state.raw<Readonly<Record<string, number>>>({});
   /** The ids of the requested diagnoses, by lesson and step. */
   #diagnoses = $state.raw<Readonly<Record<string, readonly string[]>>>({});
-  readonly #stepKey = $derived(`${world.lessonId}/${world.lesson?.step}`);
+  readonly #stepKey = $derived(`${world.lessonId}/${this.view?.step}`);
   /** The answers that are typed but not sent, by step and goal. They outlast a look at another step. */
   readonly answerDrafts = new Map<string, string>();
   #names: Record<string, string> = {};
@@ -114,6 +127,7 @@ class OpenLesson {
     this.rereadIndex = undefined;
     this.guessRequests = 0;
     this.#reopened = undefined;
+    this.#heldGuess = undefined;
     this.#skipped = new Set();
     this.#hintCounts = {};
     this.#diagnoses = {};
@@ -124,7 +138,7 @@ class OpenLesson {
   /** The manifest that the step is about. Questions that name the previous step's file keep it. */
   get file(): string | undefined {
     const steps = this.module?.lesson.steps ?? [];
-    const at = steps.findIndex(({ id }) => id === world.lesson?.step);
+    const at = steps.findIndex(({ id }) => id === this.view?.step);
     const previous = steps[at - 1]?.open;
     const isNamed = Object.values(this.step?.questions ?? {}).some(
       ({ question }) => previous !== undefined && plainText(question).includes(previous),
@@ -164,9 +178,8 @@ class OpenLesson {
   /** The two versions of Kubernetes, if the session runs another one than the texts describe. */
   get versionGap(): { readonly session: string; readonly lesson: string } | undefined {
     const own = this.module?.lesson;
-    const name = world.playback.world;
-    if (!own || !name || own.id !== world.lesson?.id || !isOutdated(name, own.world))
-      return undefined;
+    const name = this.#worldName;
+    if (!own || !name || own.id !== this.view?.id || !isOutdated(name, own.world)) return undefined;
     return { session: minorOfWorld(name), lesson: minorOfWorld(own.world.name) };
   }
 
@@ -176,6 +189,7 @@ class OpenLesson {
     return (
       id === world.lessonId &&
       this.step !== undefined &&
+      !lifecycle.isSettingUp &&
       (kind === 'lesson' || kind === 'challenge')
     );
   }
@@ -197,17 +211,17 @@ class OpenLesson {
   }
 
   get steps(): readonly { readonly id: string; readonly solvedAt?: number }[] {
-    return world.lesson?.steps ?? this.module?.lesson.steps ?? [];
+    return this.view?.steps ?? this.module?.lesson.steps ?? [];
   }
 
-  /** The current step's index from 0, or -1 while the lesson is being set up. */
+  /** The current step's index from 0, or -1 if none is shown. */
   get stepIndex(): number {
-    return this.steps.findIndex(({ id }) => id === world.lesson?.step);
+    return this.steps.findIndex(({ id }) => id === this.view?.step);
   }
 
   /** When the current step started, or Infinity if there is none. */
   get begunAt(): number {
-    return world.lesson?.steps[this.stepIndex]?.begunAt ?? Infinity;
+    return this.view?.steps[this.stepIndex]?.begunAt ?? Infinity;
   }
 
   get step(): StepWords | undefined {
@@ -216,17 +230,17 @@ class OpenLesson {
 
   /** The cost of this step. Known once it is solved. */
   get cost(): StepCost | undefined {
-    return world.lesson?.steps[this.stepIndex]?.effort;
+    return this.view?.steps[this.stepIndex]?.effort;
   }
 
   /** The minimum number of changes that solves the step. */
   get par(): number {
-    return this.module?.par[world.lesson?.step ?? ''] ?? 0;
+    return this.module?.par[this.view?.step ?? ''] ?? 0;
   }
 
   /** Whether the learner solved the step. A demonstration does not count. */
   get isSolved(): boolean {
-    return this.isOver && world.lesson?.isShown !== true;
+    return this.isOver && this.view?.isShown !== true;
   }
 
   /** Whether all goals of the step were reached, by the learner or by a demonstration. */
@@ -248,17 +262,18 @@ class OpenLesson {
   }
 
   get goals(): readonly GoalView[] {
-    return world.lesson?.goals ?? [];
+    return this.view?.goals ?? [];
   }
 
   get prediction(): PredictionView | undefined {
-    return world.lesson?.prediction;
+    const prediction = this.view?.prediction;
+    return prediction && this.#heldGuess ? { ...prediction, ...this.#heldGuess } : prediction;
   }
 
   /** The prediction's right option, once it has an outcome. After a mistake, the two may differ. */
   get rightOption(): string | undefined {
     const outcome = this.prediction?.outcome;
-    return outcome && (this.module?.outcomes?.[world.lesson?.step ?? ''] ?? outcome);
+    return outcome && (this.module?.outcomes?.[this.view?.step ?? ''] ?? outcome);
   }
 
   /** Whether a guess is still to come before the action. */
@@ -281,16 +296,16 @@ class OpenLesson {
 
   /** The hints that were requested in this step. */
   get hints(): readonly string[] {
-    const { step = '', hints = [] } = world.lesson ?? {};
+    const { step = '', hints = [] } = this.view ?? {};
     return hints.slice(0, this.#hintCounts[step] ?? 0);
   }
 
   get hasMoreHints(): boolean {
-    return this.hints.length < (world.lesson?.hints.length ?? 0);
+    return this.hints.length < (this.view?.hints.length ?? 0);
   }
 
   askForHint(): void {
-    const { step = '' } = world.lesson ?? {};
+    const { step = '' } = this.view ?? {};
     this.#hintCounts = { ...this.#hintCounts, [step]: this.hints.length + 1 };
   }
 
@@ -313,8 +328,18 @@ class OpenLesson {
   async answer(option: string): Promise<void> {
     const { prediction } = this;
     if (prediction?.isOpen !== true) return;
-    await world.move({ do: 'answer', prediction: prediction.id, option });
+    const moved = world.move({ do: 'answer', prediction: prediction.id, option });
+    if (lifecycle.isSettingUp) void this.#showGuessUntil(moved, option);
+    else await moved;
     this.#closePrediction();
+  }
+
+  async #showGuessUntil(moved: Promise<void>, answer: string): Promise<void> {
+    const guess = { answer };
+    this.#heldGuess = guess;
+    await moved;
+    await untilUpdated(() => this.view?.prediction?.answer === answer);
+    if (this.#heldGuess === guess) this.#heldGuess = undefined;
   }
 
   #closePrediction(): void {
@@ -337,9 +362,7 @@ class OpenLesson {
     this.#closePrediction();
     await world.move({ do: 'begin', step });
     // The update with the new step follows the move, unless its setup was interrupted.
-    for (let waited = 0; world.lesson?.step !== step && waited < UPDATE_MS; waited += POLL_MS) {
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    }
+    await untilUpdated(() => this.view?.step === step);
     this.isPreparing = false;
   }
 
@@ -348,7 +371,7 @@ class OpenLesson {
    * objects. Names that do not exist yet become an ellipsis: `worker-1:…`
    */
   fillNames(text: string): string {
-    Object.assign(this.#names, world.lesson?.names);
+    Object.assign(this.#names, this.view?.names);
     const known = this.module?.lesson.names ?? {};
     return text.replaceAll(
       NAME,
@@ -359,7 +382,7 @@ class OpenLesson {
   /** Whether an object that the text names does not exist now. */
   isMissing(text: string): boolean {
     const known = this.module?.lesson.names ?? {};
-    const names = world.lesson?.names ?? {};
+    const names = this.view?.names ?? {};
     return [...text.matchAll(NAME)].some(
       ([, name = '']) => Object.hasOwn(known, name) && names[name] === undefined,
     );

@@ -27,7 +27,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
  */
 export function prepareLesson(id: string, options?: PrepareOptions): (() => void) | undefined {
   // An opening drops what was prepared, so the effect runs again after it.
-  if (!can.save || !lifecycle.isOpen) return undefined;
+  if (!can.save || !lifecycle.isOpen || lifecycle.isSettingUp) return undefined;
   const candidate = { id, ...options };
   setCandidates([...candidates, candidate]);
   return () => setCandidates(candidates.filter((each) => each !== candidate));

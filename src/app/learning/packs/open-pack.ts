@@ -34,7 +34,7 @@ export async function openPackText(text: string, file: string): Promise<void> {
 
 /** Opens the pack that a link contains. It is stored, so the lesson's own address replaces the link. */
 export async function openPackLink(fragment: string): Promise<void> {
-  await lifecycle.started;
+  await lifecycle.requested;
   showInAddress();
   const text = packInFragment(fragment);
   const words = packMessages.current;
@@ -44,7 +44,7 @@ export async function openPackLink(fragment: string): Promise<void> {
 
 /** Opens the first lesson of the pack in   `?pack=`, unless one of its lessons is open. */
 export async function openPublishedPack(): Promise<void> {
-  await Promise.all([library.load(), lifecycle.started]);
+  await Promise.all([library.load(), lifecycle.requested]);
   const pack = library.packs.find(({ file }) => file === pageOptions.pack);
   const ids = pack?.lessons.map(({ entry }) => entry.id) ?? [];
   const problem = library.problems.at(-1);

@@ -7,10 +7,15 @@ import {
   remoteDirector,
 } from '../../../worker/protocol.ts';
 import { pageOptions } from '../../route/page-options.ts';
+import { showWait } from '../../ui/press-feedback.ts';
 import { newWorker } from './new-worker.ts';
 import type { ConnectionListener } from './served.ts';
 import { Watchdog, type WorkerHandle } from './watchdog.ts';
 import { workerDownload } from './worker-download.svelte.ts';
+
+/** The calls that a press may wait for. A query's own view shows that it is loading. */
+const COMMANDS =
+  /^(open|act|move|play|pause|setPace|seek|step|undo|switchBranch|export\w*|\w+Step|\w+WhatIf)$/;
 
 /** Starts a worker. Calls wait until its script has loaded; to one that failed, they would hang. */
 function startWorker(
@@ -67,7 +72,10 @@ export async function connect(
   const watchdog = new Watchdog(startWorker);
   onWatchdog(watchdog);
   return {
-    ...remoteDirector((method, args) => watchdog.call(method, args)),
+    ...remoteDirector((method, args) => {
+      const answer = watchdog.call(method, args);
+      return COMMANDS.test(method) ? showWait(answer) : answer;
+    }),
     async subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void) {
       await watchdog.call('subscribe', [proxy(listener), proxy(crashed)]);
       watchdog.watch();

@@ -1,6 +1,7 @@
 /** Runs a task in a new worker, so that no input can freeze the page or its cluster. */
 import { wrap } from 'comlink';
 import type { Marker, Tasks as FileTasks } from '../../../worker/for-lessons.ts';
+import { showWait } from '../../ui/press-feedback.ts';
 import { newWorker } from './new-worker.ts';
 
 type Tasks = FileTasks & Marker;
@@ -14,7 +15,7 @@ export async function runTask<Name extends keyof Tasks>(
   const worker = newWorker('tasks');
   let timer: ReturnType<typeof setTimeout> | undefined;
   try {
-    return await new Promise((resolve, reject) => {
+    const result = new Promise<ReturnType<Tasks[Name]>>((resolve, reject) => {
       worker.addEventListener('error', () => reject(new Error('the worker could not be loaded')));
       const start = (): void => {
         timer = setTimeout(
@@ -28,6 +29,7 @@ export async function runTask<Name extends keyof Tasks>(
       };
       worker.addEventListener('message', start, { once: true });
     });
+    return await showWait(result);
   } finally {
     clearTimeout(timer);
     worker.terminate();

@@ -1,29 +1,20 @@
 /** The first screen's demo. It is not saved, unless the visitor starts to work in it. */
 import type { Input } from '../../../worker/protocol.ts';
-import { lessonInAddress } from '../../route/address.ts';
 import { DEMO } from '../../session/first-sessions.ts';
 import { newSlot } from '../../session/session-slots.ts';
 import { lifecycle } from '../lifecycle.svelte.ts';
-import { demoOpening, opening } from '../opening.ts';
+import { demoOpening } from '../opening.ts';
 import { selection } from '../selection.svelte.ts';
-import { world } from '../world.svelte.ts';
 import { startEmptyCluster, openSandbox } from './sandbox-sessions.ts';
 import { keeper } from './saver.ts';
 import { showInAddress } from './session-address.ts';
 import { switchSession, changeOwner, replaceSession } from './switch-session.ts';
 
-/** Opens the demo as the page's first session. Returns false if the visitor has chosen something else meanwhile. */
-export async function startWithDemo(): Promise<boolean> {
-  changeOwner('demo');
-  world.expectSession(demoOpening);
+/** Opens the demo as the page's first session. */
+export async function startWithDemo(): Promise<void> {
+  const opened = switchSession(DEMO, { picture: demoOpening });
   showInAddress();
-  await world.connected;
-  if (lifecycle.isDemo && lessonInAddress() === undefined) {
-    await switchSession(DEMO);
-    return lifecycle.isDemo;
-  }
-  changeOwner('learner');
-  return false;
+  await opened;
 }
 
 export const returnToDemo = (): Promise<boolean> =>
@@ -35,8 +26,7 @@ export async function leaveDemo(): Promise<void> {
   changeOwner('learner');
   showInAddress();
   selection.select(undefined);
-  if (lifecycle.hasStarted) await (keeper.isReturning ? openSandbox() : startEmptyCluster());
-  else world.expectSession(opening);
+  await (keeper.isReturning ? openSandbox() : startEmptyCluster());
 }
 
 /** Makes the demo, if it is open, a session of the visitor's own, so that their input is saved. */

@@ -20,7 +20,7 @@ export async function openFirstSession(): Promise<void> {
     pageOptions.isPlain &&
     last === undefined &&
     !settings.hasLookedAround;
-  if ((isFirstVisit || route.is === 'welcome') && (await startWithDemo())) return;
+  if (isFirstVisit || route.is === 'welcome') return startWithDemo();
   const id = lessonInAddress();
   if (id !== undefined && id !== lessonOf(last?.session) && (await switchToLesson(id))) return;
   if (id === undefined && askedWorld !== undefined && last !== undefined) {

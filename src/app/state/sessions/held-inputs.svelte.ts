@@ -14,7 +14,11 @@ class HeldInputs {
 
   /** Resolves when the input has been sent or dropped. */
   add(input: Input): Promise<void> {
-    this.inputs = [...this.inputs, input];
+    // A learner who sees nothing happen to the cluster presses the button again.
+    const isRepeated =
+      (input.type === 'fault' || input.type === 'visit') &&
+      JSON.stringify(input) === JSON.stringify(this.inputs.at(-1));
+    if (!isRepeated) this.inputs = [...this.inputs, input];
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 

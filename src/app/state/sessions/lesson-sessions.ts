@@ -7,6 +7,7 @@ import { newSlot, slotOfLesson } from '../../session/session-slots.ts';
 import { continues, hasWork } from '../../session/work.ts';
 import { lifecycle } from '../lifecycle.svelte.ts';
 import { sessionParts } from '../parts.ts';
+import { pictureOf } from './sandbox-sessions.ts';
 import { resumeSession } from './saved-sessions.ts';
 import { keeper, saver } from './saver.ts';
 import { switchSession, changeOwner, replaceSession } from './switch-session.ts';
@@ -19,9 +20,9 @@ interface LessonOptions {
   readonly world?: string;
 }
 
-/** Opens a lesson after the page's first session. */
+/** Opens a lesson in place of the session that is open, or still opening. */
 export async function openLesson(id: string, options: LessonOptions = {}): Promise<void> {
-  await lifecycle.started;
+  await lifecycle.requested;
   await switchToLesson(id, options);
 }
 
@@ -39,7 +40,11 @@ export async function switchToLesson(id: string, options: LessonOptions = {}): P
   const session = options.isAnew ? undefined : (options.saved ?? stored);
   if (await resumeSession({ slot, session }, lesson)) return true;
   const fresh = { lesson, world: options.world ?? lesson.world.name, seed: lesson.world.seed };
-  await switchSession(fresh, { slot: session === undefined ? slot : newSlot(slot.key) });
+  const startsEmpty = lesson.setup.apply.length === 0 && !lesson.setup.run?.length;
+  // The demo's Pods would contradict any lesson's text.
+  const showsPicture = lifecycle.isDemo || (startsEmpty && !lifecycle.hasStarted);
+  const picture = showsPicture ? pictureOf(fresh.world) : undefined;
+  await switchSession(fresh, { picture, slot: session === undefined ? slot : newSlot(slot.key) });
   return true;
 }
 

@@ -11,15 +11,18 @@ import { showNotice, notify } from '../../ui/notices.svelte.ts';
 import { lifecycle } from '../lifecycle.svelte.ts';
 import { opening } from '../opening.ts';
 import { settings } from '../settings.svelte.ts';
+import type { Picture } from '../world.svelte.ts';
 import { resumeSession, openStored } from './saved-sessions.ts';
 import { keeper, saver } from './saver.ts';
 import { switchSession, replaceSession } from './switch-session.ts';
 
+/** Returns the recording of a world as it opens, if the build has one. */
+export const pictureOf = (name: string): Picture | undefined =>
+  isSameWorld(name, DEFAULT_WORLD) ? opening : undefined;
+
 /** Starts a world. Returns false, with a notice, if there is none of that name. */
-export function startWorld(name: string): Promise<boolean> {
-  const picture = isSameWorld(name, DEFAULT_WORLD) ? opening : undefined;
-  return replaceSession(() => switchSession({ world: name }, { picture }));
-}
+export const startWorld = (name: string): Promise<boolean> =>
+  replaceSession(() => switchSession({ world: name }, { picture: pictureOf(name) }));
 
 /** Starts the world that the address names, or else the default one. */
 export async function startEmptyCluster(): Promise<void> {
@@ -28,7 +31,7 @@ export async function startEmptyCluster(): Promise<void> {
 
 /** Returns to the user's own cluster, as it was left. */
 export async function openSandbox(): Promise<void> {
-  await lifecycle.started;
+  await lifecycle.requested;
   await saver.saveNow();
   const slot = await keeper.findSandbox();
   if (!(await resumeSession({ slot, session: slot.stored?.session }))) await startEmptyCluster();

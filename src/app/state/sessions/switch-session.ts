@@ -1,5 +1,7 @@
 /** The one way in which a session replaces another. The other files here choose which, and its slot. */
 import type { OpenRequest, SessionFile, SessionProblem } from '../../../worker/protocol.ts';
+import { firstStepView } from '../../../worker/for-lessons.ts';
+import { pageOptions } from '../../route/page-options.ts';
 import { lessonOf } from '../../session/check.ts';
 import { DEMO, DEMO_PACE } from '../../session/first-sessions.ts';
 import { refusalText } from '../../session/refusals.ts';
@@ -28,11 +30,34 @@ interface SwitchOptions {
 
 /** Counts the requests, so that one that a newer one has overtaken changes nothing. */
 let requests = 0;
+let lastSwitch: Promise<unknown> | undefined;
 
 /** Opens a session, with its lesson if the request lacks that. After a refusal, the previous one stays. */
-export async function switchSession(
+export function switchSession(
   request: OpenRequest,
   options: SwitchOptions = {},
+): Promise<SessionProblem | undefined> {
+  const switched = runSwitch(request, options);
+  lastSwitch = switched;
+  return switched;
+}
+
+/** Resolves when the last request has been answered, also if it was made meanwhile. */
+export async function untilSwitched(): Promise<void> {
+  const awaited = lastSwitch;
+  await awaited;
+  if (awaited !== lastSwitch) await untilSwitched();
+}
+
+/** Resolves as soon as the page shows the session that `opening` opens, or when that has ended. */
+export async function untilShown(opening: Promise<unknown>): Promise<void> {
+  const { session } = lifecycle;
+  await Promise.race([opening, lifecycle.until(() => lifecycle.session !== session)]);
+}
+
+async function runSwitch(
+  request: OpenRequest,
+  options: SwitchOptions,
 ): Promise<SessionProblem | undefined> {
   const turn = (requests += 1);
   const isCurrent = (): boolean => turn === requests;
@@ -40,7 +65,8 @@ export async function switchSession(
   const file = request.session as SessionFile | undefined;
   begin(request, options);
   const refusal = await saver.suspendDuring(askDirector(request, isCurrent));
-  if (!isCurrent()) return refusal;
+  // After a refusal, the caller would open something else in place of the newer session.
+  if (!isCurrent()) return undefined;
   if (refusal === undefined) saver.setOriginal(file);
   else {
     setDemoPace(previous.session.owner);
@@ -78,14 +104,18 @@ function begin(
 ): void {
   const owner = request === DEMO ? 'demo' : isForeignKey(slot.key) ? 'foreign' : 'learner';
   saveSnapshot(true);
-  if (saver.isSuspended) heldInputs.drop();
+  const isOvertaking = saver.isSuspended || lifecycle.isSettingUp;
+  const isProvisional = pageOptions.hostResumes && !lifecycle.hasStarted;
+  const firstStep =
+    request.session || isProvisional ? undefined : request.lesson && firstStepView(request.lesson);
+  if (isOvertaking) heldInputs.drop();
   heldInputs.unsaved = [];
-  heldInputs.isHolding ||= request.session !== undefined;
+  heldInputs.isHolding ||= request.session !== undefined || firstStep !== undefined;
   keeper.use(owner === 'demo' ? undefined : slot);
   setDemoPace(owner);
-  lifecycle.send({ type: 'open', session: identityOf(request, owner), resumption });
+  lifecycle.send({ type: 'open', session: identityOf(request, owner), resumption, firstStep });
   world.expectSession(resumption?.snapshot ?? picture);
-  if (lifecycle.hasStarted) return selection.select(undefined);
+  if (lifecycle.hasStarted || isOvertaking) return selection.select(undefined);
   if (left) {
     world.setPace(left.pace);
     world.setBreakpoints(left.breakpoints);
@@ -112,8 +142,8 @@ export const missingLessonProblem = (id: string): SessionProblem => ({
 /** Waits for the session's first update, and drops the waiting lines that its step forbids. */
 async function checkHeldInputs(isCurrent: () => boolean): Promise<void> {
   if (!lifecycle.isResuming && heldInputs.inputs.length === 0) return;
-  await lifecycle.until(() => !lifecycle.isOpening || !isCurrent());
-  await heldInputs.dropForbidden(async (line) => world.director?.refusedIn(line));
+  await lifecycle.until(() => !(lifecycle.isOpening || lifecycle.isSettingUp) || !isCurrent());
+  if (isCurrent()) await heldInputs.dropForbidden(async (line) => world.director?.refusedIn(line));
 }
 
 /** Sets the speed when the demo starts or ends. One that the visitor has chosen stays. */

@@ -18,7 +18,7 @@
   const query = replayProgressQuery(() => isLong);
   // The side panel shows the progress of a working cluster.
   const progress = $derived(query.current?.steps === undefined ? query.current : undefined);
-  const isLoading = $derived(!lifecycle.isOpen && !lifecycle.crash);
+  const isLoading = $derived((!lifecycle.isOpen || lifecycle.isSettingUp) && !lifecycle.crash);
   const isBusy = $derived(isLoading || (world.playback.isSeeking && !world.playback.isKept));
   const isDownloading = $derived(
     workerDownload.percent !== undefined || workerDownload.failures > 0,

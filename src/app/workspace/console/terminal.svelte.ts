@@ -315,9 +315,9 @@ export class ConsoleTerminal {
   async #enter(text: string): Promise<void> {
     const check = () =>
       guide.current.restrictsCommands ? world.director?.refusedIn(text) : undefined;
-    // During a replay the line takes its place in the queue first, and is checked there.
-    const { isResuming } = lifecycle;
-    let refused = isResuming ? undefined : await check();
+    // During a replay or a setup the line takes its place in the queue first, and is checked there.
+    const isHeld = lifecycle.isResuming || lifecycle.isSettingUp;
+    let refused = isHeld ? undefined : await check();
     if (refused === undefined) {
       this.#prepared = this.#prepared.then(this.#shared.beforeLine).catch(console.warn);
       await this.#prepared;
@@ -328,7 +328,7 @@ export class ConsoleTerminal {
         text,
         ...(columns > 0 && { columns }),
       });
-      if (isResuming) refused = await check();
+      if (isHeld) refused = await check();
     }
     if (refused === undefined) return;
     if (this.feed.isAtPrompt) this.#finish(undefined);
@@ -398,8 +398,8 @@ export class ConsoleTerminal {
 
   #next(): void {
     const [job, ...others] = this.waiting;
-    // During a replay, clicked and typed commands wait in one queue.
-    const isHeld = lifecycle.isResuming && this.feed.isAtPrompt;
+    // During a replay or a lesson's setup, clicked and typed commands wait in one queue.
+    const isHeld = lifecycle.isSettingUp || (lifecycle.isResuming && this.feed.isAtPrompt);
     if (job === undefined || !(this.#isFree || isHeld)) return;
     this.waiting = others;
     this.#type(job);

@@ -93,7 +93,7 @@
       {/snippet}
     </TerminalGrid>
     <div aria-live="polite">
-      {#if (lifecycle.isResuming && heldInputs.inputs.length > 0) || heldInputs.dropped.length > 0}
+      {#if ((lifecycle.isResuming || lifecycle.isSettingUp) && heldInputs.inputs.length > 0) || heldInputs.dropped.length > 0}
         <Lazy load={() => import('../console/HeldCommands.svelte')} />
       {/if}
     </div>

@@ -32,7 +32,8 @@ interface TabState {
 
 export function saveTabState(): void {
   const { key, stored } = keeper.slot ?? {};
-  if (stored === undefined && !lifecycle.hasStarted) return;
+  const hasEarlyInputs = key !== undefined && heldInputs.inputs.length > 0;
+  if (stored === undefined && !lifecycle.hasStarted && !hasEarlyInputs) return;
   const inputs = [...heldInputs.unsaved, ...heldInputs.inputs];
   const path = panes.editorRequest?.path ?? collectSnapshotParts().editor?.path;
   const state: TabState = {

@@ -2,6 +2,7 @@
   /** A button that types its command into the console. Typing it by hand also counts. */
   import { parseTerminalComment } from '../../../../lib/terminal/terminal-name.ts';
   import { isReadOnlyLine } from '../../../../worker/for-lessons.ts';
+  import { heldInputs } from '../../../state/sessions/held-inputs.svelte.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
   import type { Action } from '../../../workspace/actions/actions.ts';
   import { shell } from '../../../workspace/console/console.svelte.ts';
@@ -24,7 +25,10 @@
   const isOff = $derived(
     look === 'waiting' || isOver || lifecycle.isInPast || lesson.isMissing(command),
   );
-  const isWaiting = $derived(shell.waiting.some((job) => job.command === filled));
+  const isWaiting = $derived(
+    shell.waiting.some((job) => job.command === filled) ||
+      heldInputs.inputs.some((input) => input.type === 'line' && input.text === filled),
+  );
   let isClicked = $state(false);
   const isTyped = $derived(isClicked && shell.typed.has(filled));
   const label = $derived.by(() => {

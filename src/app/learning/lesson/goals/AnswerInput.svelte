@@ -13,9 +13,9 @@
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
-  const draftKey = $derived(`${world.lesson?.step}/${goal.id}`);
+  const draftKey = $derived(`${lesson.view?.step}/${goal.id}`);
   let text = $derived(lesson.answerDrafts.get(draftKey) ?? '');
-  const isWaiting = $derived(!lifecycle.isInPast && world.lesson?.isShown !== true);
+  const isWaiting = $derived(!lifecycle.isInPast && lesson.view?.isShown !== true);
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
