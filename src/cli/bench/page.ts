@@ -11,7 +11,7 @@ import { type Measurement, median } from './measure.ts';
 const visits = 3;
 
 /** A slow mobile connection: 1.6 Mbit/s, 150 ms. */
-const slow: NetworkSpeed = { bytesPerSecond: 200_000, latencyMs: 150 };
+export const slow: NetworkSpeed = { bytesPerSecond: 200_000, latencyMs: 150 };
 
 /** The real ms and the bytes transferred since the visit started. */
 interface Milestone {
