@@ -44,7 +44,8 @@
         () => (label ? `${messages.current.goalMet} ${spokenText(label)}` : ''),
         'goal',
       );
-    wasMet = isMet;
+    // A goal that holds when the cluster arrives is not the learner's doing.
+    wasMet = isMet || lifecycle.isSettingUp;
   });
 </script>
 
