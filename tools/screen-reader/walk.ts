@@ -183,7 +183,7 @@ async function playSecondLesson(): Promise<void> {
   await tabTo('.pane-tabs [aria-selected=true]');
   await pressUntil('Right', '#tab-browser:focus');
   await page.locator('.browser input').waitFor();
-  await goTo('main');
+  await pressUntil('F6', '#pane-main :focus');
   await tabTo('.browser input');
   await orca.waitForFocusMode();
   await orca.press('ctrl+a');
