@@ -20,6 +20,8 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   seek *        clicks and a drag on the timeline after --minutes, and the memory; needs the same
   waits *       waits-lesson: the next lesson, a step's restart; waits-exam: the hand-in; needs the same
   crowd *       the page while 1000 Pods start; needs the same
+  slow *        the page with a four times slower CPU, while Pods start; needs the same
+  reading *     the browser's CPU while a lesson is read, and while it is paused; needs the same
   visitors      20 requests a second: visitors-speed, visitors-memory (for --minutes), visitors-frames
   node          ten Pods that run Node.js, with 20 requests a second: speed and memory, for --minutes
   load-loop     a wget loop without a pause, as in the usual autoscaling exercise

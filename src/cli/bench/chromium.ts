@@ -1,5 +1,5 @@
 /** Launches Chromium for the benchmarks of the page. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { Browser } from 'playwright';
 import type { Measurement } from './measure.ts';
 import { ThrottledServer } from './throttled-server.ts';
@@ -46,4 +46,19 @@ export async function measureBuiltPage(
   } finally {
     server.close();
   }
+}
+
+/** Returns the CPU time of all the browser's processes and, on Linux, their proportional set size. */
+export async function usageOf(browser: Browser): Promise<{ cpuMs: number; bytes: number }> {
+  const session = await browser.newBrowserCDPSession();
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  await session.detach();
+  const usage = { cpuMs: 0, bytes: 0 };
+  for (const { id, cpuTime } of processInfo) {
+    const file = `/proc/${id}/smaps_rollup`;
+    const sizes = existsSync(file) ? readFileSync(file, 'utf8') : '';
+    usage.cpuMs += 1_000 * cpuTime;
+    usage.bytes += 1_024 * Number(/^Pss:\s+(\d+)/m.exec(sizes)?.[1] ?? 0);
+  }
+  return usage;
 }

@@ -1,10 +1,9 @@
 /** Measures an article of another origin with five live figures. */
-import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser, Page } from 'playwright';
 import { UsageError } from '../command.ts';
-import { measureBuiltPage } from './chromium.ts';
+import { measureBuiltPage, usageOf } from './chromium.ts';
 import { type Measurement, measurement, median, repeat } from './measure.ts';
 import type { BenchOptions } from './options.ts';
 import { openStoredSession } from './reopen.ts';
@@ -113,21 +112,6 @@ async function waitForState(page: Page, state: string): Promise<void> {
       .contentFrame()
       .locator(`.figure[data-state=${state}]`)
       .waitFor({ state: 'attached' });
-}
-
-/** Returns the CPU time of all the browser's processes and, on Linux, their proportional set size. */
-async function usageOf(browser: Browser): Promise<{ cpuMs: number; bytes: number }> {
-  const session = await browser.newBrowserCDPSession();
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-  await session.detach();
-  const usage = { cpuMs: 0, bytes: 0 };
-  for (const { id, cpuTime } of processInfo) {
-    const file = `/proc/${id}/smaps_rollup`;
-    const sizes = existsSync(file) ? readFileSync(file, 'utf8') : '';
-    usage.cpuMs += 1_000 * cpuTime;
-    usage.bytes += 1_024 * Number(/^Pss:\s+(\d+)/m.exec(sizes)?.[1] ?? 0);
-  }
-  return usage;
 }
 
 /**

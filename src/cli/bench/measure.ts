@@ -2,6 +2,7 @@
  * Helpers for benchmarks: medians of several runs, compared with a baseline loop in the same process.
  */
 import { performance } from 'node:perf_hooks';
+import type { BenchOptions } from './options.ts';
 
 /** One row of the results table. */
 export interface Measurement {
@@ -125,4 +126,21 @@ export function withBaselineRows(
     const [, ...added] = compare(comparison, [[row.value, other.value]]);
     return [row, ...added.filter(({ value }) => Number.isFinite(value))];
   });
+}
+
+/** Measures our built page and the baseline's in turns, and returns the medians with their ratios. */
+export async function comparePages(
+  measure: (root: string) => Promise<readonly Measurement[]>,
+  { runs, baseline }: BenchOptions,
+): Promise<readonly Measurement[]> {
+  const turns = await repeat(runs, async () => ({
+    ours: await measure('dist'),
+    theirs: baseline === undefined ? [] : await measure(`${baseline}/dist`),
+  }));
+  const medians = (side: 'ours' | 'theirs'): Measurement[] =>
+    (turns[0]?.[side] ?? []).map((row, index) => ({
+      ...row,
+      value: median(turns.map((turn) => turn[side][index]?.value ?? NaN)),
+    }));
+  return withBaselineRows(medians('ours'), medians('theirs'));
 }

@@ -3,9 +3,8 @@
  */
 import type { Browser, CDPSession, Page } from 'playwright';
 import { measureBuiltPage } from './chromium.ts';
-import { type Measurement, median } from './measure.ts';
+import { type Measurement, measurement, median } from './measure.ts';
 
-const runs = 3;
 const slower = 4;
 const command = 'kubectl create deployment web --image=nginx --replicas=12';
 const typed = 'kubectl get pods --output=wide --watch --show-labels ';
@@ -27,37 +26,22 @@ interface Sample {
   readonly scriptMs: number;
 }
 
-/** Returns nothing without a built page (`npm start` builds it) or Chromium. */
+/** Returns one run's figures, or nothing without a built page (`npm start` builds it) or Chromium. */
 export function measureSlowLaptop(root: string): Promise<readonly Measurement[]> {
   return measureBuiltPage(root, async (browser, url) => {
-    const samples: Sample[] = [];
+    const explained = await watch(browser, url, 'explain');
     // At explain speed the cluster view pauses on purpose, so count updates at a steady speed.
-    const steady: Sample[] = [];
-    for (let run = 0; run < runs; run += 1) {
-      samples.push(await watch(browser, url, 'explain'));
-      steady.push(await watch(browser, url, '0.5'));
-    }
+    const steady = await watch(browser, url, '0.5');
     const aSecond = (count: number): number => (1_000 * count) / watchedMs;
-    const row = (
-      name: string,
-      unit: string,
-      of: (one: Sample) => number,
-      aim = '',
-      all = samples,
-    ): Measurement => ({
-      name: `${slower}x slower CPU, ${name}`,
-      value: median(all.map(of)),
-      unit,
-      bareSteps: 0,
-      ...(aim === '' ? {} : { aim }),
-    });
     return [
-      row('frames', 'a second', ({ frames }) => aSecond(frames), '>= 30'),
-      row('frames at 0.5x', '/s', ({ moments }) => aSecond(moments), '>= 30', steady),
-      row('typing latency', 'ms', ({ letters }) => median(letters), '<= 50'),
-      row('longest task', 'ms', ({ longest }) => longest, '<= 200'),
-      row('script per frame', 'ms', ({ scriptMs }) => scriptMs),
-    ];
+      measurement('frames', aSecond(explained.frames), 'a second'),
+      measurement('new states at 0.5x', aSecond(steady.moments), 'a second'),
+      measurement('typing latency', median(explained.letters), 'ms'),
+      measurement('typing latency at 0.5x', median(steady.letters), 'ms'),
+      measurement('longest task', explained.longest, 'ms'),
+      measurement('longest task at 0.5x', steady.longest, 'ms'),
+      measurement('script per frame', explained.scriptMs, 'ms'),
+    ].map((row) => ({ ...row, name: `${slower}x slower CPU, ${row.name}` }));
   });
 }
 

@@ -12,7 +12,7 @@ import { measureManyPodsStarting } from '../bench/many-pods.ts';
 import { measureFirstPod } from '../bench/first-pod.ts';
 import { measureFrames } from '../bench/frames.ts';
 import { measureKernelEvents, measureChartSteps } from '../bench/kernel.ts';
-import { bareStepMs, type Measurement, withBaselineRows } from '../bench/measure.ts';
+import { bareStepMs, comparePages, type Measurement, withBaselineRows } from '../bench/measure.ts';
 import { measureCostPerPod, measureIdleFleet } from '../bench/large-worlds.ts';
 import { type BenchOptions, readOptions } from '../bench/options.ts';
 import { measurePeer } from '../bench/peer.ts';
@@ -26,6 +26,7 @@ import {
 import { measureLessonChecks } from '../bench/lessons.ts';
 import { measureLessonLinks } from '../bench/lesson-links.ts';
 import { measureLiveFigures } from '../bench/live-figures.ts';
+import { measureReading } from '../bench/reading.ts';
 import { measureReload } from '../bench/reload.ts';
 import { measureReopening } from '../bench/reopen.ts';
 import { measureSeek } from '../bench/seek.ts';
@@ -93,7 +94,8 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
         ? []
         : await measureManyPodsStarting(`${baseline}/dist`, ['nodes-20'], runs),
     ),
-  'slow laptop': () => measureSlowLaptop('dist'),
+  'slow laptop': (_, options) => comparePages(measureSlowLaptop, options),
+  reading: (_, options) => comparePages(measureReading, options),
 };
 
 /** Returns the benchmark with this name, or else all whose names contain it. */
