@@ -13,7 +13,7 @@ export const messages: typeof english = {
   noHistory: '文件里没有可用来核对运行过程的记录。',
   changedLesson: (release) => `文件来自当前版本（${release}），因此文件或课程被修改过。`,
   changedExam: (release) => `文件来自当前版本（${release}），因此文件或考试被修改过。`,
-  savedInPast: '也可能是保存文件时，时间线停在较早的时刻。',
+  savedInPast: '也可能是保存文件时，时间轴停在较早的时刻。',
   unknownGoals: (items) => `当前版本没有 ${items} 所用的那一版目标。请用更新的版本或课程包评分。`,
   conflictingGoals: (items) => `文件中 ${items} 的目标版次前后不一致。`,
   earlierGoals: (items) => `按旧版目标评分：${items}。`,

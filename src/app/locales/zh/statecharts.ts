@@ -30,5 +30,5 @@ export const messages: typeof english = {
   omitted: (count) => `另有 ${count} 个未列出。`,
   stopped: '已停止',
   transition: (from, to, event) => `发生“${event}”时，从“${from}”到“${to}”：`,
-  position: '时间线上的时刻',
+  position: '时间轴上的时刻',
 };

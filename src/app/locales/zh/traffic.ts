@@ -29,7 +29,7 @@ export const messages: typeof english = {
   unfold: '显示图表',
   details: '详情',
   period: '时间范围',
-  wholeTimeline: '整条时间线',
+  wholeTimeline: '整条时间轴',
   lastMinutes: (minutes) => `最近 ${minutes} 分钟`,
   target: '目标',
   allTargets: '所有目标',
