@@ -99,7 +99,7 @@ export class SessionDirector extends DirectorQueries implements Director {
     if (isNewIncident || runner.isStartingIncident) runner.player.pacer.pace = 'explain';
     if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
     // A session that was left in the past opens paused there.
-    if (saved?.at === undefined) this.play();
+    if (saved?.at === undefined && runner.timeline === requested.timeline) this.play();
     return undefined;
   }
 
@@ -214,12 +214,13 @@ export class SessionDirector extends DirectorQueries implements Director {
     await runner.host.advancing;
     if (engine?.lesson === undefined) return;
     if (move.do === 'show') return this.restartStep(true);
+    const { timeline } = runner;
     // A move takes effect at once, even while paused.
     await runner.runSeek((isWanted) =>
       playMove(engine, runner.timeline, move, seekSlices(runner.environment, isWanted)),
     );
     runner.afterAdvance();
-    if (move.do !== 'begin') return;
+    if (move.do !== 'begin' || runner.timeline !== timeline) return;
     runner.timeline.current.whatIf = undefined;
     this.play();
   }

@@ -31,6 +31,8 @@ interface SwitchOptions {
 /** Counts the requests, so that one that a newer one has overtaken changes nothing. */
 let requests = 0;
 let lastSwitch: Promise<unknown> | undefined;
+/** Repeats the request that the director has not answered yet. */
+let repeatUnanswered: (() => Promise<unknown>) | undefined;
 
 /** Opens a session, with its lesson if the request lacks that. After a refusal, the previous one stays. */
 export function switchSession(
@@ -58,15 +60,20 @@ export async function untilShown(opening: Promise<unknown>): Promise<void> {
 async function runSwitch(
   request: OpenRequest,
   options: SwitchOptions,
+  previous = { session: lifecycle.session, slot: keeper.slot },
 ): Promise<SessionProblem | undefined> {
   const turn = (requests += 1);
   const isCurrent = (): boolean => turn === requests;
-  const previous = { session: lifecycle.session, slot: keeper.slot };
+  const repeatOvertaken = repeatUnanswered;
+  repeatUnanswered = () => runSwitch(request, options, previous);
   const file = request.session as SessionFile | undefined;
   begin(request, options);
   const refusal = await saver.suspendDuring(askDirector(request, isCurrent));
   // After a refusal, the caller would open something else in place of the newer session.
   if (!isCurrent()) return undefined;
+  repeatUnanswered = undefined;
+  // The director may not have the overtaken session, whose slot would then get another one's history.
+  if (refusal && repeatOvertaken) return repeatOvertaken().then(() => refusal);
   if (refusal === undefined) saver.setOriginal(file);
   else {
     setDemoPace(previous.session.owner);
