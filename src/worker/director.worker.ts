@@ -65,7 +65,7 @@ function every(ms: number, callback: () => unknown): () => void {
   };
   const tick = (): void => useInterval(callback() ? restMs : ms);
   const wake = ({ data }: MessageEvent): void => {
-    if (!/^(stats|diagnose|diagnoseAddress)$/.test(data.path)) useInterval(ms);
+    if (!/^(stats|help|cpuShortages|diagnose|diagnoseAddress)$/.test(data.path)) useInterval(ms);
   };
   addEventListener('message', wake);
   useInterval(ms);

@@ -110,6 +110,8 @@ export interface Playback {
   readonly pace: Pace;
   /** Simulated seconds per real second right now. */
   readonly factor: number;
+  /** No view has changed for a while, at real speed, so the clock is sent once a second. */
+  readonly isResting?: true;
   /** When the cluster was up and the page opened: the left end of the timeline. */
   readonly openAt: number;
   /** How far this branch has been played: the right end of the timeline. */

@@ -186,7 +186,7 @@ export class SessionRunner {
     });
     if (this.environment.now() - real >= quietMs || engine === undefined || player.isHeld) return;
     if (this.prepared?.isBusy) this.prepared.work();
-    else this.replayer.workOnCheckpoints(engine.definition.openAt, real);
+    else this.replayer.workOnCheckpoints(engine, real);
   }
 
   private afterFrame(engine: Engine): void {

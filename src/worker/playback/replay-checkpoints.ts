@@ -19,12 +19,16 @@ export interface CheckpointBranch {
   readonly openAt: Ms;
   /** How far the branch has been played. */
   readonly until: Ms;
+  /** The number of events in it, which decides how long a replay takes. */
+  readonly events: number;
 }
 
 /** The distance of the last checkpoint from the end. */
 const endMargin: Ms = 30_000;
 /** The minimum distance between checkpoints. */
 const minSpacing: Ms = 20_000;
+/** Each checkpoint costs a boot, so there is at most one for this many events: five idle minutes. */
+const eventsPerCheckpoint = 10_000;
 /** A checkpoint is advanced when it is this far behind its ideal time. */
 const maxLag: Ms = 5_000;
 /** A history up to this length is quick to replay from the start. */
@@ -196,9 +200,10 @@ function idealCheckpointTimes(branch: CheckpointBranch, most: number): Ms[] {
 }
 
 /** Returns the opening, and evenly spaced times until just before the end. */
-function evenlySpacedTimes({ openAt, until }: CheckpointBranch, most: number): Ms[] {
+function evenlySpacedTimes({ openAt, until, events }: CheckpointBranch, most: number): Ms[] {
   const last = until - endMargin;
-  const parts = Math.max(1, Math.min(most - 1, Math.floor((last - openAt) / minSpacing)));
+  const useful = Math.min((last - openAt) / minSpacing, events / eventsPerCheckpoint);
+  const parts = Math.max(1, Math.min(most - 1, Math.floor(useful)));
   const moments = [openAt];
   for (let i = 1; i <= parts; i++) {
     const moment = openAt + ((last - openAt) * i) / parts;

@@ -42,6 +42,8 @@ export class Replayer {
   checkpoints = new ReplayCheckpoints(0, this.engineOptions);
   /** The real ms that the last complete replay took. */
   lastDuration = 0;
+  /** The most events that a shown engine of this session has run. */
+  private mostEvents = 0;
   private readonly migration = new BranchMigration();
   private earned = new EarnedSteps();
   /** The replay that is waiting between two slices. */
@@ -68,6 +70,7 @@ export class Replayer {
     if (!this.environment.isForwardOnly) timeline.keptViews = new KeptViews();
     this.earned = new EarnedSteps();
     this.migration.differences = [];
+    this.mostEvents = 0;
     if (isReusable) this.checkpoints.resetForSession(lesson);
     else this.checkpoints = new ReplayCheckpoints(maxCheckpoints, this.engineOptions);
   }
@@ -181,9 +184,10 @@ export class Replayer {
     this.replaying = undefined;
   }
 
-  workOnCheckpoints(openAt: Ms, real: number): void {
+  workOnCheckpoints({ definition: { openAt }, stats }: Engine, real: number): void {
     if (this.environment.isForwardOnly) return;
     const { isOver } = sliceLimits(this.environment, spareMs);
-    this.checkpoints.workOn({ ...this.timeline.current, openAt }, real, isOver);
+    const events = (this.mostEvents = Math.max(this.mostEvents, stats['steps'] ?? 0));
+    this.checkpoints.workOn({ ...this.timeline.current, openAt, events }, real, isOver);
   }
 }

@@ -70,3 +70,32 @@ it('is quiet only at real speed, without changes, and until something is urgent'
   publisher.markDirty();
   expect(publisher.isQuiet(1_000)).toBe(false);
 });
+
+it('sends a resting clock at each whole second, and a change at once', async () => {
+  let removed: string[] = [];
+  const update = (now: number, reset: boolean) => ({ ...empty, removed, now, reset });
+  const publisher = new UpdatePublisher();
+  const sent: unknown[] = [];
+  publisher.setListener(({ now }, { isResting }) => {
+    if (now >= 4_000) sent.push([now, isResting]);
+  });
+  for (let now = 0; now <= 6_400; now += 100) {
+    removed = now === 6_300 ? ['uid'] : [];
+    // The lesson's view is a new, equal object each time.
+    const playing = {
+      now,
+      observer: { ...engine.observer, update },
+      lesson: { view: { id: 'a' } },
+    };
+    publisher.markDirty(false);
+    publisher.publish(playing as unknown as Engine, () => ({ factor: 1 }) as Playback, now);
+    await Promise.resolve().then(() => undefined);
+  }
+  expect(sent).toEqual([
+    [4_000, true],
+    [5_000, true],
+    [6_000, true],
+    [6_300, undefined],
+    [6_400, undefined],
+  ]);
+});

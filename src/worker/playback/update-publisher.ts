@@ -17,6 +17,8 @@ const clockInterval = { realMs: 90, simulatedMs: 500 };
 const crowdIntervalMs = 150;
 /** Real ms without a change after which playback counts as quiet. */
 const quietAfterMs = 500;
+/** Real ms without a change after which the clock shows only whole seconds. */
+const restAfterMs = 3_000;
 
 export class UpdatePublisher {
   private listener: UpdateListener | undefined;
@@ -31,6 +33,8 @@ export class UpdatePublisher {
   /** The real time of the last update that had more than the clock, and the last speed. */
   private changedAt = 0;
   private factor = 0;
+  /** The real time of the last update that ended a rest. */
+  private activeAt = 0;
   /** The real time before which only an urgent update is sent. */
   private heldUntil = 0;
   /** The whole views that are shown in place of the engine's, until it has caught up. */
@@ -100,6 +104,9 @@ export class UpdatePublisher {
     // Both calls may throw, so `isSending` is set only after them.
     const playback = playbackNow();
     const view = lesson?.view;
+    // Any write in the cluster makes a new view, which is usually equal to the last.
+    if (view !== this.sentLesson && JSON.stringify(view) === JSON.stringify(this.sentLesson))
+      this.sentLesson = view;
     const isSent =
       view === undefined || (!this.isReset && !this.isArriving && view === this.sentLesson);
     const changes =
@@ -107,14 +114,11 @@ export class UpdatePublisher {
         ? this.sentViews.jumpTo(observer.update(now, true, Infinity))
         : this.sentViews.omitKnown(observer.update(now, this.isReset));
     const update = isSent ? changes : { ...changes, lesson: view };
-    const isDue =
-      this.isUrgent ||
-      this.last.isAnimated ||
-      real - this.last.real >= clockInterval.realMs ||
-      now - this.last.now >= clockInterval.simulatedMs;
     const hasChanges = !isClockOnly(update);
-    if (!isDue && !hasChanges) return;
     if (hasChanges || this.isUrgent) this.changedAt = real;
+    if (this.isUrgent || playback.factor !== 1 || !isRoutine(update)) this.activeAt = real;
+    const isResting = real - this.activeAt > restAfterMs;
+    if (!hasChanges && !this.isUrgent && !this.isClockDue(real, now, isResting)) return;
     this.factor = playback.factor;
     // The factor of a computer that cannot keep up is lower than the chosen speed.
     const speed = typeof playback.pace === 'number' ? playback.pace : playback.factor;
@@ -123,7 +127,14 @@ export class UpdatePublisher {
     this.last = { real, now, isAnimated: observer.isAnimated };
     this.sentLesson = view;
     this.isDirty = observer.hasMore;
-    this.send(update, playback);
+    this.send(update, isResting ? { ...playback, isResting } : playback);
+  }
+
+  private isClockDue(real: number, now: number, isResting: boolean): boolean {
+    const { last } = this;
+    if (last.isAnimated) return true;
+    if (isResting) return Math.floor(now / 1_000) !== Math.floor(last.now / 1_000);
+    return real - last.real >= clockInterval.realMs || now - last.now >= clockInterval.simulatedMs;
   }
 
   private send(update: ViewUpdate, playback: Playback, onProcessed?: () => void): void {
@@ -140,3 +151,7 @@ export class UpdatePublisher {
 /** Whether an update has nothing but the time. */
 const isClockOnly = ({ now: _now, reset, ...changes }: ViewUpdate): boolean =>
   !reset && Object.values(changes).every((value) => Array.isArray(value) && value.length === 0);
+
+/** Whether an update has only what an idle cluster does too: messages, and writes that change no view. */
+const isRoutine = ({ hasOtherWrites: _, ...update }: ViewUpdate): boolean =>
+  isClockOnly({ ...update, flights: [] });
