@@ -53,8 +53,7 @@ function showFlights(
   view: CanvasView,
   moment: Omit<FlightDrawOptions, 'size' | 'right'>,
 ): void {
-  canvas.hidden = glyphs.length === 0;
-  if (canvas.hidden) return;
+  if (canvas.toggleAttribute('hidden', glyphs.length === 0)) return;
   const { camera, ratio } = view;
   const size = 3.4 / Math.min(1.8, Math.max(0.6, camera.k));
   const motion = { ...moment, size, right: (view.width - camera.x) / camera.k };

@@ -104,7 +104,13 @@ export const shownContainers = ({ containers }: PodView): PodView['containers'] 
 export const containerText = ({ name, restarts }: PodView['containers'][number]): string =>
   truncateMiddle(name, 16, 1) + (restarts > 0 ? ` ↻${restarts}` : '');
 
-/** Returns a function that measures the Pods of a model, each at most once per form. */
+/** The faces of each Pod, with all else that they depend on. A changed Pod is a new object. */
+const measured = new WeakMap<
+  PodView,
+  { context: string; version?: string | undefined; faces: Map<PodForm, Face> }
+>();
+
+/** Returns a function that measures the Pods of a model. An unchanged Pod is measured once per form. */
 export function podFaces(
   model: SceneModel,
   versions: ReadonlyMap<string, PodVersion>,
@@ -115,18 +121,18 @@ export function podFaces(
     for (const { namespace, selector = {} } of objects.values())
       for (const key of Object.keys(selector)) selectorKeys.add(`${namespace} ${key}`);
   }
-  const known = new Map<PodForm, Map<PodView, Face>>();
+  const context = [standIn, ...selectorKeys].join();
   return (pod, form) => {
-    const faces = known.get(form) ?? new Map<PodView, Face>();
-    let face = faces.get(pod);
+    const version = versions.get(pod.owner ?? '');
+    let known = measured.get(pod);
+    if (known?.context !== context || known.version !== version?.text)
+      measured.set(pod, (known = { context, version: version?.text, faces: new Map() }));
+    let face = known.faces.get(form);
     if (face === undefined) {
-      const tags = [
-        ...labelPieces(pod, form, selectorKeys),
-        ...versionPieces(versions.get(pod.owner ?? '')),
-      ];
+      const tags = [...labelPieces(pod, form, selectorKeys), ...versionPieces(version)];
       const pieces = piecesOf(pod, form, tags, standIn);
       face = { pieces, widths: leastWidths(pieces).map((width) => width + 2 * form.padX) };
-      known.set(form, faces.set(pod, face));
+      known.faces.set(form, face);
     }
     return face;
   };

@@ -88,11 +88,13 @@ async function play(page: Page, ms: number): Promise<void> {
     // In this order: a breakpoint that is hit between the two calls must not be resumed.
     await director.play();
     await director.setPace(playback.pace, allowed);
-    const isStopped = (): boolean => world.playback !== playback && !!world.playback.stoppedBy;
+    const isStopped = (): boolean =>
+      (world.playback !== playback || world.now > now) && !!world.playback.stoppedBy;
     while (world.now < now + allowed - 0.001 && world.resets === resets && !isStopped()) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
-    // Wait one frame, so that the page has drawn that state.
+    // The page lays that state out in a timer, and draws it in the frame after that.
+    await new Promise((resolve) => setTimeout(resolve));
     if (!document.hidden) await new Promise(requestAnimationFrame);
   }, ms);
 }

@@ -1,5 +1,14 @@
 import { expect, test } from '@playwright/test';
-import { advanceUntil, inClusterView, openHeld, readyPods, run, smallestFontSize } from './page.ts';
+import {
+  advanceUntil,
+  holdClock,
+  inClusterView,
+  openHeld,
+  readyPods,
+  run,
+  setSpeed,
+  smallestFontSize,
+} from './page.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -92,4 +101,24 @@ test('the node view catches up after it was hidden, and highlights the Pods of a
   await expect(highlighted).toHaveText([/lonely/]);
   await page.locator('.stage g.owner[data-kind=Deployment]').hover();
   await expect(highlighted).toHaveText([/redis-leader-/, /redis-leader-/]);
+});
+
+test('a resting page shows whole seconds, and a paused one still opens a group on zooming', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await setSpeed(page, '1');
+  const tenths = page.locator('.clock b span');
+  await expect(tenths).toBeHidden();
+  await holdClock(page);
+  await expect(tenths).toBeVisible();
+  await run(page, 'kubectl create deployment web --image=nginx --replicas=70');
+  await advanceUntil(page, page.locator('g.owner', { hasText: '70/70' }));
+  const named = page.locator('g.pod text.name');
+  await expect(named).toHaveCount(0);
+  const group = await page.locator('g.group').first().boundingBox();
+  // The pointer stays away, because hovering would also cause a new layout.
+  const wheel = { deltaY: -2000, clientX: group!.x + 30, clientY: group!.y + group!.height / 2 };
+  await page.locator('.picture > svg').dispatchEvent('wheel', wheel);
+  await expect(named).not.toHaveCount(0);
 });

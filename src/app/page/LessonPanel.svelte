@@ -32,7 +32,7 @@
 
   // Begin then has nothing left to download.
   $effect(() => {
-    if (lifecycle.isDemo) void preloadText(FIRST_LESSON);
+    if (lifecycle.isDemo || (isNew && lifecycle.hasStarted)) void preloadText(FIRST_LESSON);
   });
 </script>
 

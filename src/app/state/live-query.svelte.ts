@@ -6,7 +6,6 @@ import { can } from '../route/capabilities.ts';
 import { pageOptions } from '../route/page-options.ts';
 import { offerBugReport } from '../session/bug-report.ts';
 import { lifecycle } from './lifecycle.svelte.ts';
-import { drawLater } from './render-loop.ts';
 import { world } from './world.svelte.ts';
 
 export interface QueryOptions<Subject, Answer> {
@@ -70,7 +69,7 @@ export class LiveQuery<Subject, Answer> {
     $effect(() => {
       if (this.#outdated === 0) return undefined;
       const rest = Math.min(REST_FACTOR * this.#tookMs, MAX_REST_MS);
-      const timer = drawLater(Math.max(intervalMs, rest), () => void this.refresh());
+      const timer = setTimeout(() => void this.refresh(), Math.max(intervalMs, rest));
       return () => clearTimeout(timer);
     });
   }

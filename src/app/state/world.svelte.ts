@@ -26,7 +26,7 @@ import { pageOptions } from '../route/page-options.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
 import { download } from '../ui/download.ts';
 import { showWait } from '../ui/press-feedback.ts';
-import { IDLE_PLAYBACK } from './idle.ts';
+import { ShownPlayback } from './shown-playback.svelte.ts';
 import type { Notice } from '../ui/notice.ts';
 import { offerBugReport } from '../session/bug-report.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
@@ -36,7 +36,7 @@ import { Listeners } from './listeners.ts';
 import { heldInputs } from './sessions/held-inputs.svelte.ts';
 import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
 import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from '../session/traffic.ts';
-import { beforeNextDraw } from './render-loop.ts';
+import { nextDraw } from './render-loop.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 
 /** The ways in which a session changes. `output` is no new work of the learner. */
@@ -47,7 +47,7 @@ export type Picture = UpdateMessage & Pick<Partial<ViewSnapshot>, 'furthestTraff
 
 class ShownWorld {
   readonly model = emptyModel();
-  playback = $state.raw<Playback>(IDLE_PLAYBACK);
+  readonly #playback = new ShownPlayback();
   now = $state(0);
   /** Follows the model's version, at most once a frame. */
   version = $state(0);
@@ -96,6 +96,9 @@ class ShownWorld {
   /** The session's lesson, known before its first update. Undefined in the sandbox. */
   readonly lessonId = $derived(lifecycle.lessonId ?? (can.query ? undefined : this.lesson?.id));
 
+  get playback(): Playback {
+    return this.#playback.current;
+  }
   get terminal(): string {
     return this.#feed.terminal;
   }
@@ -110,8 +113,10 @@ class ShownWorld {
   async attach(director: Director): Promise<void> {
     this.director = director;
     await director.subscribe(
-      (update, playback) =>
-        beforeNextDraw(update.isJump ?? update.reset, () => this.#onUpdate(update, playback)),
+      (update, playback) => {
+        this.#onUpdate(update, playback);
+        return nextDraw(update.isJump ?? update.reset);
+      },
       (crash) => lifecycle.send({ type: 'crash', crash }),
     );
     this.#markConnected();
@@ -193,7 +198,7 @@ class ShownWorld {
     this.traffic = updatedTraffic(this.traffic, update);
     this.furthestTraffic = this.#furthest.take(this.traffic, update.now, playback);
     if (isSeek && !isArrival && !isTakeover) this.resets += 1;
-    this.playback = playback;
+    this.#playback.update(playback);
     this.now = update.now;
     this.version = this.model.version;
     if (update.reset || update.lesson !== undefined) this.lesson = update.lesson;
@@ -297,7 +302,7 @@ class ShownWorld {
 
   /** Undoes the last input, and shows a notice with a Redo button. */
   undo = async (): Promise<void> => {
-    const { playback, now } = this;
+    const [playback, now] = [{ ...this.playback }, this.now];
     if (!playback.canUndo || lifecycle.isDemo || lifecycle.isSettingUp) return;
     const undone = await this.#whenReady((director) => director.undo());
     this.changes.emit('branch');

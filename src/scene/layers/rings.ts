@@ -50,19 +50,16 @@ function drawRing(g: SVGGElement, glyph: PodGlyph): void {
   if (size === 'large') setAttrs(childOf(g, 'text', 'seconds'), { y: 4 });
 }
 
-const STEPS = 60;
-
-/** Updates the rings for the time `now`. Writes to the DOM only when a ring moves by a step. */
+/** Updates the rings for the time `now`. Writes to the DOM only when a ring moves by a pixel. */
 export function updateRings(root: Element, now: number): void {
   for (const g of root.querySelectorAll('g.ring')) {
     const since = Number(g.getAttribute('data-since'));
     const until = Number(g.getAttribute('data-until'));
     const circumference = 2 * Math.PI * Number(g.getAttribute('data-radius'));
     const share = Math.min(1, Math.max(0, (until - now) / Math.max(1, until - since)));
-    const stepped = Math.round(share * STEPS) / STEPS;
     const arc = childOf(g, 'circle', 'left');
     setAttrs(arc, {
-      'stroke-dasharray': `${round(circumference * stepped)} ${round(circumference)}`,
+      'stroke-dasharray': `${Math.ceil(circumference * share)} ${round(circumference)}`,
     });
     const seconds = g.querySelector('text.seconds');
     if (seconds !== null) setText(seconds, secondsLeft(until - now));

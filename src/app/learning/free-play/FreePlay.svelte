@@ -3,7 +3,6 @@
   import { can } from '../../route/capabilities.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { hasColumn } from '../../ui/breakpoints.ts';
-  import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import PanelNarration from '../../workspace/narration/PanelNarration.svelte';
@@ -36,7 +35,7 @@
     void world.now;
     void i18n.language;
     if (world.version === 0) return;
-    timer ??= drawLater(300, () => {
+    timer ??= setTimeout(() => {
       timer = undefined;
       isInPast = world.playback.until - world.now > 1_000;
       // Once the user has seen the past, rewinding is no longer suggested.
@@ -44,7 +43,7 @@
       suggestion = isInPast
         ? { text: world.playback.isServed ? i18n.current.servedPast : messages.current.tryPast }
         : suggestionFor(world.model, { ...i18n.current, ...messages.current }, hasLookedBack);
-    });
+    }, 300);
   });
   $effect(() => () => clearTimeout(timer));
 

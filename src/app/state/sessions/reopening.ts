@@ -72,7 +72,7 @@ export function saveSnapshot(isLeaving: boolean): void {
   const age = savedAt - last.savedAt;
   const isDue = state !== last.state || (until !== last.until && age >= PLAYING_MS);
   if (!isLeaving && !(isDue && age * TIME_SHARE >= last.costMs)) return;
-  const { isKept: _isKept, ...playback } = world.playback;
+  const { isKept: _isKept, isResting: _isResting, ...playback } = world.playback;
   const snapshot: ViewSnapshot = {
     ...parts,
     key,

@@ -25,7 +25,7 @@
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { awaitLongPress } from '../cluster-view/long-press.ts';
   import { versionColours } from '../cluster-view/version-colours.svelte.ts';
-  import { drawLater, isSlow } from '../../state/render-loop.ts';
+  import { isSlow } from '../../state/render-loop.ts';
   import { guide } from '../guide.ts';
   import VisitorOverlay from '../visitor-flows/VisitorOverlay.svelte';
   import ApplicationTree from './ApplicationTree.svelte';
@@ -63,10 +63,10 @@
     const latest = world.version;
     if (world.model.pods.size <= MANY_PODS) version = latest;
     else
-      timer ??= drawLater(CROWD_MS, () => {
+      timer ??= setTimeout(() => {
         timer = undefined;
         version = world.version;
-      });
+      }, CROWD_MS);
   });
 
   $effect(() => {

@@ -5,7 +5,6 @@
   import { enterInspector } from '../layout/focus-areas.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { drawLater } from '../../state/render-loop.ts';
   import { cpuSigns, withCpuSigns } from './cpu-signs.svelte.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
   import { fleetView } from './lazy-fleet.svelte.ts';
@@ -24,7 +23,7 @@
   let list: HTMLElement;
   let at = $state(0);
   let rows = $state.raw<readonly OutlineRow[]>([]);
-  let nextStep: ReturnType<typeof setTimeout> | undefined;
+  let nextStep: number | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   // Update the text at most a few times a second, however fast the simulation runs.
@@ -32,10 +31,13 @@
     void world.version;
     void i18n.language;
     void [setupOverlay.module, fleetView.module, clustersView.module, cpuSigns()];
-    timer ??= drawLater(world.model.pods.size > 60 ? 1_000 : 250, () => {
-      timer = undefined;
-      refresh();
-    });
+    timer ??= setTimeout(
+      () => {
+        timer = undefined;
+        refresh();
+      },
+      world.model.pods.size > 60 ? 1_000 : 250,
+    );
   });
 
   function refresh(): void {
@@ -57,7 +59,7 @@
     const step = approachRows(rows, wanted, isFocused ? Infinity : MANY_ROWS);
     rows = step.rows;
     if (step.isDone) return;
-    nextStep ??= drawLater(0, () => {
+    nextStep ??= requestAnimationFrame(() => {
       nextStep = undefined;
       approach(latest);
     });

@@ -72,7 +72,9 @@
   let composedAt = 0;
   /** The real ms per frame that drawing may take, not counting style, layout and paint. */
   const DRAW_MS = 5;
-  let isBehind = false;
+  /** The real ms that the next draw may take. Undefined when the whole frame is drawn. */
+  let drawBudget = $state<number>();
+  let composing: ReturnType<typeof setTimeout> | undefined;
 
   const now = () => performance.now();
 
@@ -80,7 +82,7 @@
   function signature(): string {
     const { selected, hovered, focused, expanded } = selection;
     const { version, resets } = world;
-    const shot = camera?.transform ?? { x: 0, y: 0, k: 1 };
+    const shot = position;
     const isOpening = shot.k >= OPEN_SCALE * unitOf(width, height, fontSize);
     const lens = isOpening
       ? `${shot.k.toFixed(2)},${Math.round(shot.x / 40)},${Math.round(shot.y / 40)}`
@@ -98,18 +100,14 @@
     return `${i18n.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}|${shows('components')}`;
   }
 
-  function redraw(): void {
-    if (renderer === undefined || width === 0) return;
-    if (isBehind && frame !== undefined) {
-      isBehind = !renderer.draw(frame, DRAW_MS);
-      return;
-    }
+  /** Composes the frame, if it is out of date. It runs in a task of its own, apart from the drawing. */
+  function recompose(): void {
+    clearTimeout(composing);
+    composing = undefined;
+    if (width === 0) return;
     const wanted = signature();
     if (wanted === drawn) return;
-    // With many Pods, single changes cannot be followed, so compose less often.
-    const { size } = world.model.pods;
-    const isCrowd = size > MANY_PODS;
-    if (isCrowd && now() - composedAt < Math.min(CROWD_MS.most, CROWD_MS.least + size / 10)) return;
+    const isCrowd = world.model.pods.size > MANY_PODS;
     composedAt = now();
     drawn = wanted;
     const { x, y, k } = camera?.transform ?? { x: 0, y: 0, k: 1 };
@@ -141,7 +139,8 @@
     clearHoverIfMoved(frame);
     // A picture of the past is drawn whole, or it would mix two times.
     const isWhole = !isPlaced || (lifecycle.isPreviewing && !isCrowd);
-    isBehind = !renderer.draw(frame, isWhole ? Infinity : DRAW_MS);
+    drawBudget = isWhole ? Infinity : DRAW_MS;
+    requestDraw();
     const fit = fitScale();
     camera?.limit(frame.bounds, fit);
     const isOff = !isPlaced || Math.abs((camera?.transform.k ?? fit) - fit) > 0.001;
@@ -172,16 +171,22 @@
 
   function renderFrame(): boolean {
     isSlowDevice = isSlow();
-    // The loop also delivers the other panes' updates, so it runs on while this one is hidden.
     if (width === 0) return false;
-    redraw();
-    if (isBehind || signature() !== drawn) requestDraw();
+    // A new size and a seek cannot wait for another task.
+    if (!isPlaced || (lifecycle.isPreviewing && !hasManyPods)) recompose();
+    if (frame && drawBudget !== undefined) {
+      if (renderer?.draw(frame, drawBudget)) drawBudget = undefined;
+      else requestDraw();
+    }
     return tick();
   }
 
-  // Updates request their own frame. This requests one for the user's and the lesson's changes.
   $effect(() => {
-    if (width > 0 && signature() !== drawn) requestDraw();
+    if (width === 0 || drawBudget !== undefined || signature() === drawn) return;
+    // With many Pods, single changes cannot be followed, so compose less often.
+    const { size } = world.model.pods;
+    const rest = size > MANY_PODS ? Math.min(CROWD_MS.most, CROWD_MS.least + size / 10) : 0;
+    composing ??= setTimeout(recompose, composedAt + rest - now());
   });
 
   function tick(): boolean {
@@ -219,6 +224,7 @@
     const stop = startRenderLoop(renderFrame);
     return () => {
       observer.disconnect();
+      clearTimeout(composing);
       stop();
     };
   });
@@ -227,7 +233,7 @@
     height = host.clientHeight;
     width = height === 0 ? 0 : host.clientWidth;
     isPlaced = false;
-    isBehind = false;
+    drawBudget = undefined;
     drawn = '';
     if (width === 0) return hide();
     fontSize = parseFloat(getComputedStyle(host).fontSize) || BASE_FONT_SIZE;
@@ -504,6 +510,8 @@
     display: block;
   }
   svg {
+    /* On a layer of its own, a change does not paint the background's gradients again. */
+    will-change: transform;
     touch-action: none;
     user-select: none;
     -webkit-user-select: none;

@@ -1,9 +1,10 @@
 /** Blinks the terminal's cursor with a timer. */
 import type { Terminal } from '@xterm/xterm';
-import { drawLater } from '../../state/render-loop.ts';
 
 /** Real ms for which the cursor is visible, and then hidden. */
 const BLINK_MS = 500;
+/** The number of phases after which an unused cursor stays visible, so that the page can rest. */
+const PHASES = 20;
 
 /**
  * Starts blinking and returns a function that stops it. xterm's own endless CSS animation makes the
@@ -22,8 +23,11 @@ export function blinkCursor(host: HTMLElement, terminal: Terminal): () => void {
   const restart = (): void => {
     show();
     if (reducedMotion.matches) return;
-    const blink = (): unknown => own === timer && host.toggleAttribute('data-unseen-cursor');
-    const own = (timer = setInterval(() => drawLater(0, blink), BLINK_MS));
+    let phase = 0;
+    timer = setInterval(() => {
+      if (++phase < PHASES) host.toggleAttribute('data-unseen-cursor');
+      else show();
+    }, BLINK_MS);
   };
   field?.addEventListener('focus', restart);
   field?.addEventListener('blur', show);

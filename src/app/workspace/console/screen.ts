@@ -234,7 +234,8 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
       if (page) return;
       const shown = prefix + text;
       // Typing scrolls to the bottom.
-      if (shown !== '' && shown !== tail) terminal.scrollToBottom();
+      const { viewportY, baseY } = terminal.buffer.active;
+      if (shown !== '' && shown !== tail && viewportY < baseY) terminal.scrollToBottom();
       const wasAtEnd = isAtEnd;
       isAtEnd = cursor === text.length;
       // Place the cursor by rewriting the text before it, since only xterm knows character widths.

@@ -8,7 +8,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { settings } from '../../state/settings.svelte.ts';
-  import { isSlow, drawLater } from '../../state/render-loop.ts';
+  import { isSlow } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { guide } from '../guide.ts';
@@ -40,10 +40,13 @@
     const interval = lifecycle.isScrubbing ? SCRUB_MS : REFRESH_MS;
     // A click on the timeline is shown at once.
     if (lifecycle.isPreviewing && !lifecycle.isScrubbing) refresh();
-    timer ??= drawLater(interval + Math.min(CROWD_MS, world.model.pods.size), () => {
-      timer = undefined;
-      refresh();
-    });
+    timer ??= setTimeout(
+      () => {
+        timer = undefined;
+        refresh();
+      },
+      interval + Math.min(CROWD_MS, world.model.pods.size),
+    );
   });
 
   function refresh(): void {

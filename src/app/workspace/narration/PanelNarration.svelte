@@ -1,11 +1,11 @@
 <script lang="ts">
   /** In free play, the narration takes the rest of the panel. */
   import { hasColumn } from '../../ui/breakpoints.ts';
-  import NarrationList from './NarrationList.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
 </script>
 
 {#if hasColumn()}
-  <div class="below"><NarrationList /></div>
+  <div class="below"><Lazy load={() => import('./NarrationList.svelte')} /></div>
 {/if}
 
 <style>

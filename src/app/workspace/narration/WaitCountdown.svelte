@@ -7,8 +7,11 @@
 
   let { activity, isStacked = false }: { activity: Activity; isStacked?: boolean } = $props();
 
+  /** The bar moves in this many steps, so that most frames need not paint it. */
+  const STEPS = 60;
+
   const left = $derived((activity.dueAt ?? 0) - world.now);
-  const share = $derived(left / ((activity.dueAt ?? 0) - activity.at));
+  const share = $derived(Math.ceil((STEPS * left) / ((activity.dueAt ?? 0) - activity.at)) / STEPS);
 </script>
 
 {#if left > 0}

@@ -33,6 +33,7 @@
   const isSmall = $derived(width < SMALL && !isPresenting);
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
+  const clock = $derived(formatClock(world.now, 1));
   const isBehind = $derived(world.playback.until - world.now > 50);
   const hasTime = $derived(shows('time') || lifecycle.isInPast || hasChart());
   // Others share a served world's present, so explain speed is offered only in its past.
@@ -115,7 +116,11 @@
           </select>
         </label>
         <output class="clock number" aria-live="off" aria-label={i18n.current.simulatedTime}>
-          <b>{formatClock(world.now, 1)}</b>
+          <b>
+            {clock.slice(0, -2)}<span class:resting={world.playback.isResting}>
+              {clock.slice(-2)}
+            </span>
+          </b>
           {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
         </output>
       </div>
@@ -265,6 +270,10 @@
   .clock b {
     font-weight: 600;
     font-size: var(--type-large);
+  }
+  /* The tenths keep their room, so that the seconds do not move. */
+  .resting {
+    visibility: hidden;
   }
   .factor {
     white-space: nowrap;

@@ -9,7 +9,6 @@
   import { LiveQuery } from '../../state/live-query.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { formatClock } from '../../ui/format-time.ts';
-  import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
@@ -24,6 +23,7 @@
   let peekedBranch = $state.raw<Branch | undefined>();
   let previewAt = $state<number | false>(false);
   let hasKeyboardFocus = $state(false);
+  let isHovered = $state(false);
   let isDragging = $state(false);
   /** The time that the pointer or the keys have chosen, until the world is there. */
   let target = $state<number | undefined>();
@@ -72,15 +72,18 @@
     // The scale stays as it is under a dragging pointer.
     if (isDragging) return;
     void [world.now, world.playback, width];
-    timer ??= drawLater(REFRESH_MS + Math.min(400, world.model.ticks.length / 4), () => {
-      timer = undefined;
-      if (isDragging || isGone) return;
-      ({ from, until } = ends());
-      ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
-      // The scale changes under a resting pointer as the timeline grows.
-      const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (preview?.at ?? 0);
-      if (Math.abs(moved) > 500) requestPreview(peekX);
-    });
+    timer ??= setTimeout(
+      () => {
+        timer = undefined;
+        if (isDragging || isGone) return;
+        ({ from, until } = ends());
+        ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
+        // The scale changes under a resting pointer as the timeline grows.
+        const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (preview?.at ?? 0);
+        if (Math.abs(moved) > 500) requestPreview(peekX);
+      },
+      REFRESH_MS + Math.min(400, world.model.ticks.length / 4),
+    );
   });
 
   function ends(): { from: number; until: number } {
@@ -89,7 +92,6 @@
   }
 
   const room = $derived(Math.max(40, width - 2 * PAD));
-  // Each update has a new list, from which the scale and all ticks would be worked out again.
   const others = $derived.by(
     holdWhileScrubbing(() =>
       world.playback.branches
@@ -178,14 +180,17 @@
 
 <div
   class="track"
+  role="presentation"
   class:open={isDragging || hasKeyboardFocus}
   bind:clientWidth={width}
   style:--above="{RULER + lanes * LANE + 2}px"
   onfocusin={({ target }) => (hasKeyboardFocus = (target as Element).matches(':focus-visible'))}
+  onpointerenter={() => (isHovered = true)}
+  onpointerleave={() => (isHovered = false)}
   onfocusout={() => (hasKeyboardFocus = false)}
 >
   <div class="ruler number" class:branched={lanes > 0} aria-hidden="true">
-    {#each marks as at (at)}
+    {#each isHovered || isDragging || hasKeyboardFocus ? marks : [] as at (at)}
       <span style:left="{Math.max(18, PAD + Math.round(scale.toX(at)))}px">{formatClock(at)}</span>
     {/each}
   </div>

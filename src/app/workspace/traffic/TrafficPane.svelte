@@ -4,7 +4,6 @@
   import { sourceOf, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
   import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import { holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
-  import { drawLater } from '../../state/render-loop.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { workspaceParts } from '../parts.ts';
@@ -43,10 +42,10 @@
   // The chart is redrawn a few times a second, and not for each request.
   $effect(() => {
     void [world.now, world.traffic];
-    timer ??= drawLater(REFRESH_MS, () => {
+    timer ??= setTimeout(() => {
       timer = undefined;
       redraws += 1;
-    });
+    }, REFRESH_MS);
   });
   const { shown, whole, now, end } = $derived.by(() => {
     void [redraws, world.resets];

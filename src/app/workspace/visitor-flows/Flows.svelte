@@ -20,7 +20,6 @@
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { drawLater } from '../../state/render-loop.ts';
   import { guide } from '../guide.ts';
   import { workspaceParts } from '../parts.ts';
   import { sendDots } from './dots.ts';
@@ -87,7 +86,7 @@
     const { requests } = world.traffic;
     if (!isPlaying) return untrack(count);
     untrack(() => follow(requests));
-    timer ??= drawLater(COUNT_MS, count);
+    timer ??= setTimeout(count, COUNT_MS);
   });
   onDestroy(() => clearTimeout(timer));
 

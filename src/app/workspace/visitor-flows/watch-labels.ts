@@ -1,6 +1,5 @@
 /** Measures the texts that a view has drawn, whichever layer drew them. */
 import type { Box } from '../../../scene/geometry.ts';
-import { drawLater } from '../../state/render-loop.ts';
 
 /** The least real ms between two measurements. */
 const MEASURE_MS = 150;
@@ -36,7 +35,7 @@ export function watchLabels(root: Element, report: (labels: Box[]) => void): () 
     reported = signature;
   }
   function schedule(): void {
-    timer ??= drawLater(Math.max(0, measuredAt + MEASURE_MS - performance.now()), measure);
+    timer ??= setTimeout(measure, Math.max(0, measuredAt + MEASURE_MS - performance.now()));
   }
   const observer = new MutationObserver(schedule);
   const attributeFilter = ['transform', 'x', 'y'];
