@@ -2,6 +2,7 @@
 import { actionText, type LearnerAction } from '../../src/lesson/course.ts';
 import type { Step } from '../../src/lesson/lesson.ts';
 import { type LessonSource, namesIn, withNames } from '../../src/lesson/read/index.ts';
+import { parseTerminalComment, terminalName } from '../../src/lib/terminal/terminal-name.ts';
 import { pressButton } from '../../src/lib/web/html-form.ts';
 import type { VisitRequest } from '../../src/programs/browser/browser.ts';
 import { parseInterruption } from '../../src/session/interruption.ts';
@@ -89,7 +90,13 @@ async function perform(page: HeldPage, action: LearnerAction): Promise<void> {
 }
 
 export async function runCommand(page: HeldPage, command: string): Promise<void> {
-  const { text, afterMs } = parseInterruption(command);
+  const written = parseTerminalComment(command);
+  const { text, afterMs } = parseInterruption(written.text);
+  // A command in another terminal keeps running.
+  if (written.terminal > 1) {
+    await page.act({ type: 'line', terminal: terminalName(written.terminal), text });
+    return page.advance(readingMs);
+  }
   const { prompts: before = 0 } = page.status;
   await page.act({ type: 'line', terminal, text });
   if (afterMs !== undefined) {

@@ -64,8 +64,9 @@ async function* statesOf(page: Page): AsyncGenerator<string> {
   await part('.big').waitFor();
   yield 'welcome';
   await part('.big').click();
-  await part('.foot .help').click();
-  await page.locator('.pace select').selectOption('5');
+  await page.locator('[data-open=true]').waitFor({ state: 'attached' });
+  await part('.foot .stuck').click();
+  await page.locator('.floating button').first().click();
   yield 'task and hint';
   await solve('kubectl get nodes');
   yield 'solved';
@@ -75,6 +76,7 @@ async function* statesOf(page: Page): AsyncGenerator<string> {
   await part('.head li button').click();
   yield 'earlier step';
   await part('.earlier .big').click();
+  await part('.prediction .option').click();
   await solve('kubectl run web --image=nginx; kubectl get pods');
   await goOn();
   await part('.ask').waitFor();
@@ -87,12 +89,12 @@ async function* statesOf(page: Page): AsyncGenerator<string> {
   await goOn();
   await part('.outcome').waitFor();
   await goOn();
-  await part('.foot .help').waitFor();
+  await part('.foot .stuck').waitFor();
   await solve('kubectl run cache --image=redis');
   await goOn();
   await part('.banner').waitFor();
   yield 'end';
-  await page.locator('a[href="#lessons"]').first().click();
+  await page.evaluate(() => (location.hash = '#lessons'));
   await page.locator('.entry').first().waitFor();
   yield 'lessons';
 }
