@@ -37,6 +37,9 @@ export function drawWithBudget(ms: number, draw: () => void): boolean {
   return !isBehind;
 }
 
+/** Whether this frame's budget has run out. */
+export const isOverBudget = (): boolean => isBehind;
+
 function drawIfChanged<G extends object>(
   element: SVGGElement,
   glyph: G,
@@ -106,6 +109,8 @@ export function joinGlyphs<G extends Keyed>(
   glyphs: readonly G[],
   draw: (element: SVGGElement, glyph: G) => void,
 ): void {
+  // Most layers are empty.
+  if (glyphs.length === 0 && !root.node()?.firstChild) return;
   root
     .selectChildren<SVGGElement, G>(`g.${name}`)
     .data(glyphs, (glyph) => glyph.key)

@@ -21,6 +21,8 @@ export interface SceneModel {
   now: number;
   /** Increases whenever anything but the clock and the flights changes. */
   version: number;
+  /** The version at which something last changed that a view draws. Narration is not drawn. */
+  drawnVersion: number;
   /** The names of the system workloads that a lesson's step is about. */
   revealed?: readonly string[] | undefined;
   readonly machines: Map<string, MachineView>;
@@ -45,6 +47,7 @@ export function emptyModel(): SceneModel {
   return {
     now: 0,
     version: 0,
+    drawnVersion: 0,
     machines: new Map(),
     hollowNodes: new Map(),
     pods: new Map(),
@@ -66,8 +69,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
     revealed?.join() !== model.revealed?.join() ||
     update.reset ||
     update.isJump ||
-    (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
-    (update.hollowNodes ?? update.podChanges ?? update.hasOtherWrites) !== undefined ||
+    (update.cards ?? update.hollowNodes ?? update.podChanges) !== undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
     update.services.length + update.removed.length > 0 ||
     update.ticks.some((tick) => tick.kind === 'input');
@@ -91,7 +93,8 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   if (update.reset || (update.isJump && update.story)) model.story = [];
   if (update.story !== undefined) model.story = mergeSentences(model.story, update);
   model.notSimulated = update.notSimulated ?? (update.reset ? [] : model.notSimulated);
-  if (touched) model.version += 1;
+  if (touched || (update.story ?? update.notSimulated ?? update.hasOtherWrites)) model.version += 1;
+  if (touched) model.drawnVersion = model.version;
   return model;
 }
 

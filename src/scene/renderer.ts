@@ -9,7 +9,7 @@ import type { Box, Point } from './geometry.ts';
 import { layers } from './layers/index.ts';
 import { updateRings } from './layers/rings.ts';
 import type { Layer, LayerRoot } from './layer.ts';
-import { drawWithBudget, setAttrs } from './layer.ts';
+import { drawWithBudget, isOverBudget, setAttrs } from './layer.ts';
 
 export interface Surfaces {
   readonly svg: SVGSVGElement;
@@ -65,7 +65,10 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
   /** The state that was last drawn. Undefined if the frame or the camera has changed since. */
   let shown: AnimationState | undefined;
   surfaces.flights.hidden = true;
-  let hadActors = false;
+  /** The number of layers, from the back, that show the whole frame. */
+  let finished = 0;
+  /** The keys of the actors that are highlighted. Undefined after a draw, which may add elements. */
+  let litActors: string | undefined;
 
   function redrawDots(): void {
     shown = undefined;
@@ -83,11 +86,18 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
       const hadDots = (frame?.dots.length ?? 0) > 0;
       const hadHighlight = frame?.highlighted !== undefined;
       frame = next;
+      if (isOther) finished = 0;
+      litActors = undefined;
       shown = undefined;
       const { layer: extra } = next.annotated ?? {};
       if (extra && !planes.some(({ layer }) => layer === extra)) planes.push(planeOf(extra));
       const isWhole = drawWithBudget(ms, () => {
-        for (const { layer, plane } of planes) layer.draw(plane, next);
+        for (const { layer, plane } of planes.slice(finished)) {
+          // A new frame joins every layer, so that nothing stays of a removed object.
+          if (isOverBudget() && !isOther) return;
+          layer.draw(plane, next);
+          if (!isOverBudget()) finished += 1;
+        }
       });
       if (hadHighlight || next.highlighted) markPods(surfaces.svg, next.highlighted);
       if (isOther && (hadDots || next.dots.length > 0)) redrawDots();
@@ -98,8 +108,8 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
       shown = state;
       updateRings(surfaces.svg, state.now);
       const actors = actorsIn(frame, state.isActing);
-      if (actors.length > 0 || hadActors) highlight(surfaces.svg, actors);
-      hadActors = actors.length > 0;
+      if (actors.join() !== litActors) highlight(surfaces.svg, actors);
+      litActors = actors.join();
       paintFlights?.(frame, { ...size, ratio, camera, palette }, state);
       return true;
     },

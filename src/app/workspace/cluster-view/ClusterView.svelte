@@ -70,18 +70,19 @@
   /** The state, besides the model and the size, that the last layout was chosen for. */
   let lastContext = '';
   let composedAt = 0;
-  /** The real ms per frame that drawing may take, not counting style, layout and paint. */
-  const DRAW_MS = 5;
+  /** The real ms per frame that drawing may take. Where painting is slow, fewer and larger frames cost less. */
+  const DRAW_MS = { quick: 5, slow: 20 };
   /** The real ms that the next draw may take. Undefined when the whole frame is drawn. */
   let drawBudget = $state<number>();
   let composing: ReturnType<typeof setTimeout> | undefined;
 
+  const version = $derived((void world.version, world.model.drawnVersion));
   const now = () => performance.now();
 
   /** Returns a string that changes whenever the frame must be composed again. */
   function signature(): string {
     const { selected, hovered, focused, expanded } = selection;
-    const { version, resets } = world;
+    const { resets } = world;
     const shot = position;
     const isOpening = shot.k >= OPEN_SCALE * unitOf(width, height, fontSize);
     const lens = isOpening
@@ -139,7 +140,7 @@
     clearHoverIfMoved(frame);
     // A picture of the past is drawn whole, or it would mix two times.
     const isWhole = !isPlaced || (lifecycle.isPreviewing && !isCrowd);
-    drawBudget = isWhole ? Infinity : DRAW_MS;
+    drawBudget = isWhole ? Infinity : DRAW_MS[isSlow() ? 'slow' : 'quick'];
     requestDraw();
     const fit = fitScale();
     camera?.limit(frame.bounds, fit);
