@@ -61,8 +61,8 @@ export function appServer(root: string, { live, token, host, tls }: AppOptions):
       return redirect(out, [`kubarium=${token}; HttpOnly; SameSite=Lax; Path=/`]);
     }
     if (!isAllowed(message)) return plain(out, 403, 'open the address that kubarium serve printed');
-    const isPage = url.pathname === '/' || url.pathname === '/index.html';
-    if (isPage && !url.searchParams.has('served')) return redirect(out, []);
+    // Not `/index.html`: a lesson runs there, in a cluster of its own.
+    if (url.pathname === '/' && !url.searchParams.has('served')) return redirect(out, []);
     if (url.pathname === '/sw.js') return script(out, unregisteringWorker);
     void sendFile(root, url.href, out);
   });
