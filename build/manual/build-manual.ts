@@ -135,7 +135,7 @@ function searchEntriesOf(
   return own.map(({ anchors, title, text }, index) => ({
     address: index === 0 ? source.name : `${source.name}#${anchors[0]}`,
     page: label ?? sections[0]?.title ?? '',
-    title,
+    title: source.language === language ? title : (label ?? title),
     text: text.replaceAll(/\s+/g, ' ').trim(),
     tag: languages[source.language].tag,
     isForUsers: source.name === homePage || source.file.startsWith('docs/'),

@@ -142,3 +142,7 @@ test.each([
 test('a search for signs alone finds nothing', () => {
   expect(searches.en('(*\\').results).toEqual([]);
 });
+
+test('an untranslated page is the first result for its Chinese name', () => {
+  expect(searches.zh('简化之处').results[0].address).toBe('simplified.html');
+});
