@@ -15,6 +15,9 @@ export function collectErrors(page: Page): string[] {
   page.on('console', (message) => {
     if (message.text() === 'Service Worker registration blocked by Playwright') return;
     if (busyComputerWarning.test(message.text())) return;
+    // The page asks the server for this file, and does without it when offline.
+    if (/DISCONNECTED .*\/bug-reports\.json$/.test(`${message.text()} ${message.location().url}`))
+      return;
     if (['error', 'warning'].includes(message.type())) errors.push(message.text());
   });
   page.on('pageerror', (error) => errors.push(error.message));

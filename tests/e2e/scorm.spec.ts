@@ -160,7 +160,7 @@ test('a lesson continues from the data that a platform stored for 63f09cf5', asy
   await expect(lesson.locator('.reader li.here')).toContainText('Step 3');
   await expect(lesson.locator('.reader li.solved')).toHaveCount(2);
   // That release stored the learner's work under this profile.
-  await expect(lesson.owner()).toHaveAttribute('src', /profile=scorm-ada#/);
+  await expect(lesson.owner()).toHaveAttribute('src', /profile=scorm-ada&resume=#/);
   await expect(
     lesson.locator('[data-tree]', { hasText: /^\s*Pod web-nginx.*1\/1 Running/ }),
   ).toHaveCount(3);
