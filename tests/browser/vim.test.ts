@@ -11,6 +11,7 @@ const sheet = document.body.appendChild(document.createElement('div'));
 const status = document.body.appendChild(document.createElement('div'));
 sheet.style.cssText = 'width: 600px; height: 200px';
 const editor = monaco.editor.create(sheet, {
+  editContext: false,
   minimap: { enabled: false },
   stickyScroll: { enabled: false },
   links: false,
