@@ -56,7 +56,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   await expect(page).toHaveURL(/#lesson=what-is-kubernetes$/);
 
   await page.getByLabel('Your name').fill('Mei <b>');
-  const sheet = page.getByRole('dialog').getByRole('article');
+  const sheet = page.getByRole('dialog').locator('article');
   await expect(sheet).toContainText(/Mei <b>.*Kubernetes.*4 of 4 steps.*20\d\d/s);
   await page.emulateMedia({ media: 'print' });
   await expect(sheet).toBeVisible();
@@ -79,7 +79,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   const notice = review.locator('.notice');
   await expect(notice).toContainText('Verified: Mei <b> solved 4 of 4 steps.');
   await notice.getByRole('button', { name: 'View certificate' }).click();
-  await expect(review.getByRole('article')).toContainText('Mei <b>');
+  await expect(review.locator('article')).toContainText('Mei <b>');
   expect(errors).toEqual([]);
 });
 
