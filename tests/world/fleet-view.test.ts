@@ -83,15 +83,19 @@ describe('a fleet on the page', () => {
       expect(changed[part]).toEqual(whole[part]);
   });
 
-  it('sends nothing while paused, and about ten updates a second at rest', async () => {
+  it('sends nothing while paused, then ten updates a second, and one a second at rest', async () => {
     const paused = harness.updates.length;
     await harness.pass(1_000);
     expect(harness.updates.length).toBe(paused);
     await director.setPace(1);
     await director.play();
+    await harness.pass(3_000);
+    const playing = harness.updates.length;
+    expect(playing - paused).toBeGreaterThan(27);
+    expect(playing - paused).toBeLessThan(60);
     await harness.pass(5_000);
-    expect(harness.updates.length - paused).toBeGreaterThan(45);
-    expect(harness.updates.length - paused).toBeLessThan(100);
+    expect(harness.updates.length - playing).toBeGreaterThanOrEqual(5);
+    expect(harness.updates.length - playing).toBeLessThan(15);
   });
 
   it.each([
