@@ -8,6 +8,7 @@ import {
   run,
   setSpeed,
   smallestFontSize,
+  waitForAnimations,
 } from './page.ts';
 
 test.use({ reducedMotion: 'no-preference' });
@@ -116,6 +117,7 @@ test('a resting page shows whole seconds, and a paused one still opens a group o
   await advanceUntil(page, page.locator('g.owner', { hasText: '70/70' }));
   const named = page.locator('g.pod text.name');
   await expect(named).toHaveCount(0);
+  await waitForAnimations(page);
   const group = await page.locator('g.group').first().boundingBox();
   // The pointer stays away, because hovering would also cause a new layout.
   const wheel = { deltaY: -2000, clientX: group!.x + 30, clientY: group!.y + group!.height / 2 };

@@ -79,7 +79,7 @@
   const version = $derived((void world.version, world.model.drawnVersion));
   const now = () => performance.now();
 
-  /** Returns a string that changes whenever the frame must be composed again. */
+  /** Returns a string that changes whenever the frame must be composed again. All its parts must be reactive. */
   function signature(): string {
     const { selected, hovered, focused, expanded } = selection;
     const { resets } = world;
@@ -94,7 +94,6 @@
       focused,
       ...expanded,
       ...cued.keys,
-      annotated.version,
       ...cpuSigns(),
       JSON.stringify(versionColours()),
     ].join();
@@ -247,6 +246,11 @@
     void [settings.theme, settings.isMotionReduced];
     renderer?.restyle();
     requestDraw();
+  });
+
+  $effect(() => {
+    void annotated.annotation;
+    drawn = '';
   });
 
   // The demo has another font size.

@@ -4,7 +4,6 @@
   import { schedulingAnnotation } from '../../../scene/scheduling/node-panels.ts';
   import type { SchedulingData } from '../../../worker/protocol.ts';
   import { annotated } from '../cluster-view/cued.svelte.ts';
-  import { requestDraw } from '../../state/render-loop.ts';
   import type { DrawingProps } from './definition.ts';
   import { messages } from './messages.ts';
   import PodName from './PodName.svelte';
@@ -44,13 +43,7 @@
         verdict: verdictOf,
       }),
     );
-    annotated.version += 1;
-    requestDraw();
-    return () => {
-      annotated.annotation = undefined;
-      annotated.version += 1;
-      requestDraw();
-    };
+    return () => (annotated.annotation = undefined);
   });
 </script>
 

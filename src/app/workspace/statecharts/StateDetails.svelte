@@ -31,7 +31,9 @@
       {cause.name} <code>{event}</code> → <b>{words.state(to).name}</b>
       {#if dueAt !== undefined}
         <span class="number">
-          {messages.current.dueIn((Math.max(0, dueAt - world.now) / 1000).toFixed(1))}
+          {messages.current.dueIn(
+            (Math.max(0, dueAt - world.now) / 1000).toFixed(world.playback.isResting ? 0 : 1),
+          )}
         </span>
       {/if}
       <p>{cause.about}</p>

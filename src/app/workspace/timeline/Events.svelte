@@ -11,7 +11,7 @@
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   $effect(() => {
-    void world.now;
+    void [world.now, world.version];
     timer ??= setTimeout(() => {
       timer = undefined;
       ticks = world.model.ticks.slice(-SHOWN_MAX).toReversed();

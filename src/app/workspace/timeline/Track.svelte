@@ -71,7 +71,7 @@
   $effect(() => {
     // The scale stays as it is under a dragging pointer.
     if (isDragging) return;
-    void [world.now, world.playback, width];
+    void [world.now, world.version, world.playback.until, width];
     timer ??= setTimeout(
       () => {
         timer = undefined;
