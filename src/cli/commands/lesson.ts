@@ -279,13 +279,18 @@ function printVerdict(
       console.log(`    with lesson preview: ${linkOf(id, problem, port)}`);
   }
   const attempts =
-    step === undefined || isPractice(id) ? `${rejects} rejects` : `the rejects of step "${step}"`;
+    step === undefined || isPractice(id)
+      ? counted(rejects, 'reject')
+      : `the rejects of step "${step}"`;
   const proofs = isIncident(id)
     ? 'healthy before, hurts visitors, does not heal, is repaired'
-    : `${solutions} solutions, ${attempts}`;
+    : `${counted(solutions, 'solution')}, ${attempts}`;
   const proven = id.startsWith('exams/') ? 'works' : `works: ${proofs}`;
   console.log(`${id} ${problems.length === 0 ? proven : 'does not work'}, ${seconds.toFixed(1)} s`);
 }
+
+const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 function contents(folder: string): FolderContents {
   try {
