@@ -132,7 +132,7 @@ export const messages: PageMessages = {
     components: '图中的集群组件',
     time: '时间轴、时钟和速度',
     terminals: '更多终端',
-    layout: '缩放和最大化窗格',
+    layout: '缩放和最大化面板',
     sharing: '分享、演示和交作业',
   },
   undo: '撤销',
@@ -246,7 +246,7 @@ export const messages: PageMessages = {
   commandLine: '命令',
   run: '运行',
   consoleLog: '控制台输出',
-  pressF6: '按 F6 可以在课程、控制台和其他窗格之间切换。',
+  pressF6: '按 F6 可以在课程、控制台和其他面板之间切换。',
   consoleKeys: '在控制台里，Tab 键用于补全命令。要离开控制台，请按 F6，或先按 Ctrl+M 再按 Tab。',
   notInThisStep: (command) => `没有执行：这一步不能用“${command}”。`,
   pasteTooLarge: (size) =>
