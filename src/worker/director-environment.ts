@@ -9,10 +9,10 @@ export interface DirectorEnvironment {
   /** Real ms, for pacing only. */
   now(): number;
   /**
-   * Calls `callback` about every `ms`, until the returned function is called. While `callback`
-   * returns true, it has little to do, and the host may call it less often.
+   * Calls `callback` about every `ms`, until the returned function is called. If `callback` has
+   * little to do, it returns a longer interval, which the host may use.
    */
-  every(ms: number, callback: () => unknown): () => void;
+  every(ms: number, callback: () => number | void): () => void;
   /** Yields to the event loop, so that pending messages are handled. */
   yieldToEvents(): Promise<void>;
   /** The computer's number of CPU cores. */

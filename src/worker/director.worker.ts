@@ -9,7 +9,6 @@ import { SessionDirector } from './director.ts';
 import { inputMonitor } from './engine.ts';
 import { downloadMonitor, prefetchIfLikely } from './node-assets.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
-import { restMs } from './playback/time-budgets.ts';
 import type { Director } from './protocol.ts';
 import { tasks } from './tasks.ts';
 import { createMarker } from './sessions/marker.ts';
@@ -54,8 +53,8 @@ async function startShard(): Promise<ShardHandle> {
   };
 }
 
-/** Calls `callback` every `ms`, or every `restMs` while it returns true and the page only polls. */
-function every(ms: number, callback: () => unknown): () => void {
+/** Calls `callback` every `ms`, or at the interval that it returns while the page only polls. */
+function every(ms: number, callback: () => number | void): () => void {
   let timer: ReturnType<typeof setInterval> | undefined;
   let interval = 0;
   const useInterval = (wanted: number): void => {
@@ -63,7 +62,7 @@ function every(ms: number, callback: () => unknown): () => void {
     clearInterval(timer);
     timer = setInterval(tick, (interval = wanted));
   };
-  const tick = (): void => useInterval(callback() ? restMs : ms);
+  const tick = (): void => useInterval(callback() ?? ms);
   const wake = ({ data }: MessageEvent): void => {
     if (!/^(stats|help|cpuShortages|diagnose|diagnoseAddress)$/.test(data.path)) useInterval(ms);
   };

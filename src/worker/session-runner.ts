@@ -9,7 +9,7 @@ import type { PreparedLesson } from './playback/prepared-lesson.ts';
 import { Replayer } from './playback/replayer.ts';
 import { enterScriptedInputs } from './playback/scripted-inputs.ts';
 import { Seek } from './playback/seek.ts';
-import { frameMs, quietMs } from './playback/time-budgets.ts';
+import { frameMs, pausedMs, quietMs, restMs } from './playback/time-budgets.ts';
 import type { Timeline } from './playback/timeline.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import type { CrashReport, Lesson, UpdateListener, Playback, ViewUpdate } from './protocol.ts';
@@ -143,8 +143,8 @@ export class SessionRunner {
     return this.host.engine;
   }
 
-  /** Plays and publishes one frame. Returns true if the next one can wait. */
-  private tick(): boolean {
+  /** Plays and publishes one frame. Returns the real ms for which the next one can wait. */
+  private tick(): number {
     const real = this.environment.now();
     const passed = Math.min(150, real - this.lastReal);
     this.lastReal = real;
@@ -152,10 +152,10 @@ export class SessionRunner {
       this.advance(passed, real);
     this.seeking.resume(real);
     this.publish(real);
-    if (this.prepared?.isBusy && !this.player.isHeld) return false;
-    return (
-      this.publisher.isQuiet(real) && !this.replayer.checkpoints.isBusy && !this.seeking.isRunning
-    );
+    if (this.prepared?.isBusy && !this.player.isHeld) return frameMs;
+    const isBusy = this.replayer.checkpoints.isBusy || this.seeking.isRunning;
+    if (isBusy || !this.publisher.isQuiet(real)) return frameMs;
+    return this.player.isPlaying ? restMs : pausedMs;
   }
 
   private publish(real: number): void {

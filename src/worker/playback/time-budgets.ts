@@ -5,6 +5,8 @@ export const frameMs = 16;
 export const budgetMs = 11;
 /** Real ms between two updates while nothing but the clock changes. */
 export const restMs = 96;
+/** Real ms between two frames of a paused world. A command from the page ends the wait. */
+export const pausedMs = 2_000;
 /**
  * Real ms of checkpoint work per frame, done only if the rest of the frame took under `quietMs`.
  */
