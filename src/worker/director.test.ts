@@ -31,6 +31,26 @@ describe('the director', () => {
     expect(session.inputs.at(-1)?.at).toBeGreaterThan(session.lesson?.moves[0]?.at);
   });
 
+  it('leaves a newer session alone when it overtakes a lesson that is still opening', async () => {
+    const first = await opened(10);
+    await first.playTo(first.now + 5_000);
+    const session = { ...(await first.director.export()), at: first.now - 2_000 };
+    const lesson = {
+      ...{ id: 'shop', minutes: 1, world: { name: 'three-nodes', seed: 2 }, names: {} },
+      setup: { apply: [] },
+      steps: [{ id: 'first', goals: [], hints: [] }],
+    };
+    const harness = new DirectorHarness();
+    await Promise.all([
+      harness.director.open({ lesson, requestId: 1 }),
+      harness.director.open({ session, requestId: 2 }),
+    ]);
+    await harness.pass(500);
+    expect(harness.playback).toMatchObject({ requestId: 2, isPlaying: false });
+    expect(harness.now).toBe(session.at);
+    expect((await harness.director.export()).lesson).toBeUndefined();
+  });
+
   it('opens a world at its opening time, plays, pauses and acts', async () => {
     const harness = await opened(10);
     expect(harness.updates[0]).toMatchObject({ reset: true });

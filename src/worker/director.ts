@@ -82,6 +82,7 @@ export class SessionDirector extends DirectorQueries implements Director {
     const { lesson } = opening;
     const prepared = runner.prepared?.matches(opening) ? runner.prepared : undefined;
     runner.open(requested.timeline, lesson, checkpointsFor(definition.machines));
+    runner.requestId = opening.requestId;
     this.worldDifferences = requested.worldDifferences;
     const { current } = runner.timeline;
     const { inputs } = current;

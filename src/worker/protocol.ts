@@ -104,6 +104,8 @@ export interface UndoneInput {
 
 /** Sent with each update. */
 export interface Playback {
+  /** The id of the request that opened the session. */
+  readonly requestId?: number;
   /** The name of the session's world. Absent until one is open. */
   readonly world?: string;
   readonly isPlaying: boolean;
@@ -164,6 +166,8 @@ export interface CrashReport {
 // ── The director's API (through Comlink) ──────────────────────────────────────────────────────
 
 export interface OpenRequest {
+  /** Comes back in `Playback`, so that the page can tell this session's updates from an earlier one's. */
+  readonly requestId?: number;
   readonly session?: SessionFile;
   readonly world?: string;
   readonly seed?: number;

@@ -38,6 +38,7 @@ export class SessionRunner {
   /** The lesson that is set up in idle time. */
   prepared: PreparedLesson | undefined;
   isCrashed = false;
+  requestId: number | undefined;
   private seekTarget = 0;
   private lastReal = 0;
   private crashed: ((crash: CrashReport) => void) | undefined;
@@ -208,6 +209,7 @@ export class SessionRunner {
 
   private get playback(): Playback {
     return {
+      ...(this.requestId !== undefined && { requestId: this.requestId }),
       ...this.player.status,
       ...this.timeline.playbackAt(this.now ?? 0),
       isSeeking: this.seeking.isRunning,

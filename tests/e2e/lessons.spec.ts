@@ -1,6 +1,6 @@
 /** Lessons in the page: their buttons, quizzes, end and certificates. tests/lessons plays all of them. */
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import {
   answerQuestions,
   atStep,
@@ -21,15 +21,8 @@ import {
   run,
   startCommand,
   untilFinished,
+  importFile,
 } from './page.ts';
-
-async function importFile(page: Page, text: string): Promise<void> {
-  await page.getByRole('button', { name: 'Session', exact: true }).click();
-  const chooser = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: 'Import a file' }).click();
-  const file = { name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(text) };
-  await (await chooser).setFiles(file);
-}
 
 test('a finished lesson has a certificate that is printed, saved and verified; it can be restarted', async ({
   page,

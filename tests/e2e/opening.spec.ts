@@ -15,6 +15,7 @@ import {
   advanceUntil,
   collectErrors,
   holdClock,
+  importFile,
   reloadHeld,
   run,
   storeText,
@@ -196,6 +197,24 @@ test('Begin shows the first step before the worker has loaded, and a newer choic
   expect(await storeText(page)).toContain('"prediction":"what-is-created"');
   await expect(inPanel(page, '.guess')).toContainText('You guessed');
   expect(await consoleText(page)).not.toMatch(/stray|AlreadyExists/);
+  expect(errors).toEqual([]);
+});
+
+test('a refused file returns to the lesson that it overtook', async ({ page }) => {
+  const errors = collectErrors(page);
+  const session = JSON.parse(readFileSync('tests/sessions/37c7164/jobs.json', 'utf8'));
+  const release = await hold(page, /director\.worker/);
+  const task = inPanel(page, '.task');
+  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await expect(task).toContainText('A busy website');
+  await importFile(page, JSON.stringify({ ...session, world: 'atlantis' }));
+  await expect(task).toHaveCount(0);
+  release();
+  await expect(page.getByText('There is no cluster setup called')).toBeVisible();
+  await atStep(page, 0);
+  await run(page, 'kubectl get nodes');
+  await finishStep(page);
+  await waitUntilStored(page, 'run-a-container');
   expect(errors).toEqual([]);
 });
 

@@ -169,6 +169,14 @@ export async function run(page: Page, command: string): Promise<void> {
   await untilFinished(page, () => startCommand(page, command), command.split('\n').length);
 }
 
+export async function importFile(page: Page, text: string): Promise<void> {
+  await page.getByRole('button', { name: 'Session', exact: true }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Import a file' }).click();
+  const file = { name: 'saved.json', mimeType: 'application/json', buffer: Buffer.from(text) };
+  await (await chooser).setFiles(file);
+}
+
 /** Chooses a speed on the timeline. Simulated time follows the wall clock from then on. */
 export async function setSpeed(page: Page, speed: string): Promise<void> {
   await page.getByLabel('Speed').selectOption(speed);

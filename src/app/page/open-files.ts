@@ -81,7 +81,10 @@ export async function openSessionText(text: string, file: string): Promise<void>
 
 async function openSession(session: SessionFile): Promise<void> {
   closeNotice();
-  if (!(await importSession(session))) return;
+  await importSession(session, 'file', () => void reportImport(session));
+}
+
+async function reportImport(session: SessionFile): Promise<void> {
   // A notice about differences from the saved session takes priority.
   if (currentNotice() === undefined)
     showNotice({ text: i18n.current.sessionImported, kind: 'good' });

@@ -10,6 +10,8 @@ export interface SessionIdentity {
   readonly owner: 'learner' | 'demo' | 'foreign';
   /** Whether it had no history to replay. */
   readonly isNew: boolean;
+  /** The id of the request that opens it. */
+  readonly requestId?: number;
 }
 
 /** A stored session that is being replayed, and what is shown of it meanwhile. */

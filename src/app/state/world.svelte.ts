@@ -175,11 +175,8 @@ class ShownWorld {
     // This update is still of the session before.
     if (this.#showsPicture && !update.reset) return;
     this.#showsPicture = false;
-    const isOvertaken =
-      can.openSessions &&
-      lifecycle.isOpening &&
-      update.reset &&
-      update.lesson?.id !== lifecycle.lessonId;
+    const isEarlier = (playback.requestId ?? Infinity) < (lifecycle.session.requestId ?? 0);
+    const isOvertaken = lifecycle.isOpening && update.reset && isEarlier;
     const isFirst = lifecycle.isOpening && update.reset && !isOvertaken;
     const snapshot = isFirst ? lifecycle.snapshot : undefined;
     if (isFirst) this.#forgetFuture(snapshot && { ...snapshot, playback });

@@ -115,6 +115,11 @@ export const actions: Readonly<Record<string, Action>> = {
   forward: { weight: 1, run: navigation.goForward },
   reload: { weight: 3, run: navigation.reload },
   chapter: { weight: 1, variants: ['copy', 'copy', 'cancel'], run: addChapter },
+  'change-mind': {
+    weight: 2,
+    variants: ['back', navigation.firstLesson],
+    run: navigation.changeMind,
+  },
   // Every sequence also ends with this one, which is the most expensive.
   copy: { weight: 0, run: compareWithCopy },
 };

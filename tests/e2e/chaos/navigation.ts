@@ -8,6 +8,7 @@ import { runCommand } from './typing.ts';
 import { isShown, type User } from './user.ts';
 import { readWorld, waitForTurn } from './world.ts';
 
+declare const kubarium: { readonly world: { readonly lessonId: string | undefined } };
 declare const navigation: { readonly canGoBack: boolean; readonly canGoForward: boolean };
 
 export const firstLesson = 'what-is-kubernetes';
@@ -72,8 +73,22 @@ export async function closeCatalogue(user: User): Promise<void> {
   await arrive(user);
 }
 
+const addressOf = ({ page }: User, id: string): string => new URL(`#lesson=${id}`, page.url()).href;
+
 export async function goToLesson(user: User, id: string): Promise<void> {
-  await leave(user, () => user.page.goto(new URL(`#lesson=${id}`, user.page.url()).href));
+  await leave(user, () => user.page.goto(addressOf(user, id)));
+}
+
+/** Chooses a lesson, and goes back or to another one without waiting for its cluster. */
+export async function changeMind(user: User, next: string): Promise<void> {
+  const { page } = user;
+  const { lessonId } = await readWorld(page);
+  const abandoned = lessonId === 'nobody-lives-here' ? 'your-first-pod' : 'nobody-lives-here';
+  await leave(user, async () => {
+    await page.goto(addressOf(user, abandoned));
+    await page.waitForFunction((id) => kubarium.world.lessonId === id, abandoned);
+    await (next === 'back' ? page.goBack() : page.goto(addressOf(user, next)));
+  });
 }
 
 export async function goToSandbox(user: User): Promise<void> {

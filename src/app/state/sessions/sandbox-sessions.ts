@@ -52,11 +52,12 @@ export async function openFresh(
   previous = keeper.slot,
 ): Promise<boolean> {
   if (start !== undefined || lifecycle.isDemo) settings.hasLookedAround = true;
-  if (!(await replaceSession(() => switchSession({ world: name, ...(start && { start }) }))))
-    return false;
-  if (previous?.stored && isSandboxKey(previous.key) && hasWork(previous.stored.session)) {
-    const action = { text: i18n.current.reopenPrevious, run: () => void openStored(previous.key) };
-    showNotice({ text: i18n.current.sessionBegun, kind: 'good', action, closesOnInput: true });
-  }
-  return true;
+  const onOpen = (): void => offerToReopen(previous);
+  return replaceSession(() => switchSession({ world: name, ...(start && { start }) }, { onOpen }));
+}
+
+function offerToReopen(slot: SessionSlot | undefined): void {
+  if (!slot?.stored || !isSandboxKey(slot.key) || !hasWork(slot.stored.session)) return;
+  const action = { text: i18n.current.reopenPrevious, run: () => void openStored(slot.key) };
+  showNotice({ text: i18n.current.sessionBegun, kind: 'good', action, closesOnInput: true });
 }

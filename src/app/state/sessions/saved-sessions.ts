@@ -41,12 +41,13 @@ async function replay(
 export async function openInSlot(
   session: SessionFile,
   slot: SessionSlot | undefined,
+  onOpen?: () => void,
 ): Promise<SessionProblem | undefined> {
   const id = lessonOf(session);
-  if (id === undefined) return switchSession({ session }, { slot });
+  if (id === undefined) return switchSession({ session }, { slot, onOpen });
   const found = await sessionParts.current.fetchLesson(id);
   return found
-    ? switchSession({ session, lesson: found.lesson }, { slot })
+    ? switchSession({ session, lesson: found.lesson }, { slot, onOpen })
     : missingLessonProblem(id);
 }
 
@@ -60,19 +61,18 @@ export const openStored = (key: string): Promise<boolean> =>
 /** Opens the session of a file or a link. The previous one stays stored. */
 export const importSession = (
   session: SessionFile | SessionProblem,
-  source: 'file' | 'link' = 'file',
+  source: 'file' | 'link',
+  onOpen: () => void,
 ): Promise<boolean> =>
   replaceSession(
     async () =>
       isRefusal(session)
         ? session
-        : openInSlot(session, can.save ? await slotForImport(session) : newSlot()),
+        : openInSlot(session, can.save ? await slotForImport(session) : newSlot(), onOpen),
     source,
   );
 
 export async function openShareLink(fragment: string): Promise<boolean> {
   const { fromFragment } = await import('../../session/share.ts');
-  const isOpened = await importSession(fromFragment(fragment), 'link');
-  if (isOpened) world.play();
-  return isOpened;
+  return importSession(fromFragment(fragment), 'link', world.play);
 }

@@ -26,6 +26,8 @@ interface SwitchOptions {
   readonly resumption?: Resumption;
   /** The speed and the breakpoints with which the last page left the session. */
   readonly left?: PlaybackPosition | undefined;
+  /** Called when the session is open, unless a newer request has overtaken it. */
+  readonly onOpen?: (() => void) | undefined;
 }
 
 /** Counts the requests, so that one that a newer one has overtaken changes nothing. */
@@ -62,13 +64,13 @@ async function runSwitch(
   options: SwitchOptions,
   previous = { session: lifecycle.session, slot: keeper.slot },
 ): Promise<SessionProblem | undefined> {
-  const turn = (requests += 1);
-  const isCurrent = (): boolean => turn === requests;
+  const requestId = (requests += 1);
+  const isCurrent = (): boolean => requestId === requests;
   const repeatOvertaken = repeatUnanswered;
   repeatUnanswered = () => runSwitch(request, options, previous);
   const file = request.session as SessionFile | undefined;
   begin(request, options);
-  const refusal = await saver.suspendDuring(askDirector(request, isCurrent));
+  const refusal = await saver.suspendDuring(askDirector({ ...request, requestId }, isCurrent));
   // After a refusal, the caller would open something else in place of the newer session.
   if (!isCurrent()) return undefined;
   repeatUnanswered = undefined;
@@ -91,7 +93,9 @@ async function runSwitch(
   lifecycle.send({ type: 'resume' });
   if (lifecycle.hasStarted || !refusal) void heldInputs.release((input) => world.act(input));
   const differences = file && (await world.director?.differences());
-  if (isCurrent()) saver.reportDifferences(differences);
+  if (!isCurrent()) return refusal;
+  saver.reportDifferences(differences);
+  if (refusal === undefined) options.onOpen?.();
   return refusal;
 }
 
@@ -102,6 +106,7 @@ const identityOf = (
   lessonId: lesson?.id ?? lessonOf(session),
   owner,
   isNew: session === undefined,
+  requestId: requests,
 });
 
 /** Leaves the open session, and shows what is known of the next. */
