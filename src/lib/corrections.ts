@@ -31,7 +31,6 @@ export const corrections = {
   versionedBinaries: '1.0.0',
   /** Containers share their machine's CPUs, a limit slows all work, and a tmpfs counts as memory. */
   resourceModel: '1.1.0',
-  /** The chart of `helm create` has Helm's test Pod and default route. */
   /** The chart of `helm create` has Helm's test Pod, default route and unquoted Pod labels. */
   helmCreateObjects: '1.1.0',
   /** Servers stop as the real ones do. See `Program.earlierOnSigterm`. */
