@@ -62,8 +62,12 @@ test("an invalid link shows a notice and keeps the user's session", async ({ pag
   }
 });
 
-test('language and theme change without touching anything else', async ({ page }) => {
+test('a change of language translates the notes in the console, and keeps the typed line', async ({
+  page,
+}) => {
   await openHeld(page);
+  await run(page, 'touch a; ln a b');
+  await expect.poll(() => consoleText(page)).toContain('makes a copy');
   await consoleField(page).focus();
   await page.keyboard.type('kubectl get no');
   await page.getByRole('button', { name: '切换到简体中文' }).click();
@@ -71,6 +75,7 @@ test('language and theme change without touching anything else', async ({ page }
   await page.getByRole('button', { name: '浅色主题' }).click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'chart');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  await expect.poll(() => consoleText(page)).toContain('创建的是副本');
   await expect.poll(() => consoleText(page)).toContain('kubectl get no');
   // The URL asked for English, but the user's later choice is the one that is stored.
   await page.goto('./');

@@ -64,6 +64,12 @@
     if (!lifecycle.isScrubbing && isCut) untrack(() => read(terminal.feed.transcript));
   });
 
+  // Kubarium's notes are translated as they are read.
+  $effect(() => {
+    void i18n.language;
+    untrack(() => read(terminal.feed.transcript));
+  });
+
   function read(transcript: string): void {
     isCut = lifecycle.isScrubbing;
     const output = withLinkedNotes(isCut ? lastLines(transcript, LINES_SCRUBBED) : transcript);

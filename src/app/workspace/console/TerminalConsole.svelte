@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The console as a terminal. It is loaded right after the first render. */
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
@@ -101,6 +102,11 @@
   $effect(() => {
     void settings.theme;
     screen?.restyle();
+  });
+  // Kubarium's notes are translated as they are written.
+  $effect(() => {
+    void i18n.language;
+    untrack(() => terminal.view?.paging?.rewrite(terminal.feed.transcript));
   });
   $effect(() => {
     if (isReady) screen?.setScrubbing(lifecycle.isScrubbing);

@@ -112,6 +112,11 @@ export class Paging {
     this.update();
   }
 
+  /** Writes the whole output again, unless a pager holds back a part of it. */
+  rewrite(text: string): void {
+    if (this.#runs.length === 0) this.#host.write(text, true);
+  }
+
   /** Forgets the pagers after a seek. A line that is on its way may have caused it, by starting a branch. */
   #reset(): void {
     this.#hasEntered = this.#startTimer !== undefined;
