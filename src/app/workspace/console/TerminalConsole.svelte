@@ -136,6 +136,8 @@
     inset: 4px 2px 0 12px;
     overflow: hidden;
     font-variant-ligatures: none;
+    /* xterm measures a run of each character, in which the browser would narrow Chinese punctuation. */
+    text-spacing-trim: space-all;
     /* For screen readers xterm measures each line that it writes. This limits the layout work. */
     contain: strict;
   }
