@@ -8,7 +8,8 @@ import { sendFile } from '../../src/cli/bridge/static-files.ts';
 /** Starts the server, and returns the function that stops it. */
 export default async function serveBuild(): Promise<() => void> {
   const root = resolve(import.meta.dirname, '../..', process.env['E2E_BUILD'] ?? 'dist');
-  const server = createServer(({ url = '/' }, out) => {
+  // Idle connections stay open: unlike a browser, `route.fetch` fails if one closes as it is reused.
+  const server = createServer({ keepAliveTimeout: 0 }, ({ url = '/' }, out) => {
     out.setHeader('Content-Security-Policy', CSP);
     void sendFile(root, url, out);
   });
