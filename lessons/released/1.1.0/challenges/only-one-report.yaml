@@ -1,0 +1,6 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+editions:
+  mend/3:
+  - {id: run-completes, cel: 'jobs.exists(j, j.status.succeeded > 0 && j.metadata.name.matches("^report-[0-9]{8}$") && j.metadata.ownerReferences.exists(o, o.name == "report") && !start.jobs.exists(s, s.metadata.uid == j.metadata.uid) && size(podSpecOf(j).containers) == size(podSpecOf(cj["report"]).containers))', en: 'A new scheduled run of `report` has completed', zh: '`report` 新的一次定时运行已完成', enFail: '', zhFail: ''}
+  - {id: nothing-lost, about: side-effects, cel: '[cj["report"]].all(c, c.spec.concurrencyPolicy == "Forbid" && !c.spec.suspend && cron(c.spec.schedule) == cron("* * * * *") && commandOf(c, "report").join(" ").contains("report sent") && commandOf(c, "logs").join(" ").contains("report.log") && commandOf(c, "logs").join(" ").matches(" -[a-z]*[fF]|--follow|sleep|until|while") && mountAt(c, "/logs", "logs").name != "" && mountAt(c, "/logs", "logs").name == mountAt(c, "/logs", "report").name)', en: 'Runs are still due every minute and cannot overlap, and both containers still do their work', zh: '仍然每分钟运行一次，前后两次不会重叠，两个容器也仍然各司其职', enFail: '', zhFail: ''}

@@ -1,0 +1,6 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4], replace: {v1.33.0: {'1.30': '1.27', '1.31': '1.28'}, v1.33.1: {'1.30': '1.27', '1.31': '1.28'}}}
+editions:
+  mend/3:
+  - {id: new-version, cel: 'containerOf(deploy["shop"]).image == "nginx:1.31" && isReady(deploy["shop"], 2)', en: '`shop` runs `nginx:1.31`, and is ready: `2/2`', zh: '`shop` 运行 `nginx:1.31` 并已就绪：`2/2`', enFail: '', zhFail: ''}
+  - {id: from-the-overlay, about: cause, cel: 'files["base/deployment.yaml"].contains("nginx:1.30") && !files["base/kustomization.yaml"].contains("1.31") && fromYaml(files["production/kustomization.yaml"]) != fromYaml(start.files["production/kustomization.yaml"]) && fromYaml(files["production/kustomization.yaml"]).exists(k, k.exists(key, key.matches("^(patches|replacements|components|transformers)")) || k.images.exists(i, i.name.contains("nginx") && string(i.newTag) == "1.31")) && deploy["shop"].metadata.annotations.all(k, !k.endsWith("/last-applied-configuration") || deploy["shop"].metadata.annotations[k].contains("nginx:1.31"))', en: 'The new version comes from the directory `production`, and `base` keeps the old one', zh: '新版本来自 `production` 目录，`base` 仍保留旧版本', enFail: '', zhFail: ''}

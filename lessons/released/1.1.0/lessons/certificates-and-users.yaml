@@ -1,0 +1,11 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+names:
+  config: 'fromYaml(files[".kube/config"])[0]'
+  omarUser: 'config.users.filter(u, config.contexts.exists(c, c.name == "omar" && c.context.cluster == "kubernetes" && c.context.user == u.name)).map(u, u.user)'
+  omarRequest: 'fromBase64(fromBase64(csr["omar"].spec.request).split("\n").filter(l, !l.startsWith("-")).join(""))'
+editions:
+  your-turn/3:
+  - {id: omar-requested, cel: 'omarRequest.contains("\nCN=omar\n") && omarRequest.split("\n").filter(l, l.startsWith("O=")) == ["O=support"]', en: 'The CSR `omar` asks for the user `omar` in the group `support`', zh: 'CSR `omar` 为 `support` 组的用户 `omar` 申请证书', enFail: 'Not yet. `kubectl describe csr omar` shows the subject.', zhFail: '还没有。`kubectl describe csr omar` 会显示主体。'}
+  - {id: for-one-week, cel: 'csr["omar"].spec.expirationSeconds == 604800 && csr["omar"].status.certificate != ""', en: 'The certificate is issued for `604800` seconds', zh: '证书已签发，有效期为 `604800` 秒', enFail: 'Not yet. `kubectl get csr` should show `7d` and `Approved,Issued`.', zhFail: '还没有。`kubectl get csr` 应该显示 `7d` 和 `Approved,Issued`。'}
+  - {id: omar-context, cel: 'omarUser != null && isKeyPair(files["omar.crt"], files["omar.key"]) && lines(files["omar.crt"]) == lines(fromBase64(csr["omar"].status.certificate)) && ("client-certificate" in omarUser ? cleanPath(omarUser["client-certificate"]).matches("^(/home/[^/]+|[.][.])/omar[.]crt$") : lines(fromBase64(omarUser["client-certificate-data"])) == lines(files["omar.crt"])) && ("client-key" in omarUser ? cleanPath(omarUser["client-key"]).matches("^(/home/[^/]+|[.][.])/omar[.]key$") : isKeyPair(files["omar.crt"], fromBase64(omarUser["client-key-data"]))) && !("jane.key" in files && isKeyPair(files["omar.crt"], files["jane.key"]))', en: 'The context `omar` uses his key and certificate', zh: '上下文 `omar` 使用他的私钥和证书', enFail: 'Not yet. Test it with `kubectl --context=omar auth whoami`. If you replaced the CSR, save `omar.crt` and set the credentials again. The request must be made with his key, not with Jane''s.', zhFail: '还没有。用 `kubectl --context=omar auth whoami` 测试。如果重建过 CSR，请重新保存 `omar.crt`，并再设置一次凭据。请求文件必须用他自己的私钥生成，不能用 Jane 的。'}

@@ -1,0 +1,14 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+vary:
+  ns: [delivery, staging, release]
+  sa: [deployer, promoter, rollout-bot]
+  cm: [release-notes, feature-flags, build-info]
+wait: '10s'
+editions:
+  task/3:
+  - {id: bound, points: 1, cel: 'allServiceaccounts.byName("__ns__", "__sa__") != null && allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__sa__").map(b, b.roleRef.kind + "/" + b.roleRef.name) == ["Role/__sa__"] && allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__sa__")[0].subjects.exists(s, s.kind == "ServiceAccount" && s.name == "__sa__" && s.namespace in ["", "__ns__"] || s.kind == "User" && s.name == "system:serviceaccount:__ns__:__sa__")', en: 'The RoleBinding `__sa__` binds the Role `__sa__` to the ServiceAccount', zh: 'RoleBinding `__sa__` 把 Role `__sa__` 绑定到该 ServiceAccount'}
+  - {id: allowed, points: 2, needs: [bound], cel: '["get", "list", "patch"].filter(v, can("system:serviceaccount:__ns__:__sa__", v, "deployments", "__ns__") && allRoles.exists(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__" && o.rules.exists(r, "apps" in r.apiGroups && "deployments" in r.resources && v in r.verbs && r.resourceNames == []))) == ["get", "list", "patch"] && allRoles.exists(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__" && o.rules.exists(r, "" in r.apiGroups && "configmaps" in r.resources && "get" in r.verbs && (r.resourceNames == [] || "__cm__" in r.resourceNames))) && can("system:serviceaccount:__ns__:__sa__", "get", "configmaps:__cm__", "__ns__")', en: 'The Role allows `get`, `list` and `patch` on Deployments, and `get` on the ConfigMap `__cm__`', zh: '该 Role 允许对 Deployment 执行 `get`、`list` 和 `patch`，并允许对 ConfigMap `__cm__` 执行 `get`'}
+  - {id: role-is-minimal, points: 1, needs: [allowed], cel: 'extraPermissions("system:serviceaccount:__ns__:__sa__", ["get,list,patch deployments in __ns__", "get configmaps:__cm__ in __ns__"]) == []', en: '`__sa__` may do nothing else, not even read other ConfigMaps', zh: '`__sa__` 不能执行任何其他操作，包括读取其他 ConfigMap'}
+  - {id: others-keep-theirs, points: 0, forbid: [permissions, lost-permissions, deleted, 'except * __ns__/__sa__', 'except deleted ServiceAccount/__sa__', 'except deleted Role*', 'except deleted ClusterRole*'], en: 'The permissions of `platform` and of all other subjects are unchanged', zh: '`platform` 及其他所有主体的权限都没有变化'}
+  - {id: old-access-removed, points: 2, needs: [others-keep-theirs], cel: 'extraPermissions("system:serviceaccount:__ns__:__sa__", ["* deployments,deployments/scale,configmaps in __ns__"]) == []', en: '`__sa__` has no access beyond the Deployments and ConfigMaps of `__ns__`', zh: '除了 `__ns__` 中的 Deployment 和 ConfigMap，`__sa__` 不能访问其他资源'}

@@ -1,0 +1,14 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+vary:
+  ns: [routing, pricing, scoring]
+  app: [engine, solver, ranker]
+  seconds: [{least: 90, most: 120}, {least: 120, most: 150}, {least: 150, most: 180}]
+wait: '70s'
+repair: true
+editions:
+  task/3:
+  - {id: kept, about: side-effects, points: 0, cel: 'containerOf(allDeployments.byName("__ns__", "__app__")).env == containerOf(start.allDeployments.byName("__ns__", "__app__")).env && containerOf(allDeployments.byName("__ns__", "__app__")).livenessProbe == containerOf(start.allDeployments.byName("__ns__", "__app__")).livenessProbe && containerOf(allDeployments.byName("__ns__", "__app__")).readinessProbe == containerOf(start.allDeployments.byName("__ns__", "__app__")).readinessProbe && containerOf(allDeployments.byName("__ns__", "__app__")).image == containerOf(start.allDeployments.byName("__ns__", "__app__")).image && commandOf(allDeployments.byName("__ns__", "__app__")) == commandOf(start.allDeployments.byName("__ns__", "__app__"))', en: 'The image, the command, the environment, the liveness probe and the readiness probe are unchanged', zh: '镜像、命令、环境变量、存活探针和就绪探针都未被修改'}
+  - {id: probe, about: evidence, points: 1, cel: 'urlPath(containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.path) == "/healthz" && containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.host == "" && containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.scheme == "HTTP" && portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.port) == 8080 && containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.periodSeconds == 5', en: 'A startup probe requests `/healthz` on the Pod''s port `8080` every 5 seconds', zh: '启动探针每 5 秒请求一次 Pod 的 `8080` 端口的 `/healthz`'}
+  - {id: time-to-start, about: evidence, points: 2, cel: 'allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec.containers[0].startupProbe) .map(p, p.initialDelaySeconds + p.periodSeconds * p.failureThreshold)[0] >= __seconds.least__ && allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec.containers[0].startupProbe) .map(p, p.initialDelaySeconds + p.periodSeconds * p.failureThreshold)[0] <= __seconds.most__', en: 'The startup probe allows between __seconds.least__ and __seconds.most__ seconds', zh: '启动探针允许的时间在 __seconds.least__ 到 __seconds.most__ 秒之间'}
+  - {id: ready, points: 2, needs: [kept], cel: 'isReady(allDeployments.byName("__ns__", "__app__")) && podsOf(allDeployments.byName("__ns__", "__app__")).all(p, p.status.containerStatuses.all(c, c.restartCount == 0))', en: 'The Pod is ready, with 0 restarts', zh: 'Pod 已就绪，重启次数为 0'}
