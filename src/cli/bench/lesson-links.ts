@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import type { Browser, Page } from 'playwright';
 import { contentsOf } from '../lesson/folder.ts';
 import { measureBuiltPage } from './chromium.ts';
-import { type Measurement, median } from './measure.ts';
+import { type Measurement, measurement, median } from './measure.ts';
 import { slow } from './page.ts';
 import { ThrottledServer } from './throttled-server.ts';
 
@@ -26,7 +26,6 @@ export function measureLessonLinks(root: string, bareMs: number): Promise<readon
       ...(aim === undefined ? {} : { aim }),
     });
     const rows = [
-      ...(await timeTexts(browser, root)).map(([name, ms]) => row(name, ms)),
       row('the page alone', pageMs),
       row('+ the median lesson', median(times.map(({ ms }) => ms)) - pageMs, '<= 3'),
     ];
@@ -35,6 +34,13 @@ export function measureLessonLinks(root: string, bareMs: number): Promise<readon
     }
     return rows;
   });
+}
+
+/** Returns nothing without a built page or Chromium. */
+export function measureFirstText(root: string): Promise<readonly Measurement[]> {
+  return measureBuiltPage(root, async (browser) =>
+    (await timeTexts(browser, root)).map(([name, ms]) => measurement(name, ms / 1_000, 's')),
+  );
 }
 
 /** Returns the real ms until the first lesson's text is readable, with the name of each case. */

@@ -24,7 +24,7 @@ import {
   requestsThroughBridge,
 } from '../bench/requests.ts';
 import { measureLessonChecks } from '../bench/lessons.ts';
-import { measureLessonLinks } from '../bench/lesson-links.ts';
+import { measureFirstText, measureLessonLinks } from '../bench/lesson-links.ts';
 import { measureLiveFigures } from '../bench/live-figures.ts';
 import { measureReading } from '../bench/reading.ts';
 import { measureReload } from '../bench/reload.ts';
@@ -73,6 +73,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   frames: measureFrames,
   lessons: measureLessonChecks,
   page: (bareMs) => measurePageLoads('dist', bareMs),
+  'first-text': () => measureFirstText('dist'),
   links: (bareMs) => measureLessonLinks('dist', bareMs),
   'first Pod': (bareMs) => measureFirstPod('dist', bareMs),
   seek: (_, options) => measureSeek(options),
