@@ -19,16 +19,16 @@ const file = { type: 'file', path: 'nginx-deployment.yaml', text: 'kind: Deploym
 
 /** A selector and a text for each part. They also fit commit 63f09cf5. */
 type Parts = Readonly<Record<string, readonly [selector: string, text: string]>>;
-const sandboxParts: Parts = {
+const commonParts: Parts = {
   picture: ['.stage svg text', 'worker-1'],
   console: ['.xterm-rows', 'learner@'],
-  editor: ['.view-lines, .sheets > textarea', 'Deployment'],
   typing: ['.xterm-rows', letter],
   open: ['[data-open=true]', ''],
 };
 const partsOf = {
-  sandbox: sandboxParts,
-  lesson: { task: ['.goals li', ''], ...sandboxParts },
+  sandbox: { editor: ['.view-lines, .sheets > textarea', 'Deployment'], ...commonParts },
+  // The lesson's first step offers no editor.
+  lesson: { task: ['.goals li', ''], ...commonParts },
 } as const;
 
 export async function measureReload(options: BenchOptions): Promise<readonly Measurement[]> {
@@ -59,8 +59,8 @@ async function measureIn(
   const page = await newPage(browser);
   await openStoredSession(page, url, withWork(work, start));
   await waitForRecord(page);
-  await showEditor(page);
   const parts: Parts = partsOf[place];
+  if ('editor' in parts) await showEditor(page);
   await page.addInitScript(watchParts, parts);
   const samples = await repeat(runs, () => reload(page, Object.keys(parts)));
   return Object.keys(parts).map((part) => {
@@ -121,7 +121,7 @@ async function reload(page: Page, parts: readonly string[]): Promise<Record<stri
   await page.keyboard.insertText(letter);
   await waitFor('typing');
   await page.keyboard.press('Backspace');
-  await showEditor(page);
+  if (parts.includes('editor')) await showEditor(page);
   for (const part of parts) await waitFor(part);
   return page.evaluate(() => shownAt);
 }
