@@ -75,6 +75,11 @@ describe('`lesson results --verify` gives the same mark', () => {
       ['b20d641b/formats/no-outage.result.json', 'b20d641b/formats/pack.json'],
       / no-outage +1 of 1 /,
     ],
+    // This pack's current goal needs three replicas, so only its frozen goal gives the mark.
+    [
+      ['b20d641b/formats/no-outage.result.json', '2a34658e/formats/pack.json'],
+      / no-outage +1 of 1 /,
+    ],
   ])('%j', async (files, row) => {
     expect(await verifiedResults(...files)).toMatch(row);
   });

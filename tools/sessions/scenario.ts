@@ -14,6 +14,7 @@
  *     worker-1/1$ crictl ps              typed in a shell of that machine
  *     wait 30s                           lets time pass
  *     fault power-off worker-2           injects a fault
+ *     stand-ins jane/api:1               presses *Use a stand-in* for these images
  *     write shop.yaml                    saves a file; its lines follow, each with `| `
  *     edit replicas: 1 -> replicas: 2    changes and saves what a program has opened in the editor
  *     back 30s                           rewinds; the next action starts a new branch

@@ -72,6 +72,8 @@ export class SimulatedUser {
         return this.page.pass(durationMs(rest));
       case 'fault':
         return this.act({ type: 'fault', fault: parseFault(rest) });
+      case 'stand-ins':
+        return this.act({ type: 'stand-ins', images: rest.split(' ') });
       case 'write':
         return this.act({ type: 'file', path: rest, text: this.fillPatterns(step.text) });
       case 'edit':
