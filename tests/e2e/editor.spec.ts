@@ -1,4 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
+import { holdAssets } from './assets.ts';
 import { apply, chooseHelp, editorShows, press } from './lesson-panel.ts';
 import {
   advanceUntil,
@@ -410,9 +411,7 @@ test("without vim as a condition, an exam's editor shows kubectl's syntax error,
 });
 
 test('an editor that loads late does not take the rest of a command', async ({ page }) => {
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route('**/assets/monaco-*.js', (route) => released.then(() => route.continue()));
+  const release = await holdAssets(page, /^monaco-.*\.js$/);
   await openHeld(page);
   await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await page.locator('.xterm-screen').click();

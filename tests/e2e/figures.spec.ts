@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { findAssets } from './assets.ts';
 import { collectErrors, openHeld, run } from './page.ts';
 
 test('Share makes a figure with a live preview, and a failed command says so', async ({ page }) => {
@@ -88,7 +89,9 @@ test('a sandboxed figure of another origin runs only in view, and stores nothing
   await expect(figure.getByRole('status')).toContainText(' · ');
 
   expect(page.workers()).toHaveLength(1);
-  expect(requested.filter((url) => /monaco|xterm|Console|sw\.js/.test(url))).toEqual([]);
+  // A figure needs no editor, console or service worker.
+  const unused = [...[/^monaco-/, /^screen-/, /Console/].flatMap(findAssets), 'sw.js'];
+  expect(requested.filter((url) => unused.some((file) => url.endsWith(file)))).toEqual([]);
   const stored = await figure.evaluate(async () => [
     ...Object.keys(localStorage),
     ...Object.keys(sessionStorage),

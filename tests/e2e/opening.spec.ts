@@ -3,8 +3,9 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { sendFile } from '../../src/cli/bridge/static-files.ts';
+import { holdAssets } from './assets.ts';
 import { atStep, chooseHelp, finishStep, guess, inPanel, press } from './lesson-panel.ts';
 import {
   advanceToCount,
@@ -22,22 +23,11 @@ import {
   waitUntilStored,
 } from './page.ts';
 
-/** Delays requests for some files until the returned function is called. */
-async function hold(page: Page, files: RegExp): Promise<() => void> {
-  let release = (): void => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.context().route(files, async (route) => {
-    await released;
-    await route.continue();
-  });
-  return release;
-}
-
 test('a first visitor deletes a Pod before the worker has loaded, and nothing is stored', async ({
   page,
 }) => {
   const errors = collectErrors(page);
-  const release = await hold(page, /director\.worker/);
+  const release = await holdAssets(page, /director\.worker/);
   await page.goto('./?lang=en');
   await expect(readyPods(page, 'web-')).toHaveCount(3);
   await page.getByRole('button', { name: 'Delete a Pod' }).click();
@@ -92,7 +82,7 @@ test('a command typed in the demo is kept, also when a starting point is opened'
 test('shows the cluster before the worker has loaded, and runs what was typed meanwhile', async ({
   page,
 }) => {
-  const release = await hold(page, /director\.worker/);
+  const release = await holdAssets(page, /director\.worker/);
   await page.goto('./?lang=en&empty');
   await expect(inClusterView(page, /worker-2.*Ready/)).toBeVisible();
   await expect.poll(() => consoleText(page)).toContain('learner@laptop:~$');
@@ -169,7 +159,7 @@ test('Begin shows the first step before the worker has loaded, and a newer choic
   page,
 }) => {
   const errors = collectErrors(page);
-  const release = await hold(page, /director\.worker/);
+  const release = await holdAssets(page, /director\.worker/);
   await page.goto('./?lang=en');
   await page.getByRole('button', { name: 'Begin' }).click();
   const task = inPanel(page, '.task');
@@ -203,7 +193,7 @@ test('Begin shows the first step before the worker has loaded, and a newer choic
 test('a refused file returns to the lesson that it overtook', async ({ page }) => {
   const errors = collectErrors(page);
   const session = JSON.parse(readFileSync('tests/sessions/37c7164/jobs.json', 'utf8'));
-  const release = await hold(page, /director\.worker/);
+  const release = await holdAssets(page, /director\.worker/);
   const task = inPanel(page, '.task');
   await page.goto('./?lang=en#lesson=what-is-kubernetes');
   await expect(task).toContainText('A busy website');
@@ -245,7 +235,7 @@ test('a linked lesson keeps its text in place, and is not shown from its start t
     sessionStorage.removeItem('kubarium.picture');
     indexedDB.deleteDatabase('kubarium.snapshots');
   });
-  const release = await hold(page, worker);
+  const release = await holdAssets(page, worker);
   await page.reload();
   await expect(inPanel(page, '.body').getByText('Type your first commands')).toBeVisible();
   await expect(inPanel(page, '.task')).toHaveCount(0);
@@ -254,12 +244,13 @@ test('a linked lesson keeps its text in place, and is not shown from its start t
 });
 
 test('a control is busy while its press waits for code or for the worker', async ({ page }) => {
-  await hold(page, /director\.worker/);
-  const release = await hold(page, /assets\/Help-/);
+  await holdAssets(page, /director\.worker/);
+  const release = await holdAssets(page, /^PageHelp-/);
   await page.goto('./?lang=en&empty');
   const help = page.getByRole('button', { name: 'Help and shortcuts' });
   await help.click();
   await expect(help).toHaveAttribute('data-busy');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
   release();
   await page.getByRole('dialog').press('Escape');
   await expect(page.locator('[data-busy]')).toHaveCount(0);

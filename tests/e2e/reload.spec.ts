@@ -1,6 +1,7 @@
 /** Reading and typing after a reload, while the session is replayed. */
-import { expect, type Page, test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import type { Director } from '../../src/worker/protocol.ts';
+import { holdAssets } from './assets.ts';
 import {
   advanceUntil,
   collectErrors,
@@ -15,17 +16,6 @@ import {
 
 declare const kubarium: { readonly world: { readonly director: Director } };
 
-/** Delays a script until the returned function is called. */
-async function delay(page: Page, script: RegExp): Promise<() => void> {
-  let release = (): void => undefined;
-  const isFree = new Promise<void>((resolve) => (release = resolve));
-  await page.route(script, async (route) => {
-    await isFree;
-    await route.continue().catch(() => undefined);
-  });
-  return release;
-}
-
 test('what is typed during a replay survives another reload, and runs once and in order', async ({
   page,
 }) => {
@@ -37,8 +27,8 @@ test('what is typed during a replay survives another reload, and runs once and i
   await run(page, 'kubectl create configmap before');
   await waitUntilStored(page, 'configmap before');
 
-  const startWorld = await delay(page, /director\.worker/);
-  const startMonaco = await delay(page, /\/monaco-.*\.js/);
+  const startWorld = await holdAssets(page, /director\.worker/);
+  const startMonaco = await holdAssets(page, /^monaco-.*\.js$/);
   await page.reload();
   const field = page.locator('.sheets > textarea');
   await expect(field).toHaveValue(/kind: Deployment/);

@@ -5,13 +5,18 @@ import { resolve } from 'node:path';
 import { CSP } from '../../build/csp.ts';
 import { sendFile } from '../../src/cli/bridge/static-files.ts';
 
+export const BUILD_FOLDER = resolve(
+  import.meta.dirname,
+  '../..',
+  process.env['E2E_BUILD'] ?? 'dist',
+);
+
 /** Starts the server, and returns the function that stops it. */
 export default async function serveBuild(): Promise<() => void> {
-  const root = resolve(import.meta.dirname, '../..', process.env['E2E_BUILD'] ?? 'dist');
   // Idle connections stay open: unlike a browser, `route.fetch` fails if one closes as it is reused.
   const server = createServer({ keepAliveTimeout: 0 }, ({ url = '/' }, out) => {
     out.setHeader('Content-Security-Policy', CSP);
-    void sendFile(root, url, out);
+    void sendFile(BUILD_FOLDER, url, out);
   });
   const port = Number(process.env['E2E_PORT'] ?? 0);
   await new Promise<void>((listening) => server.listen(port, '127.0.0.1', listening));

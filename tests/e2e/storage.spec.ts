@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
+import { holdAssets } from './assets.ts';
 import {
   consoleText,
   inClusterView,
@@ -153,13 +154,7 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await create(page, 'mine');
   await expect(readyPods(page, 'mine')).toHaveCount(1);
 
-  // Block the simulation's worker until the test releases it.
-  let release = (): void => undefined;
-  const isFree = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/director\.worker/, async (route) => {
-    await isFree;
-    await route.continue();
-  });
+  const release = await holdAssets(page, /director\.worker/);
   await page.reload();
   await expect(readyPods(page, 'mine')).toHaveCount(1);
   await expect(page.getByText('Replaying…', { exact: true })).toBeVisible();
