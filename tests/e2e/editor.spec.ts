@@ -2,6 +2,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { holdAssets } from './assets.ts';
 import { apply, chooseHelp, editorShows, press } from './lesson-panel.ts';
 import {
+  advance,
   advanceUntil,
   collectErrors,
   consoleText,
@@ -374,7 +375,26 @@ test('every command saves the drafts first, except one whose file has changed', 
   await run(page, 'rm b.txt; sleep 1');
   await run(page, 'cat b.txt');
   await expect.poll(() => consoleText(page)).toContain('b.txt: No such file');
-  expect(await editorLines(page)).toEqual(['two-mine!']);
+  await expect(status).toContainText('while you were editing');
+  await expect.poll(() => editorLines(page)).toEqual(['two-mine!']);
+});
+
+test('a draft is kept if the editor reads its file just before the command replaces it', async ({
+  page,
+}) => {
+  await openEditor(page);
+  await newFile(page, 'a.txt');
+  await page.keyboard.insertText('mine');
+  const name = page.locator('.editor option[value="a.txt"]');
+  await expect(name).toHaveText('a.txt •');
+  await untilFinished(page, async () => {
+    await startCommand(page, 'sleep 0.08; echo theirs > a.txt');
+    await expect(page.locator('.editor .state')).toContainText('Saved before the command');
+    await advance(page, 30);
+    await expect(name).toHaveText('a.txt');
+  });
+  await expect(page.locator('.editor .state')).toContainText('changed while you were editing');
+  await expect.poll(() => editorLines(page)).toEqual(['mine']);
 });
 
 test("two tabs' drafts of one file are both kept @release", async ({ page, context }) => {

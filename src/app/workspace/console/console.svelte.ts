@@ -22,7 +22,7 @@ class Console implements SharedState {
   /** Called when the user sends a paste that was too large for the console to the editor. */
   readonly pastesForEditor = new Listeners<string>();
   typed = $state.raw<ReadonlySet<string>>(new Set());
-  beforeLine: (() => Promise<void>) | undefined;
+  beforeLine: SharedState['beforeLine'];
   /** Whether the console is wide enough for two terminals. */
   hasRoom = $state(false);
   /** Every terminal that can be opened. */

@@ -66,7 +66,7 @@ export interface SharedState {
   /** The clicked commands that have been typed. */
   typed: ReadonlySet<string>;
   /** Runs before a line goes to the shell. */
-  readonly beforeLine: (() => Promise<void>) | undefined;
+  readonly beforeLine: ((feed: TerminalFeed) => Promise<void>) | undefined;
   /** The terminals that are visible, from left to right. */
   readonly shown: readonly ConsoleTerminal[];
   openNew(): void;
@@ -319,7 +319,9 @@ export class ConsoleTerminal {
     const isHeld = lifecycle.isResuming || lifecycle.isSettingUp;
     let refused = isHeld ? undefined : await check();
     if (refused === undefined) {
-      this.#prepared = this.#prepared.then(this.#shared.beforeLine).catch(console.warn);
+      this.#prepared = this.#prepared
+        .then(() => this.#shared.beforeLine?.(this.feed))
+        .catch(console.warn);
       await this.#prepared;
       const columns = this.#shared.shown.length > 1 ? (this.view?.columns ?? 0) : 0;
       await world.act({

@@ -12,6 +12,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { watchDrafts } from '../../session/drafts.ts';
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
+  import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand } from './apply.ts';
   import FileNameField from './FileNameField.svelte';
@@ -249,9 +250,9 @@
   }
 
   /** Saves what was typed, so that every command sees it, and reports the result. */
-  async function saveBeforeCommand(): Promise<void> {
+  async function saveBeforeCommand(feed: TerminalFeed): Promise<void> {
     answer = undefined;
-    const { saved, replaced, conflicts } = await files.saveAll(isVisible);
+    const { saved, replaced, conflicts } = await files.saveAll(feed, isVisible);
     const words = messages.current;
     if (saved.length > 0) message = words.savedForCommand(saved.join(', '));
     if (conflicts.length > 0) notify(words.notSavedForCommand(conflicts.join(', ')), 'bad');

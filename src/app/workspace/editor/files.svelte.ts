@@ -8,8 +8,10 @@ import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
 import type { SnapshotParts } from '../../session/snapshot-parts.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
+import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { guide } from '../guide.ts';
+import { waitForCommandStart } from './command-start.ts';
 
 const FIRST = 'nginx-deployment.yaml';
 /** Drafts of lessons and of `kubectl edit` have a prefix; those of the sandbox are plain paths. */
@@ -245,8 +247,9 @@ export class EditorFiles {
   /**
    * Saves the drafts that were typed in this session, and the one in view. A draft whose file has changed
    * is left for the user to decide, and reported once.
+   * @param feed the terminal that is about to run a command.
    */
-  async saveAll(isInView: boolean): Promise<SaveReport> {
+  async saveAll(feed: TerminalFeed, isInView: boolean): Promise<SaveReport> {
     const report: SaveReport = { saved: [], replaced: [], conflicts: [] };
     if (guide.current.isDemonstrating === true) return report;
     const paths = (): string[] =>
@@ -272,8 +275,24 @@ export class EditorFiles {
       if (found !== undefined && this.#inherited.has(key)) report.replaced.push(path);
       report.saved.push(path);
       await this.#send(path, text);
+      if (text !== '') void this.#keepIfReplaced(feed, path, text);
     }
     return report;
+  }
+
+  /**
+   * Makes a text a draft again if the command that it was saved for replaces or deletes the file at once.
+   * `refresh` ends the draft if it happens to read the file between the save and the command.
+   */
+  async #keepIfReplaced(feed: TerminalFeed, path: string, text: string): Promise<void> {
+    const key = this.#prefix + path;
+    const { resets } = world;
+    if (!(await waitForCommandStart(feed))) return;
+    const found = await world.director?.readFile(path);
+    const isIntact = found === (this.#saved.get(key)?.text ?? text);
+    if (isIntact || this.#drafts.has(key) || resets !== world.resets) return;
+    this.write(text, path);
+    this.#bases.set(key, text);
   }
 
   /** Adds a write to the inputs that wait for a replay, unless the file will have that text anyway. */
