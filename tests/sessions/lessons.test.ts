@@ -80,6 +80,16 @@ describe('`lesson results --verify` gives the same mark', () => {
       ['b20d641b/formats/no-outage.result.json', '2a34658e/formats/pack.json'],
       / no-outage +1 of 1 /,
     ],
+    [['681b9d90/formats/practice-set.exam.json'], / cka-practice-15 .*6 of 13 /],
+    [['681b9d90/formats/incident.result.json'], / incident-1-1-42 +1 of 1 /],
+    [
+      ['681b9d90/formats/scale-web.result.json', '681b9d90/formats/pack.json'],
+      / scale-web +1 of 1 /,
+    ],
+    [
+      ['681b9d90/formats/assignment.result.json', '681b9d90/formats/assignment.pack.json'],
+      / assignment-eaa907b1595b +1 of 1 /,
+    ],
   ])('%j', async (files, row) => {
     expect(await verifiedResults(...files)).toMatch(row);
   });
