@@ -60,8 +60,10 @@ export class Machine {
   /** Returns Kubarium's note, as a line, if a URL names a version that is not simulated. */
   downloadNote: (url: string) => string | undefined = () => undefined;
   readonly downloads = new Downloads();
-  /** The revision of the simulation that its history follows: see `hasCorrection`. */
+  /** The revision of the simulation that applies now: see `hasCorrection`. An input can raise it. */
   revision = currentRevision;
+  /** The revision with which its world started, for the rules that cannot change while it runs. */
+  startRevision = currentRevision;
   /** Returns the content at a URL on the simulated internet. */
   web: (url: string, choices?: Site['choices']) => string | undefined = () => undefined;
   /**

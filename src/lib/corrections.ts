@@ -11,6 +11,7 @@ export const revisions = {
   '63f09cf5': 4,
   '1.0.0': 5,
   '1.1.0': 6,
+  '1.2.0': 7,
 } as const;
 
 export const currentRevision: number = Math.max(...Object.values(revisions));

@@ -267,7 +267,7 @@ function install(
   installHugePageFiles(machine);
   machine.files.link(localZonePath, utcZonePath);
   if (description.role === 'workstation') machine.files.link('/var/run', '/run');
-  machine.revision = revisionOf(shard.plan.book);
+  machine.revision = machine.startRevision = revisionOf(shard.plan.book);
   machine.web = (url, choices) =>
     machine.downloads.get(url) ?? webPage(url, choices, definition.release, machine.revision);
   machine.downloadNote = (url) => downloadNote(originalUrl(url));

@@ -134,7 +134,7 @@ export class World {
         return [hollowHost, ...realWorkersIn(fleet, fault.machine)];
       return 'machine' in fault ? [fault.machine] : machines.map(({ name }) => name);
     }
-    if (input.type === 'download') return this.plan.sites;
+    if (input.type === 'download' || input.type === 'revision') return this.plan.sites;
     const first = (role: MachineDescription['role']): string =>
       machines.find((machine) => machine.role === role)?.name ?? '';
     if (input.type === 'api')

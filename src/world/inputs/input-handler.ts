@@ -80,6 +80,9 @@ export class InputHandler {
         return this.copy(input);
       case 'download':
         return this.machine.downloads.add(input.url, input.text);
+      case 'revision':
+        this.machine.revision = Math.max(this.machine.revision, input.revision);
+        return;
       case 'stand-ins':
         return addStandIns(this.machine, input);
       case 'edited':

@@ -70,6 +70,8 @@ export type Input =
       readonly script: string;
       readonly stdin?: string;
     }
+  /** A later release continues the history. Its revision of the simulation applies from here on. */
+  | { readonly type: 'revision'; readonly revision: number }
   | GoalRequestInput
   | VisitorsInput
   /** Ctrl-C for a script. */
@@ -129,6 +131,7 @@ export const isInput = (value: unknown): value is Input => isObject(value) && ha
 function hasShape(input: Record<string, unknown>): boolean {
   if (input['type'] === 'goal-request') return isGoalRequest(input);
   if (input['type'] === 'visitors') return hasVisitorsShape(input);
+  if (input['type'] === 'revision') return Number.isInteger(input['revision']);
   if (input['type'] === 'stand-ins')
     return input['images'] === undefined || areImageNames(input['images']);
   const fields = shapes[String(input['type'])];
