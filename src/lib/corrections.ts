@@ -112,6 +112,16 @@ export type Correction = keyof typeof corrections;
 export const hasCorrection = (revision: number, correction: Correction): boolean =>
   revision >= revisions[corrections[correction]];
 
+const startRules = ['resourceModel'] as const satisfies Correction[];
+
+/** A correction that cannot take effect in a running world. */
+export type StartRule = (typeof startRules)[number];
+
+/** @param startRevision as in `Machine.startRevision`. */
+export function missingStartRules(startRevision: number): StartRule[] {
+  return startRules.filter((rule) => !hasCorrection(startRevision, rule));
+}
+
 /** The key under which a history's book names its revision, unless that is the current one. */
 export const revisionKey = 'revision';
 
