@@ -11,7 +11,7 @@ import {
   RemoteShardRunner,
 } from '../../src/worker/shards/lockstep-coordinator.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
-import { allTranscripts, readTranscript } from '../transcripts/cases.ts';
+import { allTranscripts, readTranscript } from '../transcripts/files.ts';
 import { playerOf, playTranscript } from '../transcripts/play.ts';
 
 const { BUILT } = process.env;

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { it } from 'vitest';
 import { loadInChromium } from '../in-chromium.ts';
 import { reused } from '../reused.ts';
-import { allTranscripts, readTranscript } from '../transcripts/cases.ts';
+import { allTranscripts, readTranscript } from '../transcripts/files.ts';
 import type * as Play from '../transcripts/play.ts';
 
 const inChromium = reused(() => loadInChromium<typeof Play>(resolve('tests/transcripts/play.ts')));
