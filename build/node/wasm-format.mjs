@@ -11,6 +11,7 @@ export const op = {
 export const types = { none: 0x40, i32: 0x7f, i64: 0x7e, function: 0x70 };
 export const kinds = { function: 0, memory: 2, global: 3 };
 
+const header = [0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0];
 const sectionNames =
   'custom type import function table memory global export start element code data count'.split(' ');
 
@@ -22,12 +23,24 @@ export const integer = (value) =>
 export const vector = (items) => [integer(items.length), items].flat(Infinity);
 export const name = (text) => vector([...Buffer.from(text)]);
 
-/** The ranges of opcodes that have integers as immediates, and how many. */
+/** The ranges of known opcodes, each with the number of integers that follow the opcode. */
 // oxfmt-ignore
 const immediates = [
   [0x02, 0x04, 1], [0x0c, 0x0d, 1], [0x10, 0x10, 1], [0x11, 0x11, 2], [0x20, 0x26, 1], [0x28, 0x3e, 2],
   [0x3f, 0x42, 1], [op.memoryCopy, op.memoryCopy, 2], [op.memoryFill, op.memoryFill, 1],
+  [0x00, 0x01, 0], [0x05, 0x05, 0], [0x0b, 0x0b, 0], [0x0f, 0x0f, 0], [0x1a, 0x1b, 0], [0x45, 0xc4, 0],
+  [0xfc00, 0xfc07, 0],
+  // A list of labels or a float follows too.
+  [op.brTable, op.brTable, 1], [op.float, op.double, 0],
 ];
+
+function integerCountOf(code) {
+  const range = immediates.find(([from, to]) => code >= from && code <= to);
+  if (range !== undefined) return range[2];
+  throw new Error(
+    `Unknown opcode 0x${code.toString(16)}. Add it to \`immediates\` in build/node/wasm-format.mjs.`,
+  );
+}
 
 export class Reader {
   offset = 0;
@@ -41,8 +54,15 @@ export class Reader {
     return this.offset >= this.bytes.length;
   }
 
+  /** Moves past some bytes. Returns the offset of the first. */
+  skip(length) {
+    this.offset += length;
+    if (this.offset > this.bytes.length) throw new Error('The WebAssembly data ends too early.');
+    return this.offset - length;
+  }
+
   byte() {
-    return this.bytes[this.offset++];
+    return this.bytes[this.skip(1)];
   }
 
   /** Reads an unsigned LEB128. */
@@ -53,8 +73,8 @@ export class Reader {
 
   /** Reads bytes that follow their length. */
   sized() {
-    const length = this.integer();
-    return this.bytes.slice(this.offset, (this.offset += length));
+    const start = this.skip(this.integer());
+    return this.bytes.slice(start, this.offset);
   }
 
   name() {
@@ -70,9 +90,9 @@ export class Reader {
     const start = this.offset;
     const first = this.byte();
     const code = first === op.prefix ? first * 256 + this.byte() : first;
-    if (code === op.float || code === op.double) this.offset += code === op.float ? 4 : 8;
-    let count = immediates.find(([from, to]) => code >= from && code <= to)?.[2] ?? 0;
-    if (code === op.brTable) count = this.integer() + 1;
+    if (code === op.float || code === op.double) this.skip(code === op.float ? 4 : 8);
+    let count = integerCountOf(code);
+    if (code === op.brTable) count += this.integer();
     let value;
     for (; count > 0; count -= 1) value = this.integer();
     return { code, value, bytes: this.bytes.slice(start, this.offset) };
@@ -84,13 +104,26 @@ export class WasmModule {
   sections = new Map();
 
   constructor(binary) {
-    this.header = [...binary.subarray(0, 8)];
-    const reader = new Reader([...binary.subarray(8)]);
-    while (!reader.isDone) this.sections.set(sectionNames[reader.byte()], reader.sized());
+    if (header.some((byte, index) => binary[index] !== byte))
+      throw new Error('The file is not a WebAssembly module of version 1.');
+    const reader = new Reader([...binary.subarray(header.length)]);
+    while (!reader.isDone) {
+      const id = reader.byte();
+      if (id >= sectionNames.length)
+        throw new Error(
+          `Unknown section ${id}. Add it to \`sectionNames\` in build/node/wasm-format.mjs.`,
+        );
+      this.sections.set(sectionNames[id], reader.sized());
+    }
+  }
+
+  readerOf(section) {
+    if (!this.sections.has(section)) throw new Error(`The module has no ${section} section.`);
+    return new Reader(this.sections.get(section));
   }
 
   read(section, readItem) {
-    return new Reader(this.sections.get(section)).vector(readItem);
+    return this.readerOf(section).vector(readItem);
   }
 
   /** Replaces each item of a section by the bytes that `change` returns for it. */
@@ -100,7 +133,7 @@ export class WasmModule {
 
   /** Adds an item to a section. Returns its index there. */
   append(section, ...item) {
-    const reader = new Reader(this.sections.get(section));
+    const reader = this.readerOf(section);
     const count = reader.integer();
     const items = [integer(count + 1), reader.bytes.slice(reader.offset), item];
     this.sections.set(section, items.flat(Infinity));
@@ -109,6 +142,6 @@ export class WasmModule {
 
   toBinary() {
     const parts = [...this.sections].map(([id, all]) => [sectionNames.indexOf(id), vector(all)]);
-    return Uint8Array.from([this.header, parts].flat(Infinity));
+    return Uint8Array.from([header, parts].flat(Infinity));
   }
 }
