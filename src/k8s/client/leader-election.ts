@@ -61,7 +61,7 @@ export class LeaderElection {
   }
 
   private perform(effect: 'try' | 'lead' | 'lost'): void {
-    if (effect === 'try') return this.tryAcquireOrRenew();
+    if (effect === 'try') return this.claimLease();
     if (effect === 'lost') return this.callbacks.onStoppedLeading();
     if (this.observed !== undefined) {
       const message = `${this.identity} became leader`;
@@ -71,7 +71,7 @@ export class LeaderElection {
   }
 
   /** The leader renews without reading first. Other candidates read, and take an expired Lease. */
-  private tryAcquireOrRenew(): void {
+  private claimLease(): void {
     const { observed } = this;
     if (observed?.spec.holderIdentity === this.identity) {
       return this.put(observed, (response) => (isOk(response) ? this.won(response) : this.read()));
