@@ -4,8 +4,8 @@ import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 /** The files that `npm test` runs. `npm run test:full` runs the others. */
 const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
 
-/** Only `npm run test:release` runs a test with this tag in its title. */
-const releaseTag = /@release/;
+/** CI runs a test with `@release` in its title only in turns, unless it opens earlier releases' work. */
+const releaseTag = /^(?!.*earlier-releases\.spec).*@release/;
 
 /** Gives classroom.spec.ts a local address that is not a secure context. */
 const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];

@@ -8,22 +8,27 @@ import { lessons } from './build/lessons.ts';
 const slowFiles = [
   'src/**/{explain-request,traffic-pacing}.test.ts',
   'tests/{built,client-node,narration,node,node-programs,parity,sessions,workers,world}/**/*.test.ts',
-  'tests/lessons/{lessons-*,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
-  'tests/lessons/{visitors,exam-back-offs,exam-conditions,exam-draw,on-call,prepared,repair-review}.test.ts',
   'src/worker/**/{director,parallel-engine,lesson-play,session-migration,what-if}.test.ts',
-  'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,help-messages,missed-goals,request-goal,results}.test.ts',
-  'tests/lessons/{house-rules,learning-paths}.test.ts',
   'src/{views/diagnosis,views/diagrams,worker/restore}/**/*.test.ts',
   'src/views/command-help/explain.test.ts',
   'tests/{application,figures}/**/*.test.ts',
   'tests/{golden,helm,kubeadm}/releases.test.ts',
 ];
 
-/** The files that only `npm run test:release` runs: second plays, endurance, and the slow gates. */
+/** The slow files that test lessons. */
+const lessonFiles = [
+  'tests/lessons/{lessons-*,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
+  'tests/lessons/{visitors,exam-back-offs,exam-conditions,exam-draw,on-call,prepared,repair-review}.test.ts',
+  'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,help-messages,missed-goals,request-goal,results}.test.ts',
+  'tests/lessons/{house-rules,learning-paths}.test.ts',
+];
+
+/** The second play of the transcripts, which CI runs in turns. */
+const transcriptFiles = ['tests/transcripts/transcripts.test.ts'];
+
+/** The other files that CI runs in turns: endurance, and the slow gates. */
 const releaseFiles = [
-  'tests/transcripts/transcripts.test.ts',
   'tests/lessons/{diagnosis,habits,incident-check,what-if-suggestions}.test.ts',
-  'tests/sessions/random-saves.test.ts',
   'tests/world/kept-views-memory.test.ts',
 ];
 
@@ -92,9 +97,17 @@ export default defineConfig({
       inNode(
         'unit',
         ['{src,tests}/**/*.test.ts'],
-        ['tests/{browser,outside}/**', ...slowFiles, ...releaseFiles],
+        [
+          'tests/{browser,outside}/**',
+          ...slowFiles,
+          ...lessonFiles,
+          ...transcriptFiles,
+          ...releaseFiles,
+        ],
       ),
       inNode('slow', slowFiles, [...commandLineFiles, ...releaseFiles]),
+      inNode('lessons', lessonFiles),
+      inNode('transcripts', transcriptFiles),
       inNode('command-line', commandLineFiles),
       inNode('release', releaseFiles),
       ...(process.env['OUTSIDE_FOLDER'] ? [inNode('outside', ['tests/outside/*.test.ts'])] : []),

@@ -32,6 +32,11 @@ it('starts a step after the one that it needs', async () => {
   expect((await run(first, step('b', { after: first }))).order).toBe('a.b.');
 });
 
+it('gives the free core to a later step while one waits', async () => {
+  const first = step('a');
+  expect((await run(first, step('b', { after: first }), step('c'))).order).toMatch(/^ac\.+b/);
+});
+
 it('reports a step that fails, is killed or cannot start, and runs the others', async () => {
   const { results, lines } = await run(
     step('fails', { args: ['-e', 'throw new Error("on purpose")'] }),

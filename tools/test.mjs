@@ -1,63 +1,51 @@
 /**
- * `npm test` runs the checks and the quick tests, and `npm run test:full` the slow ones. Both
- * first install what is missing. `npm test -- PATTERN` runs Vitest's matching files, from any set.
+ * `npm test` runs the checks and the quick tests, `npm run test:full [-- PART…]` the slow ones, and
+ * `npm run test:all` both. They first install what is missing. `npm test -- PATTERN` runs Vitest's
+ * matching files, from any set.
  */
 import { rmSync } from 'node:fs';
 import { ensureBrowser } from './browsers.mjs';
-import { installPackages, run } from './set-up.mjs';
-import { prepareChecks } from './testing/checks.mjs';
+import { fail, installPackages, run } from './set-up.mjs';
+import { commandLineTests, fullParts, quickSteps } from './testing/parts.mjs';
 import { runSteps } from './testing/run-steps.mjs';
-import {
-  buildCommandLine,
-  buildPage,
-  playwright,
-  reportFolder,
-  vitest,
-  vitestOnOneCore,
-} from './testing/steps.mjs';
+import { buildCommandLine, buildPage, reportFolder, vitest, withBuilds } from './testing/steps.mjs';
 import { printSummary, reportFailures } from './testing/summary.mjs';
 
-const quickSteps = () => [
-  buildPage,
-  ...prepareChecks(),
-  vitest('unit tests, a few transcripts and lessons', '--project=unit'),
-  playwright('the main paths in Chromium', '--project=main'),
-];
+const isAll = process.argv.includes('--all');
+const isFull = isAll || process.argv.includes('--full');
+const words = process.argv.slice(2).filter((word) => word !== '--full' && word !== '--all');
+const allParts = Object.keys(fullParts);
+const patterns = words.filter((word) => !isFull || !allParts.includes(word));
+const parts = allParts.filter((name) => isFull && (words.length === 0 || words.includes(name)));
+if (patterns.length > 0 && (isAll || parts.length > 0))
+  fail(`Unknown part "${patterns[0]}". The parts are: ${allParts.join(', ')}.`);
 
-/** Of the steps that share the cores, the longest come first, so that they end together. */
-const fullSteps = () => [
-  vitestOnOneCore('components in Chromium', '--project=browser'),
-  ...nodeSteps(process.env.OLD_NODE || process.execPath),
-  playwright('the page in Chromium and Firefox', '--project=features'),
-  vitest('all lessons and transcripts, stored sessions and long scenarios', '--project=slow'),
-];
-
-/** Returns the builds and the tests that depend most on Node's version, run by this Node. */
-function nodeSteps(node) {
+/** Gives the builds and the command line's tests to another Node. */
+function useOldNode(node) {
   const version = run(node, ['--version'], { stdio: 'pipe', encoding: 'utf8' }).stdout.trim();
-  const onNode = (step) => ({ ...step, name: `${step.name}, with Node ${version}`, node });
-  // Without these, Vitest would also set up the browser's project.
-  const projects = ['--project=command-line', '--project=unit'];
-  const files = ['tests/node/cli.test', 'tests/workers/node.test', 'tests/transcripts/sample.test'];
-  const test = vitestOnOneCore('the command line and history hashes', ...projects, ...files);
-  const commandLine = onNode(buildCommandLine);
-  const page = { ...onNode(buildPage), after: commandLine };
-  return [commandLine, page, { ...onNode(test), after: page }];
+  for (const step of [buildCommandLine, buildPage, commandLineTests])
+    Object.assign(step, { name: `${step.name}, with Node ${version}`, node });
 }
 
-const isFull = process.argv.includes('--full');
-const patterns = process.argv.slice(2).filter((word) => word !== '--full');
-
-function selectSteps() {
+async function selectSteps() {
   if (patterns.length > 0) return [vitest('matching tests', ...patterns)];
-  return isFull ? fullSteps() : quickSteps();
+  if (!isFull) return [buildPage, ...quickSteps()];
+  if (process.env.OLD_NODE) useOldNode(process.env.OLD_NODE);
+  const quick = isAll ? quickSteps() : [];
+  const full = (await Promise.all(parts.map((name) => fullParts[name]()))).flat();
+  // Of the steps that share the cores, the long ones come first, so that they end together.
+  return withBuilds([
+    ...[...full, ...quick].filter(({ usesAllCores }) => !usesAllCores),
+    ...[...quick, ...full].filter(({ usesAllCores }) => usesAllCores),
+  ]);
 }
 
 installPackages();
+const steps = await selectSteps();
 ensureBrowser('chromium');
-if (isFull) ensureBrowser('firefox');
+if (parts.includes('page')) ensureBrowser('firefox');
 
 rmSync(reportFolder, { recursive: true, force: true });
-const results = await runSteps(selectSteps());
+const results = await runSteps(steps);
 printSummary(results, reportFolder);
 reportFailures(results);

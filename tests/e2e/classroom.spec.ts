@@ -111,10 +111,7 @@ test('a class of 1.0.0 keeps its learner, with their marks', async ({ page }) =>
   );
 });
 
-test("a second tab, a restart and a classmate's link change no mark @release", async ({
-  page,
-  context,
-}) => {
+test("a second tab, a restart and a classmate's link change no mark", async ({ page, context }) => {
   const address = await start('0');
   const errors = collectExceptions(page);
   await page.goto(address.origin + firstLesson);
@@ -149,7 +146,7 @@ test("a second tab, a restart and a classmate's link change no mark @release", a
   expect(errors).toEqual([]);
 });
 
-test('two classes share a browser, and leaving deletes work only on request @release', async ({
+test('two classes share a browser, and leaving deletes work only on request', async ({
   page,
   context,
 }) => {
@@ -203,7 +200,7 @@ test('two classes share a browser, and leaving deletes work only on request @rel
   expect(errors).toEqual([]);
 });
 
-test('every attempt at an exam reaches the board, also one handed in offline @release', async ({
+test('every attempt at an exam reaches the board, also one handed in offline', async ({
   page,
   context,
 }) => {
@@ -291,9 +288,7 @@ test('a member of 63f09cf5 keeps their work, and sends what the class lacks', as
   await context.close();
 });
 
-test("importing a classmate's progress and removing a learner both ask first @release", async ({
-  page,
-}) => {
+test("importing a classmate's progress and removing a learner both ask first", async ({ page }) => {
   const address = await start('0');
   const dialog = page.getByRole('dialog');
   const answer = (name) => dialog.getByRole('button', { name }).click();

@@ -142,7 +142,7 @@ const editorLines = async (page: Page): Promise<string[]> => {
   );
 };
 
-test('New file asks for a name, suggests fields, and does not overwrite an existing file @release', async ({
+test('New file asks for a name, suggests fields, and does not overwrite an existing file', async ({
   page,
 }) => {
   await openHeld(page);
@@ -194,7 +194,7 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   await expect(lines).toContainText('kind: ResourceQuota');
 });
 
-test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson @release", async ({
+test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson", async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -397,7 +397,7 @@ test('a draft is kept if the editor reads its file just before the command repla
   await expect.poll(() => editorLines(page)).toEqual(['mine']);
 });
 
-test("two tabs' drafts of one file are both kept @release", async ({ page, context }) => {
+test("two tabs' drafts of one file are both kept", async ({ page, context }) => {
   const other = await context.newPage();
   await openEditor(page);
   await openEditor(other);

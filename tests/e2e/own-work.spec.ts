@@ -73,7 +73,7 @@ test('the best result survives a reset of the lesson, is handed in, and can be r
   expect(errors).toEqual([]);
 });
 
-test('on plain HTTP, two tabs share their progress, and the lesson opens where the learner worked @release', async ({
+test('on plain HTTP, two tabs share their progress, and the lesson opens where the learner worked', async ({
   page,
   context,
   baseURL,
@@ -104,7 +104,7 @@ test('on plain HTTP, two tabs share their progress, and the lesson opens where t
   expect(await storeText(page)).toContain('echo first tab');
 });
 
-test('a link earns nothing in another browser, and is its author’s own work @release', async ({
+test('a link earns nothing in another browser, and is its author’s own work', async ({
   page,
   browser,
 }) => {
@@ -150,7 +150,7 @@ test('a full store says so, and the progress file has the unsaved work', async (
   expect(sessions[`lesson/${lesson}/best`].reached).toHaveLength(1);
 });
 
-test('an exam moves between two tabs with its answers, and is handed in once @release', async ({
+test('an exam moves between two tabs with its answers, and is handed in once', async ({
   page,
   context,
 }) => {

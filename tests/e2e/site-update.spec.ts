@@ -24,6 +24,7 @@ test.beforeAll(() => {
   const isMissing = !hasCommit(commit);
   if (isMissing) console.warn(reason);
   test.skip(isMissing, reason);
+  test.setTimeout(900_000);
   released = buildCommit(commit);
 });
 
@@ -112,7 +113,7 @@ async function changeRecordHashes(): Promise<number> {
   return count;
 }
 
-test('a lesson with two busy terminals survives an update with stale and missing files @release', async ({
+test('a lesson with two busy terminals survives an update with stale and missing files', async ({
   page,
   host,
 }) => {
@@ -141,7 +142,7 @@ test('a lesson with two busy terminals survives an update with stale and missing
   await finishLesson(page, pods);
 });
 
-test('a white page of 1.0.0 recovers, and its lesson survives a changed simulation @release', async ({
+test('a white page of 1.0.0 recovers, and its lesson survives a changed simulation', async ({
   page,
   host,
 }) => {

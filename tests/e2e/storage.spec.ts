@@ -23,9 +23,7 @@ const create = async (page: Page, name: string): Promise<void> => {
   await waitUntilStored(page, `deployment ${name}`);
 };
 
-test('two tabs continue the same session without overwriting each other @release', async ({
-  page,
-}) => {
+test('two tabs continue the same session without overwriting each other', async ({ page }) => {
   await openHeld(page);
   await create(page, 'first');
   const other = await page.context().newPage();
@@ -45,9 +43,7 @@ test('two tabs continue the same session without overwriting each other @release
   await expect(inClusterView(other, /^Deployment third/)).toBeAttached();
 });
 
-test('the database is reopened after the browser closes it in the background @release', async ({
-  page,
-}) => {
+test('the database is reopened after the browser closes it in the background', async ({ page }) => {
   await page.addInitScript(() => {
     const open = IDBFactory.prototype.open;
     const opened: IDBDatabase[] = [];
@@ -80,7 +76,7 @@ test('the page opens even if IndexedDB never responds', async ({ page }) => {
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('"text":"echo still here"');
 });
 
-test('the session is restored even if IndexedDB responds slowly @release', async ({ page }) => {
+test('the session is restored even if IndexedDB responds slowly', async ({ page }) => {
   await openHeld(page);
   await create(page, 'mine');
   await page.addInitScript(() => {
@@ -128,9 +124,7 @@ test('a corrupt saved session starts a new cluster and can still be downloaded',
   expect((await download).suggestedFilename()).toBe('kubarium-damaged.json');
 });
 
-test('a rewound session reopens at that time and keeps its later history @release', async ({
-  page,
-}) => {
+test('a rewound session reopens at that time and keeps its later history', async ({ page }) => {
   await openHeld(page);
   await create(page, 'early');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();

@@ -88,9 +88,7 @@ test('a lesson that was left on 1.33 continues on its new version', async ({ pag
   expect(errors).toEqual([]);
 });
 
-test('the review of a task of 1.33 plays the solution on the new version @release', async ({
-  page,
-}) => {
+test('the review of a task of 1.33 plays the solution on the new version', async ({ page }) => {
   test.slow();
   const { sessions } = JSON.parse(
     readFileSync('tests/sessions/63f09cf5/formats/ckad-1.exam.json', 'utf8'),
@@ -104,7 +102,7 @@ test('the review of a task of 1.33 plays the solution on the new version @releas
   await expectWorld(page, 'three-nodes');
 });
 
-test('an exam that was started on 1.33 opens its upgrade task there @release', async ({ page }) => {
+test('an exam that was started on 1.33 opens its upgrade task there', async ({ page }) => {
   const now = Date.now();
   const attempt = {
     ...{ version: 1, exam: 'cka-1', seed: 1, isPractice: false, startedAt: now },

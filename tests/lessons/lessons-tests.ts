@@ -1,12 +1,11 @@
 /**
  * Plays every lesson, challenge, exam, task, drill and cause of an incident through its gates. Except
- * for exams and one challenge, the slow gates are left to `npm run test:release`.
+ * for exams and one challenge, the slow gates run in turns (tools/testing/slow-checks.mjs).
  */
 import { availableParallelism } from 'node:os';
 import { describe, it } from 'vitest';
 import { contentsOf, LessonFolder } from '../../src/cli/lesson/folder.ts';
-import { allIncidents, incidentsToCheck } from '../../src/cli/lesson/incidents.ts';
-import { practiceIn } from '../../src/cli/lesson/practice.ts';
+import { checkedEntries } from '../../tools/testing/checked-entries.ts';
 import { reused } from '../reused.ts';
 import { shardOf } from '../shards.ts';
 import { startInChromium, startWithCache } from './checkers.ts';
@@ -17,17 +16,11 @@ import { startInChromium, startWithCache } from './checkers.ts';
  */
 const groupCount = Math.max(1, Math.floor(availableParallelism() / 4));
 
-const { lessons, challenges } = contentsOf('lessons');
-const allIds = [
-  ...lessons,
-  ...challenges,
-  ...practiceIn('lessons'),
-  ...incidentsToCheck('lessons', allIncidents, false),
-];
+const { challenges } = contentsOf('lessons');
 
 /** Defines the tests of one of the numbered test files. */
 export function testLessons(testFile: string): void {
-  const ids = shardOf(testFile, allIds);
+  const ids = shardOf(testFile, checkedEntries);
   for (let number = 0; number < groupCount; number++) {
     describe.concurrent('lesson check', () => {
       const inChromium = reused(startInChromium);

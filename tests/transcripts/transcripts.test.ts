@@ -1,5 +1,6 @@
 /** The transcripts outside the sample, in Node. CI plays them in tests/workers/chromium.test.ts. */
+import { shareOf } from '../../tools/testing/shares.mjs';
 import { sampleTranscripts, testTranscripts } from './cases.ts';
 import { allTranscripts } from './files.ts';
 
-testTranscripts(allTranscripts.filter((name) => !sampleTranscripts.includes(name)));
+testTranscripts(shareOf(allTranscripts.filter((name) => !sampleTranscripts.includes(name))));

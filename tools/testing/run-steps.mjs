@@ -16,16 +16,23 @@ import { root } from '../set-up.mjs';
 /** @typedef {{ name: string, seconds: number, hasPassed: boolean }} StepResult */
 
 /**
- * Starts the steps in order, at most one for each core.
+ * Starts the steps in order, at most one for each core. While a step waits for the one that it
+ * needs, later ones may use the free cores.
  * @param {Step[]} steps
  * @returns {Promise<StepResult[]>} in the order in which they ended.
  */
 export async function runSteps(steps, cores = availableParallelism()) {
   const results = [];
   const running = new Map();
-  for (const step of steps) {
-    const limit = step.usesAllCores ? 1 : cores;
-    while (running.size >= limit || running.has(step.after)) await Promise.race(running.values());
+  const waiting = new Set(steps);
+  const isReady = ({ after }) => !waiting.has(after) && !running.has(after);
+  while (waiting.size > 0) {
+    const step = [...waiting].find((each) => each.usesAllCores || isReady(each));
+    if (step === undefined || running.size >= (step.usesAllCores ? 1 : cores)) {
+      await Promise.race(running.values());
+      continue;
+    }
+    waiting.delete(step);
     const ended = runStep(step).then((result) => {
       running.delete(step);
       return results.push(result);

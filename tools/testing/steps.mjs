@@ -9,12 +9,18 @@ const reportFile = (name) => join(reportFolder, `${name.replaceAll(/\W+/g, '-')}
 
 const build = ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'];
 
-export const buildPage = { name: 'build the page', args: build };
-
 export const buildCommandLine = {
   name: 'build the command line',
   args: [...build, '-c', 'vite.node.config.ts'],
 };
+
+/** Tests of the page also use the command line, so a step that follows this one has both. */
+export const buildPage = { name: 'build the page', args: build, after: buildCommandLine };
+
+const neededBy = ({ after }) => (after ? [...neededBy(after), after] : []);
+
+/** Returns the builds that these steps need, once each, and then the steps. */
+export const withBuilds = (steps) => [...new Set([...steps.flatMap(neededBy), ...steps])];
 
 export const vitest = (name, ...args) => ({
   name,
