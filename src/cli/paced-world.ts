@@ -7,9 +7,10 @@ import type { Machine } from '../host/index.ts';
 import type { Completion } from '../lib/terminal/tab-completion.ts';
 import { completeInPod } from '../views/queries/complete.ts';
 import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
-import { timeResolution, roundTime } from '../kernel/index.ts';
+import { type RecordedChoices, timeResolution, roundTime } from '../kernel/index.ts';
 import type { Input, TimedInput } from '../world/index.ts';
 import type { ApiConnection, ApiLink } from './bridge/api-link.ts';
+import { revisionInputs } from '../session/revision-input.ts';
 
 /** The simulation to pace: a `World`, or a part of one in tests. */
 export interface Simulation {
@@ -43,6 +44,8 @@ export class PacedWorld implements ApiLink {
   readonly inputs: TimedInput[] = [];
   private readonly world: Simulation;
   private readonly keepsInputs: boolean;
+  /** The inputs to enter before the first new one. */
+  private readonly firstInputs: Input[];
   private rate: number;
   private readonly connections = new Map<number, ClientConnection>();
   /** The number of requests without a response yet. */
@@ -56,13 +59,16 @@ export class PacedWorld implements ApiLink {
    * @param speed simulated ms per real ms.
    * @param keepsInputs whether to keep the inputs for saving. They grow with every request.
    * @param past the inputs of the saved session that it continues.
+   * @param book that session's book.
    */
   constructor(
     world: Simulation,
     speed: number,
     keepsInputs = false,
     past: readonly TimedInput[] = [],
+    book?: RecordedChoices,
   ) {
+    this.firstInputs = revisionInputs({ book, inputs: past });
     this.world = world;
     this.keepsInputs = keepsInputs;
     this.rate = speed;
@@ -98,6 +104,7 @@ export class PacedWorld implements ApiLink {
 
   /** Enters an input at the current time. */
   enter(input: Input): void {
+    for (const first of this.firstInputs.splice(0)) this.enter(first);
     // A paused or slow world may have run ahead for a response. Continue from there.
     if (this.rate < 1 && this.world.now > this.target) this.setAnchor();
     const timed = { at: this.world.now + timeResolution, input };

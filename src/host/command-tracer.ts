@@ -35,12 +35,17 @@ interface PendingWrite {
   readonly key: string;
 }
 
+interface RunningProcess {
+  readonly isUsers: boolean;
+  readonly program: { readonly name: string };
+}
+
 /** The work for a command that is on the stack. */
 interface Turn {
   readonly tracer: CommandTracer;
   command: number;
   /** The command's own process. Undefined while a server handles its message. */
-  readonly process: object | undefined;
+  readonly process: RunningProcess | undefined;
   readonly message: unknown;
   readonly written: Set<PendingWrite>;
 }
@@ -79,7 +84,11 @@ export class CommandTracer {
   }
 
   /** Attributes the changes that `work` makes to a command. */
-  run(command: number, by: { process?: object; message?: unknown }, work: () => void): void {
+  run(
+    command: number,
+    by: { process?: RunningProcess; message?: unknown },
+    work: () => void,
+  ): void {
     const outer = turn;
     const written = new Set<PendingWrite>();
     turn = { tracer: this, command, process: by.process, message: by.message, written };
@@ -141,6 +150,9 @@ export class CommandTracer {
 
 /** Returns the command for which code is running at this moment, or 0. */
 export const currentCommand = (): number => turn?.command ?? 0;
+
+/** Returns the process that is running at this moment, if it is the user's or has a command or a terminal. */
+export const currentProcess = (): RunningProcess | undefined => turn?.process;
 
 /** Runs work that is no command's change: the late setup of something that seems to have been there. */
 export function withoutCommand<T>(work: () => T): T {

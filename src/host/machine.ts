@@ -11,6 +11,8 @@ import { CallTracer } from './net/call-tracer.ts';
 import { Downloads } from './downloads.ts';
 import { currentRevision } from '../lib/corrections.ts';
 import { CommandTracer, reportChange } from './command-tracer.ts';
+import { UsersFiles } from './users-files.ts';
+import { homeOf } from './home.ts';
 
 /** A machine's name, addresses and hardware. */
 export interface MachineDescription {
@@ -50,6 +52,7 @@ export class Machine {
   /** The hardware that the operating system sees. Kernel arguments can hide CPUs and memory. */
   description: MachineDescription;
   readonly files: MachineFiles;
+  readonly usersFiles: UsersFiles;
   readonly calls: CallTracer;
   readonly commands: CommandTracer;
   readonly processes = new Map<number, Process>();
@@ -99,6 +102,8 @@ export class Machine {
     this.description = description;
     this.files = new MachineFiles(description.disk, () => site.clock);
     this.files.use = description.role === 'workstation' ? 'laptop' : 'machine';
+    const home = description.role === 'workstation' ? homeOf(description.role) : undefined;
+    this.usersFiles = new UsersFiles(this.files, home);
     for (const path of ['/tmp', '/run', '/root', '/etc', '/mnt', '/var/log', '/proc']) {
       this.files.makeDirectory(path);
     }

@@ -32,6 +32,7 @@ import { FileRefusedError } from './file-refusals.ts';
 import { minPauseMs, OutputMeter } from './output-meter.ts';
 import { type LimitNote, noteLimit } from './limit-notes.ts';
 import { currentCommand, isServingCommand, reportChange } from './command-tracer.ts';
+import { isSystemProgram } from './users-files.ts';
 
 /** A destination for a process's output: a pipe, a terminal or a log. */
 export interface OutputSink {
@@ -86,6 +87,8 @@ export interface SpawnOptions {
   readonly call?: number | undefined;
   /** The typed command that it belongs to. Defaults to the parent's. */
   readonly command?: number;
+  /** Set for the shell of a terminal, a script or an ssh session. */
+  readonly isUsers?: boolean;
 }
 
 /** The program that replaces a process's own, and the settings that change with it. */
@@ -133,6 +136,8 @@ export class Process {
   readonly call: number;
   /** The typed command that it belongs to, or 0. An interactive shell has its latest. */
   command: number;
+  /** Whether it descends from one of the user's shells, outside containers and installers. */
+  readonly isUsers: boolean;
   /** Yields the exit code once the process has exited. */
   readonly exit = new Inbox<number>();
   exitCode: number | undefined;
@@ -193,6 +198,11 @@ export class Process {
     this.startedAt = this.site.now;
     this.call = spawn.call ?? (machine.calls.current || (spawn.parent?.call ?? 0));
     this.command = spawn.command ?? spawn.parent?.command ?? 0;
+    this.isUsers =
+      spawn.isUsers ??
+      (spawn.parent?.isUsers === true &&
+        !this.container &&
+        !isSystemProgram(spawn.parent.program.name));
     this.address = this.site.register(this);
   }
 
@@ -393,7 +403,7 @@ export class Process {
   /** Called by the kernel only. */
   receive(event: ProcessEvent): void {
     try {
-      if (this.command === 0 && this.tty === undefined) this.handleEvent(event);
+      if (this.command === 0 && this.tty === undefined && !this.isUsers) this.handleEvent(event);
       else this.handleForCommand(event);
     } catch (problem) {
       // Exceeding a limit of Kubarium or of the engine is treated as running out of memory.

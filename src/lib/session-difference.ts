@@ -53,13 +53,19 @@ export type SessionDifference =
   | { readonly what: 'hollow'; readonly object: string }
   /** The path of a file whose content differs. */
   | { readonly what: 'file'; readonly object: string }
+  /** Files beyond the record's limits, which could be neither compared nor restored. */
+  | { readonly what: 'unrecorded'; readonly count: number; readonly largest: string }
   /** The session uses something that is simulated more exactly now. `object` is a Pod that fails. */
   | { readonly what: 'corrected'; readonly topic: CorrectedTopic; readonly object?: string };
 
 /** The sentences that describe differences, in one language. */
 export interface DifferenceWords extends Readonly<
-  Record<Exclude<SessionDifference['what'], 'corrected'>, (subject: string) => string>
+  Record<
+    Exclude<SessionDifference['what'], 'corrected' | 'unrecorded'>,
+    (subject: string) => string
+  >
 > {
+  readonly unrecorded: (count: number, largest: string) => string;
   readonly notReady: (pod: string) => string;
   readonly corrected: Readonly<Record<CorrectedTopic, string>>;
 }
@@ -78,6 +84,8 @@ export const englishDifferences: DifferenceWords = {
   reverted: (object) =>
     `Your commands now give ${object} different content. The saved content was restored.`,
   file: (path) => `The file ${path} has different content.`,
+  unrecorded: (count, largest) =>
+    `The session had no room for a copy of ${count === 1 ? largest : `${count} files, such as ${largest}`}. Your commands ran again, but that content could not be checked.`,
   hollow: (last) =>
     `This cluster is too large to simulate every machine. It now has worker-1, worker-2, and the hollow nodes worker-3 to ${last}, which accept Pods but run no containers.`,
   notReady: (pod) => `${pod} is not ready. `,
@@ -139,6 +147,8 @@ export function describeDifference(difference: SessionDifference, words: Differe
     case 'succeeds':
     case 'output':
       return words[difference.what](difference.command);
+    case 'unrecorded':
+      return words.unrecorded(difference.count, difference.largest);
     case 'unassigned':
       return words.unassigned(difference.word);
     case 'corrected': {

@@ -2,6 +2,7 @@
 import { isObject } from '../lib/json.ts';
 import { revisionOf } from '../lib/corrections.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
+import { areFileAttributes } from '../lib/file-attributes.ts';
 
 const areTexts = (value: unknown): boolean =>
   isObject(value) && Object.values(value).every((text) => typeof text === 'string');
@@ -18,6 +19,15 @@ const isObjectRecord = (value: unknown): boolean =>
   isObject(value['metadata']) &&
   typeof value['metadata']['name'] === 'string';
 
+const hasFiles = ({ files, attributes = {}, leftOut }: Record<string, unknown>): boolean =>
+  areTexts(files) &&
+  isObject(attributes) &&
+  Object.values(attributes).every(areFileAttributes) &&
+  (leftOut === undefined ||
+    (isObject(leftOut) &&
+      Number.isInteger(leftOut['count']) &&
+      typeof leftOut['largest'] === 'string'));
+
 /** Returns an error message if the `record` or `book` of a session or branch is invalid. */
 export function recordProblem({ record, book }: Record<string, unknown>): string | undefined {
   if (book !== undefined && !isBook(book)) return '"book" is invalid';
@@ -33,7 +43,7 @@ export function recordProblem({ record, book }: Record<string, unknown>): string
     (isObject(end) &&
       Array.isArray(end['objects']) &&
       end['objects'].every(isObjectRecord) &&
-      areTexts(end['files']));
+      hasFiles(end));
   const isRight =
     isMarked &&
     isBook(record['book']) &&

@@ -18,6 +18,7 @@ import {
 import { missingReleaseText, versionOfWorld } from '../lib/kubernetes/world-name.ts';
 import { currentRevision } from '../lib/corrections.ts';
 import { pinRevisions } from './session-revision.ts';
+import type { FileAttributes } from '../lib/file-attributes.ts';
 
 /** A learner's action in a lesson that does not affect the cluster. */
 export type LessonMove =
@@ -83,12 +84,19 @@ export interface SessionRecord {
   /** For each typed line and script, its `OutputDigest`, or '' if its output is not compared. */
   readonly outputs?: readonly string[];
   /** The state at the mark. It and `outputs` are omitted where space is short, as in a link. */
-  readonly end?: {
+  readonly end?: RecordedFiles & {
     /** The user's objects as manifests, without the fields that the cluster adds. */
     readonly objects: readonly RecordedObject[];
-    /** The user's files, by path. */
-    readonly files: Readonly<Record<string, string>>;
   };
+}
+
+export interface RecordedFiles {
+  /** The texts of the user's files, by path on the laptop, or by `MACHINE:PATH`. */
+  readonly files: Readonly<Record<string, string>>;
+  /** Those that are not the usual ones, by the same names. Releases up to 1.1.0 did not store this. */
+  readonly attributes?: Readonly<Record<string, FileAttributes>>;
+  /** The files beyond the limits. */
+  readonly leftOut?: { readonly count: number; readonly largest: string };
 }
 
 /** A manifest, with the name of its cluster if the world has several. */

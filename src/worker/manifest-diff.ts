@@ -12,6 +12,7 @@ import { InlineEngine } from './engine.ts';
 import { nextInputTime, type TimelineEntry } from '../session/timeline-entry.ts';
 import type { DiffView } from './protocol.ts';
 import { observerOfContext } from '../views/queries/current-context.ts';
+import { revisionInputs } from '../session/revision-input.ts';
 
 /** A script number that no script of the session has. */
 const run = -1;
@@ -24,8 +25,8 @@ export function diffOf(session: SessionFile, now: number, manifest: string): Dif
   if (definition === undefined) {
     return { error: `unknown world ${session.world}`, objects: [] };
   }
-  const { seed, epoch, inputs } = session;
-  const engine = new InlineEngine({ definition, seed, epoch, inputs });
+  const { seed, epoch, inputs, book } = session;
+  const engine = new InlineEngine({ definition, seed, epoch, inputs, book });
   engine.advance(now, { stopsAtInterest: false, isOver: () => false });
   return diffIn(engine, inputs, manifest);
 }
@@ -45,7 +46,11 @@ export function diffIn(
   const script = 'kubectl apply --dry-run=server -o json -f -';
   const input = { type: 'script', run, script, stdin: manifest } as const;
   const past = inputs.filter(({ at }) => at <= engine.now);
-  engine.setInputs([...past, { at: nextInputTime(engine.now), input }]);
+  const added = [...revisionInputs({ book: engine.world.plan.book, inputs: past }), input];
+  engine.setInputs([
+    ...past,
+    ...added.map((each) => ({ at: nextInputTime(engine.now), input: each })),
+  ]);
   engine.advance(engine.now + timeout, { stopsAtInterest: false, isOver: () => false });
   return output.view();
 }

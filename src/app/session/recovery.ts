@@ -22,7 +22,9 @@ export function recoveryOf(
   const isAgain = recovered !== undefined && inputs.length <= recovered;
   const without = isAgain && inputs.length === session.inputs.length ? last : undefined;
   const at = without === undefined ? lastGood : without.at - 1;
-  const kept = without === undefined ? inputs : inputs.slice(0, -1);
+  // A new revision comes with the input after it.
+  const undone = inputs.at(-2)?.input.type === 'revision' ? 2 : 1;
+  const kept = without === undefined ? inputs : inputs.slice(0, -undone);
   // The saved time and record belong to the old end of the session.
   const { at: _at, record: _record, ...rest } = session;
   return {

@@ -1,6 +1,6 @@
 /**
- * Compares sessions by their work: the inputs and the lesson's moves. Time that passes and a window
- * that changes its size are not work. A stored session may be damaged.
+ * Compares sessions by their work: the inputs and the lesson's moves. Time that passes, a window
+ * that changes its size and a new revision are not work. A stored session may be damaged.
  */
 import type { SessionFile, TimedInput, Input } from '../../worker/protocol.ts';
 
@@ -8,7 +8,7 @@ const listOf = <Item>(list: readonly Item[] | undefined): readonly Item[] =>
   Array.isArray(list) ? list : [];
 
 const inputsOf = (session: SessionFile): readonly TimedInput[] =>
-  listOf(session?.inputs).filter((each) => each?.input?.type !== 'resize');
+  listOf(session?.inputs).filter((each) => !['resize', 'revision'].includes(each?.input?.type));
 
 const partsOf = (session: SessionFile): readonly (readonly unknown[])[] => [
   [String(session?.version), session?.world, session?.seed, session?.lesson?.id],

@@ -8,7 +8,7 @@ import { type Ms, timeResolution } from '../../kernel/index.ts';
 import { hashesInParallel, playParallel } from '../../worker/shards/play-parallel.ts';
 import { openSession } from '../open-session.ts';
 import { announceLongReplay, readSessionFile } from '../open-world.ts';
-import { worldByName } from '../../world/index.ts';
+import { type Input, worldByName } from '../../world/index.ts';
 import { HeadlessEngine, type HeadlessOptions } from '../../session/headless-engine.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { ConsoleLog } from '../console-log.ts';
@@ -17,6 +17,7 @@ import { usages } from '../usages.ts';
 import { descriptions } from '../descriptions.ts';
 import { ScriptRunner } from '../script-runner.ts';
 import { startThread } from '../threads.ts';
+import { revisionInputs } from '../../session/revision-input.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
   const [file, ...more] = args.positional;
@@ -123,8 +124,10 @@ function runAfter(
   engine.advance(until);
   const { world } = engine;
   const runs = inputs.map(({ input }) => (input.type === 'script' ? input.run : 0));
+  const enter = (input: Input): void => world.enter({ at: world.now + timeResolution, input });
+  revisionInputs({ book, inputs: inputs.filter(({ at }) => at <= until) }).forEach(enter);
   const scripts = new ScriptRunner(
-    (input) => world.enter({ at: world.now + timeResolution, input }),
+    enter,
     runs.reduce((highest, run) => Math.max(highest, run), 0),
   );
   engine.onEntry = (entry) => scripts.handleEntry(entry);

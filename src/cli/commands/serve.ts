@@ -47,7 +47,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   world.runUntil(past?.until ?? roundTime(Date.now() - epoch));
   const file = textFlag(args, 'save');
   const speed = numberFlag(args, 'speed', 1);
-  const paced = new PacedWorld(world, speed, file !== undefined, past?.inputs);
+  const paced = new PacedWorld(world, speed, file !== undefined, past?.inputs, past?.book);
   listening = paced;
   const live = new LivePlayback(world, paced, speed);
   const api = await serveApi(options, paced, execPaths(scripts), definition);

@@ -57,7 +57,7 @@ export function judgedLesson({ module, goals }: Task): Lesson {
 const isWork = ({ input }: TimedInput): boolean =>
   input.type === 'line'
     ? !/^(ssh [\w-]+|exit)?$/.test(input.text.trim())
-    : input.type !== 'resize' && !('hangsUp' in input);
+    : input.type !== 'resize' && input.type !== 'revision' && !('hangsUp' in input);
 
 /** The judge's own deletions must not break a goal about side effects, or about the past. */
 const mustOutlastPods = ({ about, test }: TaskGoal): boolean =>

@@ -17,7 +17,9 @@ export function isIncidentIntact(session: SessionFile, lesson: Lesson): boolean 
   const [prepare, begin, ...moves] = session.lesson?.moves ?? [];
   if (!step?.setup || prepare?.move.do !== 'setup' || begin?.move.do !== 'begin') return false;
   const setup = step.earlierSetups?.[(begin.move.edition ?? 1) - 1] ?? step.setup;
-  const inputs = session.inputs.filter(({ input }) => input.type !== 'resize');
+  const inputs = session.inputs.filter(
+    ({ input }) => input.type !== 'resize' && input.type !== 'revision',
+  );
   const expected = [
     ...setupInputs(lesson, inputs[0]?.at ?? 0),
     ...stepSetupInputs(setup, prepare.at),

@@ -3,6 +3,7 @@ import { isObject } from '../../lib/json.ts';
 import type { RecordedObject } from '../session-file.ts';
 import { maskGeneratedValues } from './output-digest.ts';
 import type { UsersState } from './session-record.ts';
+import { isDeepEqual } from '../../api/equal.ts';
 
 export interface StateDifference {
   readonly what: 'missing' | 'changed' | 'extra' | 'file';
@@ -42,8 +43,12 @@ export function compareStates(
   }
   for (const [object, extra] of unmatched)
     if (!isExpected(extra)) differences.push({ what: 'extra', object });
-  for (const [path, text] of Object.entries(saved.files))
-    if (replayed.files[path] !== text) differences.push({ what: 'file', object: path });
+  for (const [name, text] of Object.entries(saved.files)) {
+    const hasAttributes =
+      !saved.attributes || isDeepEqual(saved.attributes[name], replayed.attributes?.[name]);
+    if (replayed.files[name] !== text || !hasAttributes)
+      differences.push({ what: 'file', object: name });
+  }
   return differences;
 }
 

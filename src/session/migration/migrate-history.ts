@@ -71,6 +71,7 @@ export function* migrateHistory<Engine extends ReplayEngine>(
   const history = restored ?? replayed;
   const differences = [
     ...states.map((each) => restored?.reports.get(each) ?? each),
+    ...(record.end?.leftOut ? [{ ...record.end.leftOut, what: 'unrecorded' } as const] : []),
     ...compareCommands(record, atMark.commands),
     ...unrecordedDifferences(history, record),
   ];

@@ -4,7 +4,8 @@ import type { SessionRecord } from '../session-file.ts';
 import type { CommandOutcome } from './command-outcomes.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { replayHistory } from './replay-history.ts';
-import { type UsersState, usersState } from './session-record.ts';
+import { type UsersState, usersManifests } from './session-record.ts';
+import { filesNamedIn } from './recorded-files.ts';
 
 export interface Observation extends UsersState {
   readonly commands: readonly CommandOutcome[];
@@ -32,7 +33,11 @@ export function* replayAndObserve<Engine extends ReplayEngine, const Times exten
     advance(engine, until) {
       for (const at of times.slice(seen.length).filter((each) => each <= until)) {
         if (!driver.advance(engine, Math.max(at, engine.now))) return false;
-        seen.push({ ...usersState(engine), commands: engine.outcomes.of(inputs, at) });
+        seen.push({
+          objects: usersManifests(engine),
+          ...filesNamedIn(record.end ?? { files: {} }, engine),
+          commands: engine.outcomes.of(inputs, at),
+        });
       }
       return driver.advance(engine, until);
     },

@@ -6,12 +6,15 @@ import type { World, WorldDefinition } from '../../world/index.ts';
 import type { TimelineEntry } from '../timeline-entry.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 import type { TypedWord } from './typed-words.ts';
+import type { UsersFile } from '../../host/users-files.ts';
 
 /** The state of a world that a session's record is taken from. */
 export interface ObservedWorld {
   readonly definition: WorldDefinition;
   readonly epoch: number;
   readonly machines: ReadonlyMap<string, Machine>;
+  /** The user's files on the machines that other threads run, as of the last mark. */
+  readonly remoteFiles?: ReadonlyMap<string, readonly UsersFile[]>;
   readonly observer: { readonly cluster: ClusterState };
   readonly outcomes: CommandOutcomes;
 }

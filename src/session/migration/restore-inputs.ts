@@ -2,6 +2,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import type { UsersState } from './session-record.ts';
+import { manifestPrefix, parseFileName } from './recorded-files.ts';
 
 /** The run number of the restoring script. No other script uses it. */
 const restoringRun = -2;
@@ -16,7 +17,7 @@ const rank = ({ kind }: ApiObject): number =>
   first.includes(kind) ? first.indexOf(kind) : first.length;
 
 /** Returns ordinary inputs, so that the history stays replayable. They delete nothing. */
-export function restoreInputs({ objects, files }: UsersState): Input[] {
+export function restoreInputs({ objects, files, attributes }: UsersState): Input[] {
   const clusters = [...new Set(objects.map(({ cluster }) => cluster))];
   const manifests = clusters.map((name) => {
     const items = objects
@@ -29,20 +30,22 @@ export function restoreInputs({ objects, files }: UsersState): Input[] {
     `$kubectl apply -f ${pathFor(name)}`,
   ]);
   return [
-    ...[...Object.entries(files), ...manifests].map(
-      ([path, text]) => ({ type: 'file', path, text }) as const,
-    ),
+    ...Object.entries(files).map(([name, text]): Input => ({
+      type: 'file',
+      ...parseFileName(name),
+      text,
+      ...(attributes && { attributes: attributes[name] ?? {} }),
+    })),
+    ...manifests.map(([path, text]) => ({ type: 'file', path, text }) as const),
     ...(lines.length === 0
       ? []
       : [{ type: 'script', run: restoringRun, script: lines.join('\n') } as const]),
   ];
 }
 
-const pathPrefix = '/tmp/as-it-was';
-
 /** Whether a command line is that of the restoring script. */
 export const isRestoringCommand = (line: string): boolean =>
-  line.includes(`apply -f ${pathPrefix}`);
+  line.includes(`apply -f ${manifestPrefix}`);
 
 const pathFor = (cluster: string | undefined): string =>
-  `${pathPrefix}${cluster === undefined ? '' : `-${cluster}`}.json`;
+  `${manifestPrefix}${cluster === undefined ? '' : `-${cluster}`}.json`;

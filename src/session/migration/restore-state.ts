@@ -49,6 +49,7 @@ export function* restoreState<Engine extends ReplayEngine>(
 
   const names = new Set(lost.map(({ object }) => object));
   const added = restoreInputs({
+    ...end,
     objects: end.objects.filter((object) => names.has(nameOf(object))),
     files: Object.fromEntries(Object.entries(end.files).filter(([path]) => names.has(path))),
   });

@@ -1,17 +1,15 @@
 /** Builds the record that a session keeps of its history. */
 import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
-import { homeOf } from '../../host/home.ts';
 import type { HistoryMark, RecordedObject, SessionRecord } from '../session-file.ts';
 import { currentRevision } from '../../lib/corrections.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { typedWords } from './typed-words.ts';
 import type { ObservedWorld } from './replay-engine.ts';
+import { selectFiles } from './recorded-files.ts';
 
 /** The maximum number of recorded choices that were never typed. */
 const maxChoices = 400;
-/** The maximum total length of the recorded files, in characters. */
-const maxFileChars = 200_000;
 
 /** Returns the record of an engine's current state. */
 export function buildSessionRecord(
@@ -84,7 +82,7 @@ export type UsersState = NonNullable<SessionRecord['end']>;
 
 export const usersState = (engine: ObservedWorld): UsersState => ({
   objects: usersManifests(engine),
-  files: usersFiles(engine),
+  ...selectFiles(engine),
 });
 
 export const usersManifests = (engine: ObservedWorld): RecordedObject[] =>
@@ -99,24 +97,4 @@ function manifestOf(object: ApiObject): ApiObject {
   const { name, namespace, labels, annotations } = object.metadata;
   const metadata = { name, namespace, labels, annotations };
   return JSON.parse(JSON.stringify({ ...rest, metadata })) as ApiObject;
-}
-
-function usersFiles({
-  definition,
-  epoch,
-  machines,
-}: Pick<ObservedWorld, 'definition' | 'epoch' | 'machines'>) {
-  const laptop = definition.machines.find(({ role }) => role === 'workstation')?.name ?? '';
-  const files = machines.get(laptop)?.files;
-  const home = homeOf('workstation');
-  const kept: Record<string, string> = {};
-  let room = maxFileChars;
-  for (const name of files?.list(home) ?? []) {
-    const path = `${home}/${name}`;
-    if (name.startsWith('.') || (files?.writtenAt(path) ?? 0) < epoch + definition.openAt) continue;
-    const text = files?.read(path);
-    room -= text?.length ?? 0;
-    if (text !== undefined && room >= 0) kept[path] = text;
-  }
-  return kept;
 }

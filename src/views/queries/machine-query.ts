@@ -36,6 +36,7 @@ import { type Table, machineTables, podTables, processTable } from './inspect/ta
 import { sampleUsage, type UsageSample } from '../usage/usage-reader.ts';
 import type { DecisionFacts } from '../observer/observer.ts';
 import type { Completion } from '../../lib/terminal/tab-completion.ts';
+import type { UsersFile } from '../../host/users-files.ts';
 
 export type MachineQuery =
   | ShellQuery
@@ -51,6 +52,7 @@ export type MachineQuery =
     }
   | { readonly type: 'directory'; readonly path: string; readonly hasText: boolean }
   | { readonly type: 'layers' }
+  | { readonly type: 'users-files'; readonly maxLength: number }
   | { readonly type: 'image-availability'; readonly reference: ImageReference }
   | { readonly type: 'built-images'; readonly engine: EngineName }
   | { readonly type: 'container-run'; readonly id: string }
@@ -77,6 +79,7 @@ export interface MachineDetails extends ShellDetails {
   readonly completion?: Completion;
   readonly configValues?: readonly ConfigValue[];
   readonly directory?: DirectoryListing | undefined;
+  readonly usersFiles?: readonly UsersFile[];
   readonly layers?: MachineData;
   readonly network?: NetworkSettings | undefined;
   readonly chart?: ChartReading;
@@ -111,6 +114,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, builtImages: readBuiltImages(machine, request.engine) };
     case 'container-run':
       return { ...noDetails, run: readContainerRun(machine, request.id) };
+    case 'users-files':
+      return { ...noDetails, usersFiles: machine.usersFiles.list(request.maxLength) };
     case 'layers':
       return { ...noDetails, layers: readLayers(machine) };
     case 'chart':

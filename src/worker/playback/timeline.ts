@@ -30,6 +30,7 @@ import type {
 } from '../protocol.ts';
 import { isRestore, restoreOf } from '../../session/own-work.ts';
 import { sessionHeader } from '../../session/session-file.ts';
+import { continuesHistory, isRevisionInput, revisionInputs } from '../../session/revision-input.ts';
 
 /** The start time of a new session. It is fixed so that the same seed gives the same world. */
 const defaultEpoch = Date.UTC(2026, 0, 5, 8, 0, 0);
@@ -127,7 +128,7 @@ export class Timeline {
   }
 
   /**
-   * Appends a new entry and returns its time.
+   * Appends a new entry, which follows the current revision, and returns its time.
    * @param reached the time that is shown. If it is in the past, this forks a branch.
    */
   record(reached: number, played: (at: number) => TimelineEntry): number {
@@ -136,7 +137,9 @@ export class Timeline {
     if (next < this.current.until) this.fork(reached);
     const { current } = this;
     const at = Math.max(next, current.inputs.at(-1)?.at ?? 0);
-    current.inputs.push(played(at));
+    const entry = played(at);
+    const before = continuesHistory(entry) ? revisionInputs(current) : [];
+    current.inputs.push(...before.map((input) => ({ at, input })), entry);
     current.until = at;
     return at;
   }
@@ -193,7 +196,8 @@ export class Timeline {
     const done = this.lastUndoableIndex(now);
     const last = left.inputs[done];
     if (last === undefined || isMove(last)) return undefined;
-    this.fork(last.at - timeResolution, left.inputs.slice(0, done));
+    const kept = isRevisionInput(left.inputs[done - 1]) ? done - 1 : done;
+    this.fork(last.at - timeResolution, left.inputs.slice(0, kept));
     // The old branch may have been dropped as a prefix of another one.
     const others = [...this.branches.values()].filter((branch) => branch !== this.current);
     const home = others.find((other) => other === left || isPrefixOf(left, other));
@@ -306,7 +310,10 @@ export class Timeline {
       .slice(0, this.entryCountAt(now))
       .findLastIndex(
         (played) =>
-          !isMove(played) && played.input.type !== 'goal-request' && !scripted.has(played.at),
+          !isMove(played) &&
+          played.input.type !== 'goal-request' &&
+          !isRevisionInput(played) &&
+          !scripted.has(played.at),
       );
     return done > begun ? done : -1;
   }

@@ -21,6 +21,8 @@ import {
 import type { Observer } from '../../views/observer/observer.ts';
 import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
 import type { HistoryMark, TimedMove } from '../protocol.ts';
+import type { UsersFile } from '../../host/users-files.ts';
+import { recordLimits } from '../../session/migration/recorded-files.ts';
 
 /** A shard that has taken over its machines. */
 export interface ActiveShard {
@@ -34,6 +36,7 @@ export class ParallelEngine implements Engine {
   readonly definition: WorldDefinition;
   readonly epoch: number;
   readonly machines: ReadonlyMap<string, Machine>;
+  readonly remoteFiles = new Map<string, readonly UsersFile[]>();
   private readonly recorder: HistoryRecorder;
   private readonly coordinator: LockstepCoordinator;
   private readonly shards: readonly ActiveShard[];
@@ -43,6 +46,7 @@ export class ParallelEngine implements Engine {
   private pending: (TraceEntry | TimedMove)[] = [];
   private hasInterest = false;
   private isClosed = false;
+  private onClose: (() => void) | undefined;
   private inputs: readonly TimelineEntry[];
   private enteredCount: number;
 
@@ -165,7 +169,22 @@ export class ParallelEngine implements Engine {
     if (this.isClosed) return undefined;
     const at = this.reached;
     await this.coordinator.runUntil(at);
-    return { at, hash: await this.hash() };
+    const [hash] = await Promise.all([this.hash(), this.fetchRemoteFiles()]);
+    return this.isClosed ? undefined : { at, hash };
+  }
+
+  private async fetchRemoteFiles(): Promise<void> {
+    const query = { type: 'users-files', maxLength: recordLimits.length } as const;
+    const fetched = this.definition.machines
+      .filter(({ name }) => !this.machines.has(name))
+      .map(async ({ name }) =>
+        this.remoteFiles.set(name, (await this.queryMachine(name, query))?.usersFiles ?? []),
+      );
+    // A worker that is ended meanwhile never answers.
+    await new Promise<unknown>((resolve, reject) => {
+      this.onClose = () => resolve(undefined);
+      Promise.all(fetched).then(resolve, reject);
+    });
   }
 
   async hash(): Promise<string> {
@@ -175,6 +194,7 @@ export class ParallelEngine implements Engine {
   /** Closes the engine. The shards discard their worlds. */
   close(): void {
     this.isClosed = true;
+    this.onClose?.();
     this.onEntry = undefined;
     this.coordinator.close();
     for (const { handle } of this.shards) void handle.close().catch(() => undefined);

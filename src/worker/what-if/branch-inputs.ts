@@ -30,8 +30,9 @@ export function inputsFrom({ inputs: entries }: BranchHistory, first: number): B
   const scripted = scriptedTimes(entries);
   const start = Math.max(first, endOfSetup(entries));
   return entries.flatMap((entry, index) => {
-    if (index < start || isMove(entry) || entry.input.type === 'goal-request') return [];
+    if (index < start || isMove(entry)) return [];
     const { at, input } = entry;
+    if (input.type === 'goal-request' || input.type === 'revision') return [];
     const isScripted = scripted.has(at);
     const what = isScripted ? '' : labelOf(input);
     const isReadOnly = input.type === 'line' && what !== '' && isReadOnlyLine(input.text);

@@ -51,6 +51,7 @@ export class BranchRun {
     this.slice = context.limits();
     this.timeline = new Timeline(timeline.world, timeline.seed, timeline.epoch, branch.until);
     this.timeline.lesson = timeline.lesson;
+    this.timeline.current.book = branch.book;
     const { inputs } = this.timeline.current;
     inputs.push(...branch.inputs);
     this.engine =

@@ -18,6 +18,7 @@ import { writeHomeFiles } from './home-files.ts';
 import type { Fault, Input } from './input.ts';
 import type { VisitorEvent, Visitors } from '../visitors/visitors.ts';
 import { sendGoalRequest } from './send-goal-request.ts';
+import { writeFileState } from '../../host/users-files.ts';
 
 /** The handler's receiver address on every site. The network card has the first. */
 export const inputAddress = 2;
@@ -75,9 +76,11 @@ export class InputHandler {
       case 'resize':
         return this.terminals.receive(input);
       case 'file':
-        return this.save(input);
+        return this.machine.usersFiles.attribute(input.attributes ? 'command' : 'editor', () =>
+          this.save(input),
+        );
       case 'files':
-        return this.copy(input);
+        return this.machine.usersFiles.attribute('import', () => this.copy(input));
       case 'download':
         return this.machine.downloads.add(input.url, input.text);
       case 'revision':
@@ -109,13 +112,14 @@ export class InputHandler {
     }
   }
 
-  private save({ path, text, keepsBackup }: Input & { type: 'file' }): void {
+  private save({ path, text, keepsBackup, attributes }: Input & { type: 'file' }): void {
     const { files, description } = this.machine;
     const at = path.startsWith('/') ? path : `${homeOf(description.role)}/${path}`;
     files.makeDirectory(at.slice(0, at.lastIndexOf('/')) || '/');
     const old = keepsBackup === true ? files.read(at) : undefined;
     if (old !== undefined && old !== text) files.write(`${at}.bak`, old);
-    files.write(at, text);
+    if (attributes === undefined) files.write(at, text);
+    else writeFileState(files, at, { text, attributes });
     this.site.trace({ type: 'saved', path: at, bytes: text.length });
   }
 

@@ -6,6 +6,7 @@ import { isObject } from '../../lib/json.ts';
 import { hasVisitorsShape } from '../../lib/traffic/visitor-input.ts';
 import type { VisitorsInput } from '../../lib/traffic/visitors.ts';
 import { type GoalRequestInput, isGoalRequest } from '../../trace/goal-request.ts';
+import { areFileAttributes, type FileAttributes } from '../../lib/file-attributes.ts';
 
 /** An external input to the world. A world, a seed and its inputs determine a history. */
 export type Input =
@@ -32,6 +33,8 @@ export type Input =
       readonly machine?: string;
       /** A different file at this path is first copied to `PATH.bak`. */
       readonly keepsBackup?: true;
+      /** Set for a restored entry, which may also be a folder or a link. */
+      readonly attributes?: FileAttributes;
     }
   /** The user's own files, copied to the home folder on the console's machine. */
   | { readonly type: 'files'; readonly files: readonly HomeFile[] }
@@ -137,6 +140,7 @@ function hasShape(input: Record<string, unknown>): boolean {
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
+  if (input['attributes'] !== undefined && !areFileAttributes(input['attributes'])) return false;
   if (input['type'] === 'visit' && typeof (input['body'] ?? '') !== 'string') return false;
   if (input['type'] === 'line' && !isWidth(input['columns'] ?? 1)) return false;
   const isText = (field: string): boolean =>

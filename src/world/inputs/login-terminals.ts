@@ -69,6 +69,7 @@ export class LoginTerminals {
     assert(program, 'a machine must have a shell');
     startParameters(machine.files);
     const shell = machine.spawn({
+      isUsers: true,
       program,
       args: ['-bash'],
       cwd: home,

@@ -45,6 +45,7 @@ export class ScriptRuns {
       program,
       args: ['bash', '-c', script],
       cwd: home,
+      isUsers: true,
       user,
       ...(role === 'workstation' && { files: learnerView(machine.files) }),
       env: { HOME: home, USER: user, SHELL: '/bin/bash', PATH: defaultPath },

@@ -14,6 +14,8 @@ export const messages: typeof english = {
   restored: (object) => `你的命令不再创建 ${object}，已从会话中恢复。`,
   reverted: (object) => `你的命令现在使 ${object} 的内容不同，已恢复为保存时的内容。`,
   file: (path) => `文件 ${path} 的内容不同。`,
+  unrecorded: (count, largest) =>
+    `会话容量有限，没有保存 ${largest} ${count === 1 ? '' : `等 ${count} 个文件`}的副本。你的命令已重新运行，但无法核对这些内容。`,
   hollow: (last) =>
     `这个集群太大，无法模拟每一台机器。它现在有 worker-1、worker-2，以及空心节点 worker-3 到 ${last}。空心节点接受 Pod，但不运行容器。`,
   notReady: (pod) => `${pod} 未就绪。`,

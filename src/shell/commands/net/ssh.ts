@@ -96,6 +96,7 @@ export const ssh = command('ssh', options, function* (process, { operands, noted
       user,
       key: keyOf(process, words.value('i') ?? settings.get('identityfile')),
       ...(words.has('N') && { runsNothing: true }),
+      ...(!process.isUsers && process.tty === undefined && { isAutomatic: true }),
       ...(line === '' ? {} : { command: line }),
       ...(hasTty ? { columns: process.tty?.columns ?? 80, screen: screenOf(process) } : {}),
     },

@@ -31,6 +31,8 @@ export type SshMessage =
       readonly command?: string;
       /** Whether the client only forwards ports (`-N`). */
       readonly runsNothing?: true;
+      /** Whether a program such as minikube logs in, so that the files it writes are not the user's. */
+      readonly isAutomatic?: true;
       /** The width of the client's terminal. Absent if it has none. */
       readonly columns?: number;
       readonly screen?: string | undefined;
@@ -103,6 +105,7 @@ class Session {
     columns,
     screen,
     runsNothing,
+    isAutomatic,
   }: SshMessage & { type: 'open' }): void {
     const { server } = this;
     const account = lookupAccount(server.files, user);
@@ -129,6 +132,7 @@ class Session {
       identity: isAudited ? { ...identity, checks: 'audited' } : identity,
       parent: server,
       command: currentCommand(),
+      isUsers: !isAutomatic && server.container === undefined,
       env: loginEnvironment(user, home),
       stdin: this.stdin,
       stdout: this.sink('stdout'),
