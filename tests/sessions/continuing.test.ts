@@ -96,10 +96,10 @@ test('a current session gets no such input', async () => {
 test('several threads give the same history, and record the files of all machines', async () => {
   const page = await open(session, 2);
   await page.harness.pass(4_000);
-  await page.type('ssh worker-1 "echo a > /opt/a"');
+  await page.type('ssh worker-1 "echo a > /tmp/a"');
   expect(page.director.runner.host.engine.machines.has('worker-1')).toBe(false);
   const saved = await page.director.export();
-  expect(saved.record.end.files['worker-1:/opt/a']).toBe('a\n');
+  expect(saved.record.end.files['worker-1:/tmp/a']).toBe('a\n');
   const again = await open(saved);
   expect((await again.director.export(true)).record.mark).toEqual(saved.record.mark);
 });

@@ -33,7 +33,7 @@ describe('a record', () => {
   const work = String.raw`mkdir -p d empty; echo a > d/g; sed -i 'p;p' d/g
     echo 'set et' > .vimrc; printf '\xff\x00\x80' > /tmp/bytes; ln -s d/g link
     echo date > d/run; chmod 750 d/run; echo x > gone; rm gone
-    ssh worker-1 'mkdir /opt/a; echo b > /opt/a/b; chown 7:8 /opt/a/b'`;
+    ssh worker-1 'sudo mkdir /opt/a; echo b | sudo tee /opt/a/b; sudo chown 7:8 /opt/a/b'`;
   let session;
   beforeAll(() => void ({ session } = play('bare', script(work))));
 
