@@ -233,6 +233,9 @@
 {#if lifecycle.crash}
   <Lazy load={() => import('./workspace/layout/CrashDialog.svelte')} />
 {/if}
+{#if world.playback.earlierRules && can.save}
+  <Lazy load={() => import('./page/new-cluster/EarlierRules.svelte')} />
+{/if}
 <Notice />
 <div id="announcements" class="unseen" aria-live="polite" {@attach receiveAnnouncements}></div>
 {#if isDropping}<div class="drop">{i18n.current.dropHere}</div>{/if}

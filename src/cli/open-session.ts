@@ -16,14 +16,15 @@ export function openSession<Engine extends SynchronousEngine>(
   const { differences: replayed, ...migrated } = restoreSession(saved, open);
   const differences = [...hollowWorkersIn(saved.world), ...replayed];
   if (differences.length === 0) return migrated;
-  // The sentences quote the file, which may contain a terminal's control characters.
-  const lines = differences.map((one) =>
-    describeDifference(one, englishDifferences).replaceAll(/\p{Cc}/gu, ' '),
-  );
-  console.error(
-    ['kubarium: an earlier version saved this session. What is different now:', ...lines].join(
-      '\n  ',
-    ),
+  printList(
+    'an earlier version saved this session. What is different now:',
+    differences.map((one) => describeDifference(one, englishDifferences)),
   );
   return migrated;
+}
+
+/** Prints to stderr. The lines quote a session, which may contain a terminal's control characters. */
+export function printList(head: string, lines: readonly string[]): void {
+  const safe = lines.map((line) => line.replaceAll(/\p{Cc}/gu, ' '));
+  console.error([`kubarium: ${head}`, ...safe].join('\n  '));
 }

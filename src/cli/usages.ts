@@ -36,6 +36,9 @@ on one core, or in turn without taskset. The targets are ratios to 63f09cf5. To 
   npx kubarium bench --baseline ../baseline --only start-up,replay,night,fleet
 `;
 
+const newClusterHelp =
+  "With --new-cluster, continue in a new cluster that has the session's files and objects.\n";
+
 const lessonDetails = `  new        create a small lesson that works
   check      play the solutions and wrong attempts of these lessons, or of all
   preview    serve the page, and reload it on each save
@@ -74,20 +77,27 @@ export const usages = {
     },
   },
   replay: {
-    usage: "replay FILE [--until MS] [--console] [--then 'COMMAND'] [--workers N]",
+    usage: "replay FILE [--until MS] [--console] [--then 'COMMAND' [--new-cluster]] [--workers N]",
     about:
       'Replay a saved session, and print its history hash, its console output, or the output of a command that is run at its end.',
-    // oxlint-disable-next-line unicorn/no-thenable -- a flag's name; this object is never awaited
-    flags: { workers: 'a number', until: 'simulated ms', console: true, then: 'a command' },
+    details: newClusterHelp,
+    flags: {
+      workers: 'a number',
+      until: 'simulated ms',
+      console: true,
+      // oxlint-disable-next-line unicorn/no-thenable -- a flag's name; this object is never awaited
+      then: 'a command',
+      'new-cluster': true,
+    },
   },
   serve: {
     usage:
-      'serve [FILE] [--port P] [--api-port P] [--host ADDRESS] [--http] [--certs DIR] [--kubeconfig FILE] ' +
+      'serve [FILE [--new-cluster]] [--port P] [--api-port P] [--host ADDRESS] [--http] [--certs DIR] [--kubeconfig FILE] ' +
       '[--user NAME[:GROUP,...]]... [--world W | --rig] [--speed X] [--seed N] [--save FILE]',
     about: `Serve a simulated cluster's API on localhost for kubectl and other clients, along with the web app. With FILE, resume that session. In a world with several clusters (two-clusters, federation), each gets a context and a port, counting up from --api-port. ${versionHelp}`,
-    details:
-      'With --rig, run only the API and the controllers. docs/teaching.md has examples of the other options.\n',
+    details: `${newClusterHelp}With --rig, run only the API and the controllers. docs/teaching.md has examples of the other options.\n`,
     flags: {
+      'new-cluster': true,
       port: 'a port',
       'api-port': 'a port',
       host: 'an address to listen on; except on 127.0.0.1, anyone with the token can connect',

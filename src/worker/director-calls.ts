@@ -46,6 +46,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   export: true,
   exportCounted: true,
   differences: true,
+  moveWork: true,
   replayProgress: true,
   stats: true,
 };

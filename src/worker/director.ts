@@ -56,6 +56,8 @@ import {
 } from './what-if/pending-what-if.ts';
 import { DirectorQueries } from './director-queries.ts';
 import { SessionRunner } from './session-runner.ts';
+import type { MovedWork } from '../session/new-cluster/move-work.ts';
+import { moveBranch } from './sessions/move-branch.ts';
 
 export class SessionDirector extends DirectorQueries implements Director {
   readonly replayer: Replayer;
@@ -304,6 +306,10 @@ export class SessionDirector extends DirectorQueries implements Director {
       const pair = [await playableBranch(a, context), await playableBranch(b, context)] as const;
       return runInSlices(compareBranches(...pair, context), context);
     });
+  }
+
+  moveWork(): Promise<MovedWork | undefined> {
+    return this.runBranches((context) => runInSlices(moveBranch(context), context));
   }
 
   /** Runs a task that plays branches in spare engines, as a seek. */

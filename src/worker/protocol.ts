@@ -70,6 +70,8 @@ export type {
   TimedMove,
 } from '../session/session-file.ts';
 import type { EditorSchema } from '../views/queries/editor-schema.ts';
+import type { MovedWork } from '../session/new-cluster/move-work.ts';
+import type { StartRule } from '../lib/corrections.ts';
 export type { Fault, Input, TimedInput } from '../world/inputs/input.ts';
 /** A proxy for a director behind a WebSocket. */
 export { remoteDirector } from './director-calls.ts';
@@ -123,6 +125,8 @@ export interface Playback {
   readonly branches: readonly Branch[];
   readonly canUndo: boolean;
   readonly whatIf?: PendingWhatIf;
+  /** The rules that this branch's world is too old for. The id stays the same while the session grows. */
+  readonly earlierRules?: { readonly names: readonly StartRule[]; readonly sessionId: string };
   readonly isSeeking: boolean;
   /** The views are kept ones, and the world has not reached their time yet. */
   readonly isKept?: true;
@@ -218,6 +222,8 @@ export interface Director {
   prepare(start?: LessonStart): Promise<void>;
   /** Returns how the branches that were opened so far differ from their saved state. */
   differences(): Promise<readonly SessionDifference[]>;
+  /** Returns a new session with this branch's files and objects; undefined if a seek interrupts. */
+  moveWork(): Promise<MovedWork | undefined>;
   /** Calls the listener at most 60 times a second, when the state or the time has changed. */
   subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void): Promise<void>;
   /** Enters an input. In the past this forks a branch; while paused it resumes playback. */

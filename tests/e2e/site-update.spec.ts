@@ -79,6 +79,8 @@ async function finishLesson(page: Page, pods: readonly string[]): Promise<void> 
   await advance(page, 5_000);
   expect(pods).toHaveLength(4);
   await expect.poll(() => podNames(page)).toEqual(pods);
+  await expect(page.locator('.notice')).toContainText('keeps the earlier model of CPU and memory');
+  await page.locator('.notice').getByRole('button').last().click();
   await expect(page.locator('.notice')).toHaveCount(0);
   await enter(page, 'echo $(hostname) $(cat note)', 'control-plane kept-42');
   await answerQuestions(page);

@@ -169,6 +169,18 @@ describe('run', { timeout: 180_000 }, () => {
     });
   });
 
+  test('an earlier session is offered a new cluster, and --new-cluster continues in one', async () => {
+    const replay = ['replay', path.join(root, 'tests/sessions/b20d641b/terminals.json')];
+    const then = ['--then', 'cat notes.txt; kubectl get deploy -o name; node -p 6*7'];
+    const stayed = await kubarium([...replay, ...then]);
+    expect(stayed.stdout).toMatch(/deployment.*\n42\n$/);
+    expect(stayed.stderr).toMatch(/^kubarium: this session keeps .*--new-cluster.*\n$/);
+    const moved = await kubarium([...replay, ...then, '--new-cluster']);
+    expect(moved.stdout).toBe(stayed.stdout);
+    expect(moved.stderr).toMatch(/^kubarium: this is a new cluster/);
+    expect((await kubarium([...replay, '--new-cluster'])).stderr).toContain('needs --then');
+  });
+
   test('a different seed gives a different history', async () => {
     await kubarium(['run', 'script.sh', '--seed', '2', '--save', 'other.json']);
     expect(recordedHash('other.json')).not.toBe(recordedHash('session.json'));

@@ -14,6 +14,8 @@
   import { startingPoints } from '../../lib/starting-points.ts';
   import { messages } from '../learning/starting-points/messages.ts';
   import { DEFAULT_WORLD } from '../session/first-sessions.ts';
+  import { newClusterOffer } from './new-cluster/offer.svelte.ts';
+  import { messages as newClusterMessages } from './new-cluster/messages.ts';
 
   /** Each world's name, and the message keys of its title and its description. */
   const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
@@ -74,6 +76,11 @@
       {i18n.current.exportFile}
     </button>
   {:else}
+    {#if newClusterOffer.kind}
+      <button class="item" onclick={() => void newClusterOffer.accept()}>
+        {newClusterMessages.current.title}…
+      </button>
+    {/if}
     <button class="item" onclick={() => void world.exportSession()}>
       {i18n.current.exportFile}
     </button>

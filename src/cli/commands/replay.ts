@@ -18,6 +18,7 @@ import { descriptions } from '../descriptions.ts';
 import { ScriptRunner } from '../script-runner.ts';
 import { startThread } from '../threads.ts';
 import { revisionInputs } from '../../session/revision-input.ts';
+import { inNewCluster, offerNewCluster } from '../new-cluster.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
   const [file, ...more] = args.positional;
@@ -39,7 +40,18 @@ export async function run(args: ParsedArguments): Promise<number> {
   const isInspected = command !== undefined || isConsoleShown;
   if (isInspected && workers > 0)
     throw new UsageError('--workers cannot be used with --console or --then');
+  const isMoved = args.flags['new-cluster'] === true;
+  if (isMoved && (command === undefined || isConsoleShown))
+    throw new UsageError('--new-cluster needs --then, and cannot be used with --console');
   announceLongReplay(file, saved);
+  if (isMoved && command !== undefined) {
+    const moved = inNewCluster(saved, args.flags['until'] === undefined ? undefined : wanted);
+    const { session, engine } = openSession(
+      moved,
+      (history) => new HeadlessEngine({ ...history, descriptions }),
+    );
+    return runAfter(session, session.until, engine, command);
+  }
   const unchanged = workers > 0 ? await hashIfUnchanged(saved, wanted, workers) : undefined;
   if (unchanged !== undefined) return printHash(saved, wanted, unchanged);
 
@@ -116,9 +128,10 @@ function runAfter(
 ): number {
   const { seed, epoch, inputs, book } = session;
   const { definition } = played;
+  offerNewCluster(session);
   // A world cannot go back, so a time before the migration's end needs another one.
   const engine =
-    played.now === until
+    played.now <= until
       ? played
       : new HeadlessEngine({ definition, seed, epoch, inputs, book, descriptions });
   engine.advance(until);

@@ -24,10 +24,13 @@ import { PacedWorld } from '../paced-world.ts';
 import { lastRunIn, ScriptRunner } from '../script-runner.ts';
 import { InlineEngine } from '../../worker/engine.ts';
 import type { ApiResponder } from '../../world/index.ts';
+import { inNewCluster, offerNewCluster } from '../new-cluster.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
   const [saved, ...more] = args.positional;
   if (more.length > 0) throw new UsageError(`usage: kubarium ${usages.serve.usage}`);
+  if (saved === undefined && args.flags['new-cluster'] === true)
+    throw new UsageError('--new-cluster needs a session file');
   const options = apiOptions(args);
   validateApiOptions(options);
   // The world and the pacer need each other. Responses to clients of a saved session are dropped.
@@ -98,9 +101,10 @@ async function playPast(file: string, args: ParsedArguments, answer: ApiResponde
   const saved = await readSessionFile(file);
   announceLongReplay(file, saved);
   const { session, engine } = openSession(
-    saved,
+    args.flags['new-cluster'] === true ? inNewCluster(saved) : saved,
     (history) => new InlineEngine({ ...history, descriptions, answer }),
   );
+  offerNewCluster(session);
   const { seed, epoch, inputs, until, book } = session;
   const end = Math.max(until, inputs.at(-1)?.at ?? 0);
   return { engine, definition: engine.definition, seed, epoch, inputs, until: end, book };

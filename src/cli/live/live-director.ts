@@ -280,6 +280,11 @@ export class LiveDirector implements Director {
     return { session: await this.export() };
   }
 
+  /** A served world is shared, so only `serve --new-cluster` replaces it. */
+  async moveWork(): Promise<undefined> {
+    return undefined;
+  }
+
   /** A served world has no differences from a saved session. */
   async differences(): Promise<readonly []> {
     return [];

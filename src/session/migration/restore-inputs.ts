@@ -16,18 +16,30 @@ const first = ['Namespace', 'CustomResourceDefinition', 'StorageClass', 'ConfigM
 const rank = ({ kind }: ApiObject): number =>
   first.includes(kind) ? first.indexOf(kind) : first.length;
 
-/** Returns ordinary inputs, so that the history stays replayable. They delete nothing. */
-export function restoreInputs({ objects, files, attributes }: UsersState): Input[] {
-  const clusters = [...new Set(objects.map(({ cluster }) => cluster))];
-  const manifests = clusters.map((name) => {
+/** Returns each cluster's objects as a List. */
+export const listsOf = (
+  objects: UsersState['objects'],
+): (readonly [cluster: string | undefined, list: object])[] =>
+  [...new Set(objects.map(({ cluster }) => cluster))].map((name) => {
     const items = objects
       .flatMap(({ cluster, ...object }) => (cluster === name ? object : []))
       .toSorted((a, b) => rank(a) - rank(b));
-    return [pathFor(name), JSON.stringify({ apiVersion: 'v1', kind: 'List', items })] as const;
+    return [name, { apiVersion: 'v1', kind: 'List', items }];
   });
-  const lines = clusters.flatMap((name) => [
+
+/**
+ * Returns ordinary inputs, so that the history stays replayable. They delete nothing.
+ * @param command the one of kubectl that gets the objects.
+ */
+export function restoreInputs(
+  { objects, files, attributes }: UsersState,
+  command = 'apply',
+): Input[] {
+  const lists = listsOf(objects);
+  const manifests = lists.map(([name, list]) => [pathFor(name), JSON.stringify(list)] as const);
+  const lines = lists.flatMap(([name]) => [
     name === undefined ? chooseUser : `kubectl='kubectl --context=${name}'`,
-    `$kubectl apply -f ${pathFor(name)}`,
+    `$kubectl ${command} -f ${pathFor(name)}`,
   ]);
   return [
     ...Object.entries(files).map(([name, text]): Input => ({
@@ -44,8 +56,7 @@ export function restoreInputs({ objects, files, attributes }: UsersState): Input
 }
 
 /** Whether a command line is that of the restoring script. */
-export const isRestoringCommand = (line: string): boolean =>
-  line.includes(`apply -f ${manifestPrefix}`);
+export const isRestoringCommand = (line: string): boolean => line.includes(` -f ${manifestPrefix}`);
 
 const pathFor = (cluster: string | undefined): string =>
   `${manifestPrefix}${cluster === undefined ? '' : `-${cluster}`}.json`;

@@ -92,7 +92,7 @@ export const usersManifests = (engine: ObservedWorld): RecordedObject[] =>
   });
 
 /** Returns an object as a manifest, without status and server-managed metadata. */
-function manifestOf(object: ApiObject): ApiObject {
+export function manifestOf(object: ApiObject): ApiObject {
   const { status: _status, ...rest } = object as ApiObject & { readonly status?: unknown };
   const { name, namespace, labels, annotations } = object.metadata;
   const metadata = { name, namespace, labels, annotations };

@@ -31,6 +31,7 @@ import type {
 import { isRestore, restoreOf } from '../../session/own-work.ts';
 import { sessionHeader } from '../../session/session-file.ts';
 import { continuesHistory, isRevisionInput, revisionInputs } from '../../session/revision-input.ts';
+import { missingStartRules, revisionOf } from '../../lib/corrections.ts';
 
 /** The start time of a new session. It is fixed so that the same seed gives the same world. */
 const defaultEpoch = Date.UTC(2026, 0, 5, 8, 0, 0);
@@ -163,8 +164,12 @@ export class Timeline {
   /** Returns the timeline's part of the playback state at `now`. */
   playbackAt(
     now: number,
-  ): Pick<Playback, 'world' | 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo' | 'whatIf'> {
-    const { until, id, whatIf } = this.current;
+  ): Pick<
+    Playback,
+    'world' | 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo' | 'whatIf' | 'earlierRules'
+  > {
+    const { until, id, whatIf, book } = this.current;
+    const names = missingStartRules(revisionOf(book));
     const openAt = Math.max(worldByName(this.world)?.openAt ?? 0, this.earliest);
     return {
       world: this.world,
@@ -174,7 +179,17 @@ export class Timeline {
       branches: this.views,
       canUndo: this.canUndo(now),
       ...(whatIf && this.branches.has(whatIf.original) && { whatIf }),
+      ...(names.length > 0 && { earlierRules: { names, sessionId: this.sessionId } }),
     };
+  }
+
+  /** Sessions have no id, but hardly any two sandboxes of a world have their first input at the same time. */
+  private get sessionId(): string {
+    const starts = [...this.branches.values()].flatMap(({ inputs }) => {
+      const first = inputs.find(continuesHistory);
+      return first === undefined || isRevisionInput(first) ? [] : first.at;
+    });
+    return [this.lessonId ?? this.world, this.seed, this.epoch, Math.min(...starts)].join(' ');
   }
 
   /** Returns how many entries of the current branch have happened by `now`. */

@@ -33,7 +33,7 @@ describe('a record', () => {
   const work = String.raw`mkdir -p d empty; echo a > d/g; sed -i 'p;p' d/g
     echo 'set et' > .vimrc; printf '\xff\x00\x80' > /tmp/bytes; ln -s d/g link
     echo date > d/run; chmod 750 d/run; echo x > gone; rm gone
-    ssh worker-1 'sudo mkdir /opt/a; echo b | sudo tee /opt/a/b; sudo chown 7:8 /opt/a/b'`;
+    ssh worker-1 'sudo mkdir -p /opt/a; echo b | sudo tee /opt/a/b; sudo chown 7:8 /opt/a/b'`;
   let session;
   beforeAll(() => void ({ session } = play('bare', script(work))));
 
@@ -104,7 +104,7 @@ test('generated and large files give way to written ones, and a changed replay s
 test('what installers and the cluster write is not recorded', () => {
   const { session } = play(
     'minikube',
-    script('minikube start && kubectl run a --image=nginx && echo > done'),
+    script('minikube start && kubectl run a --image=nginx && minikube ssh touch /tmp/done'),
   );
-  expect(Object.keys(session.record.end.files)).toEqual([`${home}/done`]);
+  expect(Object.keys(session.record.end.files)).toEqual(['minikube:/tmp/done']);
 });

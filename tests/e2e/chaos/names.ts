@@ -3,6 +3,7 @@ import { messages as enCatalogue } from '../../../src/app/locales/en/catalogue.t
 import { messages as enConsole } from '../../../src/app/locales/en/console.ts';
 import { messages as enEditor } from '../../../src/app/locales/en/editor.ts';
 import { messages as enFiles } from '../../../src/app/locales/en/home-files.ts';
+import { messages as enNewCluster } from '../../../src/app/locales/en/new-cluster.ts';
 import { messages as enPage } from '../../../src/app/locales/en/page.ts';
 import { messages as enStarts } from '../../../src/app/locales/en/starting-points.ts';
 import { messages as enTraffic } from '../../../src/app/locales/en/traffic.ts';
@@ -11,6 +12,7 @@ import { messages as zhCatalogue } from '../../../src/app/locales/zh/catalogue.t
 import { messages as zhConsole } from '../../../src/app/locales/zh/console.ts';
 import { messages as zhEditor } from '../../../src/app/locales/zh/editor.ts';
 import { messages as zhFiles } from '../../../src/app/locales/zh/home-files.ts';
+import { messages as zhNewCluster } from '../../../src/app/locales/zh/new-cluster.ts';
 import { messages as zhPage } from '../../../src/app/locales/zh/page.ts';
 import { messages as zhStarts } from '../../../src/app/locales/zh/starting-points.ts';
 import { messages as zhTraffic } from '../../../src/app/locales/zh/traffic.ts';
@@ -31,6 +33,7 @@ export const names = {
   console: namesIn(enConsole, zhConsole),
   editor: namesIn(enEditor, zhEditor),
   files: namesIn(enFiles, zhFiles),
+  newCluster: namesIn(enNewCluster, zhNewCluster),
   page: namesIn(enPage, zhPage),
   starts: namesIn(enStarts, zhStarts),
   traffic: namesIn(enTraffic, zhTraffic),

@@ -7,6 +7,7 @@ import { goToLatest, isInWhatIf, replayButton } from './time-travel.ts';
 import { runCommand } from './typing.ts';
 import { isShown, type User } from './user.ts';
 import { readWorld, waitForTurn } from './world.ts';
+import { earlierLink } from '../earlier-link.ts';
 
 declare const kubarium: { readonly world: { readonly lessonId: string | undefined } };
 declare const navigation: { readonly canGoBack: boolean; readonly canGoForward: boolean };
@@ -114,6 +115,33 @@ export async function goToStartingPoint(user: User): Promise<void> {
       return !session.lesson && inputs.includes('visitors') && !/w\d+x/.test(inputs);
     });
   });
+}
+
+/** Opens a link from 1.0.0, and stays in its cluster or continues in a new one. */
+export async function goToEarlierSession(user: User, choice: string): Promise<void> {
+  const { page } = user;
+  const word = user.newWord();
+  const hasOpened = async (isOld: boolean): Promise<boolean> => {
+    const { session, playback } = await readWorld(page);
+    return JSON.stringify(session.inputs).includes(word) && 'earlierRules' in playback === isOld;
+  };
+  user.commands.delete(undefined);
+  await leave(user, async () => {
+    await page.goto(new URL(earlierLink(`touch ${word}`), page.url()).href);
+    await user.until('an earlier session opens', () => hasOpened(true));
+  });
+  if (choice === 'move')
+    await leave(user, async () => {
+      await chooseInSessionMenu(
+        user,
+        names.newCluster((m) => `${m.title}…`),
+      );
+      await user.click(user.button(names.newCluster((m) => m.action)));
+      await user.until('a new cluster has the files', () => hasOpened(false));
+    });
+  // On a phone, a notice covers controls until it is closed.
+  const dismiss = page.locator('.notice').getByRole('button').last();
+  if (await isShown(dismiss)) await user.click(dismiss);
 }
 
 export async function visitDialog(user: User, which: string): Promise<void> {

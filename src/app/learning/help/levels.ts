@@ -22,12 +22,14 @@ export interface Level {
 
 /** Returns a function that shows the lesson panel before it does its work there. */
 const inPanel =
-  (run: Level['run']): Level['run'] =>
-  (onact) => {
+  <Args extends unknown[]>(run: (...args: Args) => unknown) =>
+  (...args: Args): unknown => {
     settings.isReaderFolded = false;
     panes.reveal('panel');
-    return run(onact);
+    return run(...args);
   };
+
+export const askForWorkingCluster = inPanel(() => restore.ask());
 
 export function helpLevels(): readonly Level[] {
   const words = messages.current;
@@ -62,7 +64,7 @@ export function helpLevels(): readonly Level[] {
       id: 'restore',
       label: restoreMessages.current.title,
       isAvailable: !lifecycle.isInPast && !lifecycle.isSettingUp,
-      run: inPanel(() => restore.ask()),
+      run: askForWorkingCluster,
     },
   ];
 }

@@ -96,7 +96,8 @@ export const ssh = command('ssh', options, function* (process, { operands, noted
       user,
       key: keyOf(process, words.value('i') ?? settings.get('identityfile')),
       ...(words.has('N') && { runsNothing: true }),
-      ...(!process.isUsers && process.tty === undefined && { isAutomatic: true }),
+      // `minikube ssh` logs in as another user, to run the user's own commands.
+      ...(!process.isUsers && user === 'root' && { isAutomatic: true }),
       ...(line === '' ? {} : { command: line }),
       ...(hasTty ? { columns: process.tty?.columns ?? 80, screen: screenOf(process) } : {}),
     },
