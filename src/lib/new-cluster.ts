@@ -1,4 +1,4 @@
-/** What the page and the command line say about moving an earlier session's work to a new cluster. */
+/** The texts of the page and the command line for moving an earlier session's work to a new cluster. */
 import type { StartRule } from './corrections.ts';
 
 /** The folder in the laptop's home for what cannot go to its own place. */
