@@ -56,7 +56,7 @@ const snapshotScript = (): Plugin => ({
   },
 });
 
-/** Builds the command line and its threads into dist-node/. bin/kubarium.js runs this. */
+/** Builds the command line, its threads and the library into dist-node/. bin/build.js runs this. */
 export default defineConfig({
   plugins: [
     descriptions(),
@@ -82,6 +82,7 @@ export default defineConfig({
       checks: { pluginTimings: false },
       input: {
         kubarium: 'src/cli/main.ts',
+        library: 'src/library/index.ts',
         'shard-thread': 'src/cli/shard-thread.ts',
         'lesson-thread': 'src/cli/lesson/thread.ts',
         'bench-visitors': 'src/cli/bench/visitors-process.ts',

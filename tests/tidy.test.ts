@@ -24,7 +24,7 @@ const simulation = [
   'lesson',
 ];
 /** All folders of src/, lowest first. A folder never imports a later one. */
-const layers = [...simulation, 'views', 'worker', 'scene', 'app', 'cli', 'node-api'];
+const layers = [...simulation, 'views', 'worker', 'scene', 'app', 'cli', 'library', 'node-api'];
 /** The folders of src/app, lowest first. Its own files, such as main.ts, are above them all. */
 const pageLayers = [
   'older-browsers',
@@ -66,6 +66,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
   ],
   'node-api': ['kernel/bytes', 'images/node'],
   cli: [...simulation, 'views', 'worker', 'app/locales'],
+  library: [...simulation, 'cli'],
 };
 /** Banned in the simulation, each with what to use instead. */
 const nondeterministic: readonly (readonly [RegExp, string])[] = [

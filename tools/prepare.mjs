@@ -5,9 +5,11 @@
  */
 import { root, tool } from './set-up.mjs';
 
-const { INIT_CWD, npm_command: command } = process.env;
+const { INIT_CWD, npm_command: command, npm_config_ignore_scripts: ignoresScripts } = process.env;
 const isPacked = command === 'pack' || command === 'publish' || INIT_CWD !== root;
-if (isPacked) {
+// npm 10 runs this script even for `npm pack --ignore-scripts`, which should pack the existing build.
+const isSkipped = command === 'pack' && ignoresScripts === 'true';
+if (isPacked && !isSkipped) {
   tool('vite/bin/vite.js', ['build', '--logLevel', 'warn']);
   tool('vite/bin/vite.js', ['build', '-c', 'vite.node.config.ts', '--logLevel', 'warn']);
 }

@@ -23,22 +23,33 @@ import { readText, describeSystemError } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
 import { withoutVersion } from '../lib/kubernetes/world-name.ts';
 
+export interface SelectedWorld {
+  readonly definition: WorldDefinition;
+  readonly seed: number;
+}
+
+const defaultSeed = 1;
+
 /** Returns the world selected by `--world`, `--rig` and `--seed`. */
-export function worldOf(args: ParsedArguments): { definition: WorldDefinition; seed: number } {
+export function worldOf(args: ParsedArguments): SelectedWorld {
   const isRig = args.flags['rig'] === true;
   const requested = textFlag(args, 'world');
   if (isRig && requested !== undefined && withoutVersion(requested) !== 'rig') {
     throw new UsageError(`--rig cannot be used with --world ${requested}`);
   }
-  const name = requested ?? (isRig ? 'rig' : defaultWorld);
+  const seed = numberFlag(args, 'seed', defaultSeed);
+  if (!Number.isInteger(seed)) throw new UsageError(`--seed must be a whole number, not ${seed}`);
+  return selectWorld(requested ?? (isRig ? 'rig' : undefined), seed);
+}
+
+/** Returns the world that a name and a seed mean, on the command line and in the library. */
+export function selectWorld(name: string = defaultWorld, seed = defaultSeed): SelectedWorld {
   const definition = worldByName(name);
   if (definition === undefined) {
     const { error, detail } = unknownWorld(name);
     if (error === 'too-large') throw new UsageError(`the world "${name}" is too large: ${detail}`);
     throw new UsageError(describeUnknownWorld(name));
   }
-  const seed = numberFlag(args, 'seed', 1);
-  if (!Number.isInteger(seed)) throw new UsageError(`--seed must be a whole number, not ${seed}`);
   return { definition, seed };
 }
 
@@ -48,9 +59,7 @@ function describeUnknownWorld(name: string): string {
   return `unknown world "${name}"${advice}`;
 }
 
-export interface OpenWorldOptions {
-  readonly definition: WorldDefinition;
-  readonly seed: number;
+export interface OpenWorldOptions extends SelectedWorld {
   readonly epoch: number;
   readonly sink?: TraceSink;
   readonly answer?: ApiResponder;

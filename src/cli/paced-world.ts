@@ -77,6 +77,10 @@ export class PacedWorld implements ApiLink {
   }
 
   /** Simulated ms per real ms. At 0, time advances only as far as responses need. */
+  get speed(): number {
+    return this.rate;
+  }
+
   set speed(speed: number) {
     this.setAnchor();
     this.rate = speed;
@@ -172,7 +176,8 @@ export class PacedWorld implements ApiLink {
     return this.anchor.world + (performance.now() - this.anchor.real) * this.rate;
   }
 
-  private setAnchor(): void {
+  /** Continues from the world's current time. Call it after something else has run the world. */
+  setAnchor(): void {
     this.anchor = { real: performance.now(), world: this.world.now };
   }
 

@@ -34,6 +34,7 @@ export class ScriptRunner {
   /** Runs a script in a new bash on the console's machine. */
   start(script: string, stdin: string | undefined, listener: ScriptListener): RunningScript {
     const run = (this.lastRun += 1);
+    if (this.listeners.size === 0) this.isAtLineStart = true;
     this.listeners.set(run, listener);
     this.enter({ type: 'script', run, script, ...(stdin === undefined ? {} : { stdin }) });
     return {
@@ -46,7 +47,7 @@ export class ScriptRunner {
   /** Passes a trace entry's output or exit code to its script's listener, and a panic to all. */
   handleEntry(entry: TraceEntry): void {
     const { at, record } = entry;
-    if (this.listeners.size > 0) this.notes?.take(entry);
+    this.notes?.take(entry);
     if (record.type === 'panic') {
       for (const listener of this.listeners.values())
         listener.printed('stderr', `kubarium: internal error in ${panicDetails(record)}\n`);

@@ -81,6 +81,12 @@ export class Systemd {
     return service;
   }
 
+  /** Whether `find` would find a service. This changes nothing. */
+  has(name: string): boolean {
+    const own = name.replace(/\.service$/, '');
+    return this.services.has(own) || loadUnit(this.machine.files, own) !== undefined;
+  }
+
   /** Rereads all unit files. Running processes are not affected. */
   reload(): void {
     for (const [name, service] of this.services) {

@@ -98,6 +98,12 @@ for (const [name, source] of [
     const replayed = execFileSync(process.execPath, replay, { cwd, encoding: 'utf8' });
     expect(replayed).toMatch(/\n[0-9a-f]{16}\n$/);
 
+    const library = `import { createCluster } from 'kubarium';
+      const cluster = await createCluster({ world: 'bare' });
+      process.stdout.write((await cluster.run('hostname')).stdout);`;
+    const evaluate = ['--input-type=module', '-e', library];
+    expect(execFileSync(process.execPath, evaluate, { cwd, encoding: 'utf8' })).toBe('laptop\n');
+
     if (source === pack) {
       const site = [program, 'site', 'www', '--url', 'https://example.org/k'];
       execFileSync(process.execPath, site, { cwd });

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { bootScriptWorld } from '../../src/cli/commands/run.ts';
-import { runScriptToEnd } from '../../src/cli/run-to-end.ts';
+import { createCluster } from '../../src/library/index.ts';
 import type { TraceEntry } from '../../src/kernel/index.ts';
 import { Terminals } from '../../src/views/observer/terminals.ts';
 import { ConsoleNotes } from '../../src/trace/console-notes.ts';
@@ -19,18 +18,12 @@ const note = (text: string): TraceEntry => ({
   record: { type: 'console-note', text },
 });
 
-it("prints a daemon's note once on a script's stderr, and does not repeat a command's own", () => {
-  const { engine, scripts } = bootScriptWorld({ flags: { world: 'one-node' }, positional: [] });
-  const output = { stdout: '', stderr: '' };
-  let hasEnded = false;
+it("prints a daemon's note once on a script's stderr, and does not repeat a command's own", async () => {
+  const cluster = await createCluster({ world: 'one-node' });
   const script = `ssh control-plane 'echo podPidsLimit: 9 >> /var/lib/kubelet/config.yaml'
     for i in 1 2; do ssh control-plane systemctl restart kubelet; sleep 3; echo $i; done
     ssh control-plane timeout 2 kubelet --max-open-files 9`;
-  scripts.start(script, undefined, {
-    printed: (stream, text) => (output[stream] += text),
-    ended: () => (hasEnded = true),
-  });
-  runScriptToEnd(engine.world, () => hasEnded);
+  const output = await cluster.run(script);
   expect(output.stdout).toBe('1\n2\n');
   expect(output.stderr.match(/simulate the \w+ \S+/g)).toEqual([
     'simulate the setting podPidsLimit',
@@ -82,51 +75,36 @@ it('does not repeat the prefix of a note', () => {
   expect(notes.drain()).toBe('kubarium: no effect\n');
 });
 
-it('names an image that Kubarium lacks once, and not one that does not exist', () => {
-  const { engine, scripts } = bootScriptWorld({ flags: { world: 'three-nodes' }, positional: [] });
-  let [output, hasEnded] = ['', false];
+it('names an image that Kubarium lacks once, and not one that does not exist', async () => {
+  const cluster = await createCluster({ world: 'three-nodes' });
   const script = `kubectl create deployment shop --image=jane/shop:1 --replicas=2
     kubectl run typo --image=ngnix; sleep 5`;
-  scripts.start(script, undefined, {
-    printed: (_, text) => (output += text),
-    ended: () => (hasEnded = true),
-  });
-  runScriptToEnd(engine.world, () => hasEnded);
+  const { stderr: output } = await cluster.run(script);
   expect(output.match(/standin [^"]+/g)).toEqual([
     'standin --all-tags jane/shop:1',
     'standin --auto',
   ]);
 });
 
-it("names an add-on's built-in release, and the limits that stop a container", () => {
-  const { engine, scripts } = bootScriptWorld({ flags: { world: 'three-nodes' }, positional: [] });
-  let [output, hasEnded] = ['', false];
+it("names an add-on's built-in release, and the limits that stop a container", async () => {
+  const cluster = await createCluster({ world: 'three-nodes' });
   const script = `kubectl run old --image=metallb/speaker:v0.9.3
     kubectl run cron --image=alpine -- /usr/sbin/crond -f
     kubectl run git --image=alpine -- sh -c 'apk add git && git clone https://github.com/jane/shop'
     sleep 10`;
-  scripts.start(script, undefined, {
-    printed: (_, text) => (output += text),
-    ended: () => (hasEnded = true),
-  });
-  runScriptToEnd(engine.world, () => hasEnded);
+  const { stderr: output } = await cluster.run(script);
   expect(output).toMatch(/simulates MetalLB.*metallb-native\.yaml/);
   expect(output).not.toContain('standin');
   expect(output).toMatch(/default\/cron met a limit.*crond/);
   expect(output).toMatch(/default\/git met a limit.*github\.com/);
 });
 
-it('names missing downloads, and a host that only the simulated internet answers', () => {
-  const { engine, scripts } = bootScriptWorld({ flags: { world: 'three-nodes' }, positional: [] });
-  let [output, hasEnded] = ['', false];
+it('names missing downloads, and a host that only the simulated internet answers', async () => {
+  const cluster = await createCluster({ world: 'three-nodes' });
   const script = `curl -sI shop.jane.dev example.com; docker pull -q busybox
     ssh worker-1 kubectl kustomize github.com/jane/shop/base
     kubectl run fetch --image=busybox -- wget https://jane.dev/site.zip; sleep 10`;
-  scripts.start(script, undefined, {
-    printed: (_, text) => (output += text),
-    ended: () => (hasEnded = true),
-  });
-  runScriptToEnd(engine.world, () => hasEnded);
+  const { stderr: output } = await cluster.run(script);
   expect(output.match(/^kubarium: .*?(?= is )/gm)).toEqual([
     'kubarium: the answer from shop.jane.dev',
     'kubarium: a kustomization at a git URL',
@@ -134,20 +112,15 @@ it('names missing downloads, and a host that only the simulated internet answers
   ]);
 });
 
-it('explains how to bring an outside repository', () => {
-  const { engine, scripts } = bootScriptWorld({ flags: { world: 'one-node' }, positional: [] });
-  let [output, hasEnded] = ['', false];
+it('explains how to bring an outside repository', async () => {
+  const cluster = await createCluster({ world: 'one-node' });
   const script = `git clone https://git.example.com/team/missing.git
     git clone https://jane:secret@github.com/a/one.git
     git clone --depth 1 -b v2 git@github.com:a/two.js.git
     ssh control-plane git clone ssh://git@github.com:22/a/three
     ssh control-plane sudo git clone https://gitee.com/a/four; sleep 1
     wget -q https://github.com/a/five/archive/refs/heads/main.zip`;
-  scripts.start(script, undefined, {
-    printed: (_, text) => (output += text),
-    ended: () => (hasEnded = true),
-  });
-  runScriptToEnd(engine.world, () => hasEnded);
+  const { stderr: output } = await cluster.run(script);
   const notes = translateNotes(output, zh).match(/^kubarium: .*拖到本页面/gm);
   expect(notes?.map((line) => /https:\S+/.exec(line)?.[0])).toEqual([
     'https://github.com/a/one/archive/HEAD.zip',

@@ -6,7 +6,7 @@ import { describeSystemError } from '../files.ts';
 export interface ListenAddress {
   readonly host: string;
   readonly port: number;
-  readonly flag: string;
+  readonly flag: string | undefined;
 }
 
 /**
@@ -18,7 +18,7 @@ export const listenBacklog = 4096;
 export async function listen(server: Server, { host, port, flag }: ListenAddress): Promise<number> {
   return await new Promise((resolve, reject) => {
     server.once('error', (problem) => {
-      const hint = `choose another port with --${flag}`;
+      const hint = `choose another port${flag === undefined ? '' : ` with --${flag}`}`;
       reject(
         new UsageError(
           `cannot listen on port ${port}: ${describeSystemError(problem)}; ${hint}`,

@@ -1,4 +1,5 @@
 /** Serves a world's API for `kubarium serve`, with certificates, users and a kubeconfig. */
+import type { Server, Socket } from 'node:net';
 import type { WorldDefinition } from '../../world/definition.ts';
 import type { ApiLink } from './api-link.ts';
 import { clusterLinks } from './cluster-links.ts';
@@ -16,6 +17,8 @@ export interface ApiOptions {
   readonly host: string;
   /** The first cluster's port. Further clusters get the following ones. */
   readonly port: number;
+  /** The flag that sets the port, for the error if it is in use. */
+  readonly portFlag?: string;
   /** Plain HTTP: on loopback only. */
   readonly isHttp: boolean;
   /** The folder for the CA. Without it, a new CA is created each time. */
@@ -35,6 +38,7 @@ export interface ServedApi {
   readonly token: string | undefined;
   /** The server's own certificate. */
   readonly tls: KeyPair | undefined;
+  /** Closes the ports and all connections. */
   stop(): void;
 }
 
@@ -76,28 +80,45 @@ export async function serveApi(
       ? {}
       : { tls: { ...tls, ca: authority.cert } }),
   };
+  const stops: (() => void)[] = [];
+  const stop = (): void => {
+    for (const each of stops.splice(0)) each();
+  };
+  const stopAndThrow = (problem: unknown): never => {
+    stop();
+    throw problem;
+  };
   const served = [];
   for (const [i, { name, link }] of clusterLinks(world, whole).entries()) {
     const bridge = createBridge(link, others, bridgeOptions);
+    stops.push(closerOf(bridge));
     const wanted = options.port === 0 ? 0 : options.port + i;
-    const port = await listen(bridge, { host, port: wanted, flag: 'api-port' });
+    const address = { host, port: wanted, flag: options.portFlag };
+    const port = await listen(bridge, address).catch(stopAndThrow);
     const server = `${isHttp ? 'http' : 'https'}://${hostInUrl(host)}:${port}`;
     served.push({ name, link, bridge, port, server });
   }
   const clusters = served.map(({ name, server }) => ({ name, server }));
   const config = { clusters, ...trust, users: users.config };
-  const kubeconfig = await saveKubeconfig(options.kubeconfig, config);
-  const mirrors = served.map(({ bridge, link, port }) => ({
-    bridge,
-    mirror: new ApiPortMirror(bridge, link, { host, port }),
-  }));
-  const stop = (): void => {
-    for (const { bridge, mirror } of mirrors) {
-      mirror.stop();
-      bridge.closeAllConnections();
-    }
-  };
+  const kubeconfig = await saveKubeconfig(options.kubeconfig, config).catch(stopAndThrow);
+  for (const { bridge, link, port } of served) {
+    const mirror = new ApiPortMirror(bridge, link, { host, port });
+    stops.push(() => mirror.stop());
+  }
   return { url: clusters[0]?.server ?? '', clusters, kubeconfig, token, tls, stop };
+}
+
+/** Returns a function that closes a server. Node's `closeAllConnections` leaves upgraded ones open. */
+function closerOf(server: Server): () => void {
+  const sockets = new Set<Socket>();
+  server.on('connection', (socket) => {
+    if (!sockets.has(socket)) socket.once('close', () => sockets.delete(socket));
+    sockets.add(socket);
+  });
+  return () => {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  };
 }
 
 const adminSubject: Subject = {

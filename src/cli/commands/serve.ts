@@ -114,6 +114,7 @@ function apiOptions(args: ParsedArguments): ApiOptions {
   return {
     host: textFlag(args, 'host') ?? '127.0.0.1',
     port: numberFlag(args, 'api-port', 6443),
+    portFlag: 'api-port',
     isHttp: args.flags['http'] === true,
     certs: textFlag(args, 'certs'),
     kubeconfig: textFlag(args, 'kubeconfig'),

@@ -5,10 +5,12 @@
 // This import comes first, because other modules use the methods while they load.
 import { removeArrayPolyfills } from './array-polyfills.ts';
 import { startupSnapshot } from 'node:v8';
-import { bootScriptWorld, run } from '../commands/run.ts';
+import { run } from '../commands/run.ts';
 import { runAndExit } from '../run-and-exit.ts';
+import { selectWorld } from '../open-world.ts';
+import { ScriptWorld } from '../script-world.ts';
 
-const booted = bootScriptWorld({ positional: [], rest: [], flags: {}, values: {} });
+const booted = new ScriptWorld(selectWorld());
 removeArrayPolyfills();
 
 startupSnapshot.setDeserializeMainFunction(() => {

@@ -90,7 +90,7 @@ export class ScriptRuns {
   }
 }
 
-function isDescendant(process: Process, ancestor: Process): boolean {
+export function isDescendant(process: Process, ancestor: Process): boolean {
   for (let at = process.parent; at !== undefined; at = at.parent) if (at === ancestor) return true;
   return false;
 }
