@@ -20,15 +20,14 @@ import {
   type V1Lease,
   Watch,
 } from '@kubernetes/client-node';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { saveKubeconfig } from '../../src/cli/bridge/kubeconfig.ts';
-import { ServedWorld, until } from './rig.ts';
+import { serveCluster, until } from './rig.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
-const world = new ServedWorld();
+const world = await serveCluster();
 const namespace = 'default';
-beforeAll(() => world.serve());
-afterAll(() => world.stop());
+afterAll(() => world.cluster.close());
 
 const core = () => world.config.makeApiClient(CoreV1Api);
 const map = (name: string, data: Record<string, string>): V1ConfigMap => ({
@@ -52,12 +51,12 @@ test('the client loads the kubeconfig that `serve` writes', async () => {
   try {
     const users = [{ name: 'kubernetes-admin', token: 'secret' }] as never;
     const file = await saveKubeconfig(path.join(folder, 'config'), {
-      clusters: [{ server: world.url }],
+      clusters: [{ server: world.server.url }],
       users,
     });
     const config = new KubeConfig();
     config.loadFromFile(file);
-    expect(config.getCurrentCluster()?.server).toBe(world.url);
+    expect(config.getCurrentCluster()?.server).toBe(world.server.url);
     expect(config.getCurrentUser()?.name).toBe('kubernetes-admin');
   } finally {
     await rm(folder, { recursive: true });
@@ -238,8 +237,7 @@ test('an informer lists again when its resourceVersion has expired', async () =>
     }
   };
   await touch(210);
-  world.run(90_000);
-  world.paced.speed = 1;
+  await world.cluster.advance(90_000);
   await touch(10);
   const { made, names, lists } = informer(metadata?.resourceVersion);
   await made.start();
@@ -254,7 +252,8 @@ test('an informer recovers after its connection is closed', async () => {
   const { made, names } = informer(undefined);
   await made.start();
   await until(() => names().length === 2);
-  world.bridge.closeAllConnections();
+  await world.server.close();
+  await world.cluster.serve({ http: true, port: Number(new URL(world.server.url).port) });
   await core().deleteNamespacedConfigMap({ name: 'old', namespace });
   await until(() => names().length === 1);
   expect(names()).toEqual(['new']);

@@ -15,19 +15,15 @@ import {
   topNodes,
   type V1Status,
 } from '@kubernetes/client-node';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { OutputCollector, ServedWorld, until } from './rig.ts';
+import { afterAll, expect, test, vi } from 'vitest';
+import { OutputCollector, serveCluster, until } from './rig.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
-const world = new ServedWorld();
-beforeAll(async () => {
-  world.script(`
+const world = await serveCluster(`
     kubectl run box --image=busybox:1.36 -- sh -c 'while true; do echo tick; sleep 1; done'
     kubectl run web --image=nginx:1.27
     kubectl wait --for=condition=Ready pod --all --timeout=120s`);
-  await world.serve();
-});
-afterAll(() => world.stop());
+afterAll(() => world.cluster.close());
 
 interface ExecResult {
   readonly stdout: Buffer;

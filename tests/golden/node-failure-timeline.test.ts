@@ -5,7 +5,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
+import type { Cluster } from '../../src/library/kubarium.d.ts';
 
 const recorded = readFileSync(path.join(import.meta.dirname, 'node-failure-timeline.txt'), 'utf8');
 
@@ -25,34 +26,34 @@ interface Observation {
 }
 
 /** Returns the node's taints, Ready condition and Pod count at each second when they change. */
-function watch(world: ConsoleWorld, seconds: number): Observation[] {
+async function watch(cluster: Cluster, seconds: number): Promise<Observation[]> {
   const observations: Observation[] = [];
-  const start = world.world.now;
+  const start = await cluster.now();
   for (let at = 0; at <= seconds; at += 1) {
-    world.run(start + at * 1_000 - world.world.now);
-    const text = readNodeState(world);
+    await cluster.advance(start + at * 1_000 - (await cluster.now()));
+    const text = await readNodeState(cluster);
     if (text !== observations.at(-1)?.text) observations.push({ at, text });
   }
   return observations;
 }
 
-function readNodeState(world: ConsoleWorld): string {
-  const ask = (line: string): string => world.script(line).stdout.trim();
-  const node = ask(
+async function readNodeState(cluster: Cluster): Promise<string> {
+  const ask = async (line: string): Promise<string> => (await cluster.run(line)).stdout.trim();
+  const node = await ask(
     `kubectl get node worker-2 -o jsonpath='{.spec.taints[*].key}:{.spec.taints[*].effect} ` +
       `{.status.conditions[?(@.type=="Ready")].status}/{.status.conditions[?(@.type=="Ready")].reason}'`,
   );
-  return `${node} ${ask('kubectl get pods -n nr --no-headers | wc -l')}`;
+  return `${node} ${await ask('kubectl get pods -n nr --no-headers | wc -l')}`;
 }
 
-describe('a failed node', () => {
-  const world = new ConsoleWorld();
-  world.script(
+describe('a failed node', async () => {
+  const cluster = await createCluster();
+  await cluster.run(
     'kubectl create ns nr; kubectl create deployment web -n nr --image=nginx --replicas=4',
   );
-  world.run(40_000);
-  world.enter({ type: 'fault', fault: { do: 'power-off', machine: 'worker-2' } });
-  const observations = watch(world, 375);
+  await cluster.advance(40_000);
+  await cluster.fault({ do: 'power-off', machine: 'worker-2' });
+  const observations = await watch(cluster, 375);
   const times = observations.map(({ at }) => at);
 
   it('changes status and taints in the recorded order', () => {
@@ -90,8 +91,8 @@ describe('a failed node', () => {
     expect(evicted - noExecute).toBeLessThanOrEqual(302);
   });
 
-  it('produces the recorded events', () => {
-    const { stdout } = world.script(
+  it('produces the recorded events', async () => {
+    const { stdout } = await cluster.run(
       'kubectl get events -n nr --no-headers -o custom-columns=T:.type,R:.reason,K:.involvedObject.kind,M:.message',
     );
     const events = new Set(stdout.split('\n').map(normaliseLine));
@@ -114,8 +115,8 @@ describe('a failed node', () => {
     for (const line of expected) expect([...events]).toContain(line);
   });
 
-  it('keeps its Pods Terminating, because no kubelet can stop them', () => {
-    const { stdout } = world.script('kubectl get pods -n nr -o wide --no-headers');
+  it('keeps its Pods Terminating, because no kubelet can stop them', async () => {
+    const { stdout } = await cluster.run('kubectl get pods -n nr -o wide --no-headers');
     const rows = stdout
       .trim()
       .split('\n')
@@ -130,8 +131,8 @@ describe('a failed node', () => {
     ]);
   });
 
-  it('has the recorded `kubectl describe` output', () => {
-    const { stdout } = world.script('kubectl describe node worker-2');
+  it('has the recorded `kubectl describe` output', async () => {
+    const { stdout } = await cluster.run('kubectl describe node worker-2');
     const part = (text: string): string[] =>
       text
         .slice(text.indexOf('Taints:'), text.indexOf('Addresses:'))

@@ -3,7 +3,7 @@
  * and 1.33 clusters, and match only if every field and default is the same.
  */
 import { expect, it } from 'vitest';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
 
 const commands = [
   'kubectl create deployment nginx --image=nginx',
@@ -18,16 +18,16 @@ const expectedNames = [
   'nginx-deployment-8d94c585f',
 ];
 
-it('ReplicaSets get the same names as on a real cluster', () => {
-  const world = new ConsoleWorld();
+it('ReplicaSets get the same names as on a real cluster', async () => {
+  const cluster = await createCluster();
   for (const line of [
     ...commands,
     'kubectl set image deployment nginx-deployment nginx=nginx:1.16.1',
   ]) {
-    expect(world.script(line).stderr).toBe('');
-    world.run(2_000);
+    expect((await cluster.run(line)).stderr).toBe('');
+    await cluster.advance(2_000);
   }
-  const { stdout } = world.script('kubectl get replicasets -A -o name');
+  const { stdout } = await cluster.run('kubectl get replicasets -A -o name');
   expect(
     stdout
       .trim()

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { type Difference, differences } from '../../src/lib/kubernetes/differences.ts';
 import { minors } from '../../src/lib/kubernetes/releases.ts';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
+import type { Cluster } from '../../src/library/kubarium.d.ts';
 
 const objects = `
 apiVersion: apps/v1
@@ -28,22 +29,22 @@ kubectl create cronjob yearly --image=busybox --schedule=@yearly
 kubectl run solo --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'
 kubectl wait --for=condition=Ready pod --all --timeout=2m`;
 
-const worlds = new Map<string, ConsoleWorld>();
+const clusters = new Map<string, Cluster>();
 
 /** Runs a script in a release's world, in which `k` is kubectl, and returns all of its output. */
-function run(minor: string, script: string): string {
-  let world = worlds.get(minor);
-  if (world === undefined) {
-    world = new ConsoleWorld(`three-nodes@${minor}`);
-    world.file('db.yaml', objects);
-    world.file(
+async function run(minor: string, script: string): Promise<string> {
+  let cluster = clusters.get(minor);
+  if (cluster === undefined) {
+    cluster = await createCluster({ world: `three-nodes@${minor}` });
+    await cluster.write('db.yaml', objects);
+    await cluster.write(
       'policy',
       'apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\ncredentialPluginPolicy: DenyAll\n',
     );
-    expect(world.script(setup).code).toBe(0);
-    worlds.set(minor, world);
+    expect((await cluster.run(setup)).code).toBe(0);
+    clusters.set(minor, cluster);
   }
-  const { stdout, stderr } = world.script(script.replaceAll(/\bk /g, 'kubectl '));
+  const { stdout, stderr } = await cluster.run(script.replaceAll(/\bk /g, 'kubectl '));
   return stdout + stderr;
 }
 
@@ -101,10 +102,10 @@ const rows: readonly Row[] = [
   ['generatorsRemoved', `k run a --image=b --port=80 --expose ${dry}`, /^service.*\npod/, /^pod.*\nservice/],
 ];
 
-test.each(rows)('%s: %s', (difference, script, before, since) => {
+test.each(rows)('%s: %s', async (difference, script, before, since) => {
   const minor = differences[difference];
-  expect(run(minors[minors.indexOf(minor) - 1] ?? '', script)).toMatch(before);
-  expect(run(minor, script)).toMatch(since);
+  expect(await run(minors[minors.indexOf(minor) - 1] ?? '', script)).toMatch(before);
+  expect(await run(minor, script)).toMatch(since);
 });
 
 test.each([
@@ -114,25 +115,29 @@ test.each([
   ],
   ['1.34.3', /5\.7\.1[^]*Warning: version difference/],
   ['1.36.0', /5\.8\.1\nServer Version: v1\.37\.\d+\n$/],
-])('kubectl %s compares its own version with a 1.37 server', (version, expected) => {
+])('kubectl %s compares its own version with a 1.37 server', async (version, expected) => {
   const script = `curl -sLo old https://dl.k8s.io/release/v${version}/bin/linux/amd64/kubectl; chmod +x old; ./old version`;
-  expect(run('1.37', script)).toMatch(expected);
+  expect(await run('1.37', script)).toMatch(expected);
 });
 
 test.each([
   ['1.35', 'k alpha kuberc'],
   ['1.37', 'k kuberc'],
-])('%s: %s writes preferences that apply', (minor, kuberc) => {
-  expect(run(minor, `echo y | ${kuberc} view`)).toContain('Updated /home/learner/.kube/kuberc');
-  expect(run(minor, 'echo n | k delete pod solo')).toContain('deletion is cancelled');
+])('%s: %s writes preferences that apply', async (minor, kuberc) => {
+  expect(await run(minor, `echo y | ${kuberc} view`)).toContain(
+    'Updated /home/learner/.kube/kuberc',
+  );
+  expect(await run(minor, 'echo n | k delete pod solo')).toContain('deletion is cancelled');
   const alias = `${kuberc} set --section aliases --name gs --command get --prependarg sts`;
-  expect(run(minor, `${alias} --option output=name; k gs`)).toContain('statefulset.apps/db');
-  expect(run(minor, alias)).toContain('alias "gs" already exists');
-  expect(run(minor, `${alias} --overwrite; k gs`)).toContain(
+  expect(await run(minor, `${alias} --option output=name; k gs`)).toContain('statefulset.apps/db');
+  expect(await run(minor, alias)).toContain('alias "gs" already exists');
+  expect(await run(minor, `${alias} --overwrite; k gs`)).toContain(
     minor === '1.35' ? 'READY' : 'apps/db',
   );
   expect(
-    run(minor, `${kuberc} set --section credentialplugin --command x --policy DenyAll`),
+    await run(minor, `${kuberc} set --section credentialplugin --command x --policy DenyAll`),
   ).toMatch(minor === '1.35' ? /unknown flag/ : /not simulated/);
-  expect(run(minor, `${kuberc} view; rm ~/.kube/kuberc`)).toMatch(/^aliases:\n- command: get\n/);
+  expect(await run(minor, `${kuberc} view; rm ~/.kube/kuberc`)).toMatch(
+    /^aliases:\n- command: get\n/,
+  );
 });

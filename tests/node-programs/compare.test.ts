@@ -16,7 +16,8 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
+import type { Cluster } from '../../src/library/kubarium.d.ts';
 
 const programs = join(import.meta.dirname, 'programs');
 const input = 'first line\r\nzweite Zeile: ä\nlast';
@@ -26,14 +27,13 @@ const filesOf = (path: string): string[] =>
     ? [path]
     : readdirSync(join(programs, path)).flatMap((name) => filesOf(`${path}/${name}`));
 
-let world: ConsoleWorld;
+let cluster: Cluster;
 let folder: string;
 
-beforeAll(() => {
-  world = new ConsoleWorld('one-node@latest');
-  world.file('input', input);
+beforeAll(async () => {
+  cluster = await createCluster({ world: 'one-node@latest' });
   folder = mkdtempSync(join(tmpdir(), 'node-programs-'));
-  world.script('npm install express');
+  await cluster.run('npm install express');
   symlinkSync(
     join(import.meta.dirname, '../../node_modules'),
     join(folder, 'node_modules'),
@@ -43,15 +43,14 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 // The programs print Linux's paths, signals and error numbers.
-test.runIf(process.platform === 'linux').each(readdirSync(programs))('%s', (name) => {
+test.runIf(process.platform === 'linux').each(readdirSync(programs))('%s', async (name) => {
   const files = filesOf(name);
   for (const file of files) {
     const text = readFileSync(join(programs, file), 'utf8');
     const path = file === name ? `${name}/${name}` : file;
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
-    world.script(`mkdir -p ~/${dirname(path)}`);
-    world.file(path, text);
+    await cluster.write(path, text);
   }
   const main = ['main.js', 'main.mjs'].find((file) => files.includes(`${name}/${file}`)) ?? name;
   const real = spawnSync(process.execPath, [main, 'one', '--two'], {
@@ -61,9 +60,9 @@ test.runIf(process.platform === 'linux').each(readdirSync(programs))('%s', (name
     encoding: 'utf8',
     timeout: 60_000,
   });
-  const { stdout, stderr, code } = world.script(
-    `(cd ~/${name} && node ${main} one --two < ~/input)`,
-  );
+  const { stdout, stderr, code } = await cluster.run(`cd ${name} && node ${main} one --two`, {
+    stdin: input,
+  });
   expect(real.stdout, real.stderr).not.toBe('');
   expect({ stdout, code }, stderr).toEqual({ stdout: real.stdout, code: real.status });
   // A program that crashes by mistake on both sides would compare only its first part.

@@ -1,37 +1,40 @@
 /** The console's own kubectl: cp, port-forward, proxy, and shells with terminals. */
 import { beforeAll, expect, test } from 'vitest';
-import { textOf } from '../../src/kernel/bytes.ts';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
 
-const world = new ConsoleWorld();
-const every = textOf(Uint8Array.from({ length: 70_000 }, (_, i) => (i * 7 + (i >> 8)) % 256));
+const cluster = await createCluster();
+const every = Uint8Array.from({ length: 70_000 }, (_, i) => (i * 7 + (i >> 8)) % 256);
 
-beforeAll(() => {
-  world.script(`
+beforeAll(async () => {
+  await cluster.run(`
     kubectl run box --image=busybox:1.36 -- sleep 10000
     kubectl create deployment web --image=nginx:1.27
     kubectl expose deployment web --port=8080 --target-port=80
     kubectl run bare --image=registry.k8s.io/pause:3.10
     kubectl wait --for=condition=Ready pod --all --timeout=120s`);
-  world.file('/root/every', every);
+  await cluster.write('/root/every', every);
 });
 
-const run = (script: string) => world.script(`cd /root\n${script}`, 60_000);
+const run = (script: string) => cluster.run(`cd /root\n${script}`, { timeoutMs: 60_000 });
 
-test('cp copies binary files and directories in both directions', () => {
-  expect(run('kubectl cp every box:/tmp/')).toEqual({ stdout: '', stderr: '', code: 0 });
-  expect(run('kubectl exec box -- wc -c /tmp/every').stdout).toContain('70000');
-  expect(run('kubectl cp default/box:tmp/every back && cmp every back && echo same')).toEqual({
-    stdout: 'same\n',
-    stderr: '',
-    code: 0,
-  });
+test('cp copies binary files and directories in both directions', async () => {
+  expect(await run('kubectl cp every box:/tmp/')).toEqual({ stdout: '', stderr: '', code: 0 });
+  expect((await run('kubectl exec box -- wc -c /tmp/every')).stdout).toContain('70000');
+  expect(await run('kubectl cp default/box:tmp/every back && cmp every back && echo same')).toEqual(
+    {
+      stdout: 'same\n',
+      stderr: '',
+      code: 0,
+    },
+  );
   expect(
-    run(
-      'mkdir -p d/e; echo x > d/e/f; kubectl cp d box:/tmp/d --no-preserve; kubectl exec box -- cat /tmp/d/e/f',
+    (
+      await run(
+        'mkdir -p d/e; echo x > d/e/f; kubectl cp d box:/tmp/d --no-preserve; kubectl exec box -- cat /tmp/d/e/f',
+      )
     ).stdout,
   ).toBe('x\n');
-  expect(run('kubectl cp box:/tmp/d got -c box --retries=3; cat got/e/f')).toEqual({
+  expect(await run('kubectl cp box:/tmp/d got -c box --retries=3; cat got/e/f')).toEqual({
     stdout: "tar: removing leading '/' from member names\nx\n",
     stderr: '',
     code: 0,
@@ -61,20 +64,20 @@ test.each([
     1,
   ],
   ['kubectl port-forward box 80 --address=x', 'error: x is not a valid IP\n', 1],
-])('`%s` fails with the real error message', (script, stderr, code) => {
-  expect(run(script)).toMatchObject({ stderr, code });
+])('`%s` fails with the real error message', async (script, stderr, code) => {
+  expect(await run(script)).toMatchObject({ stderr, code });
 });
 
-test('cp reports an image without tar', () => {
-  const { stderr, code } = run('kubectl cp every bare:/x');
+test('cp reports an image without tar', async () => {
+  const { stderr, code } = await run('kubectl cp every bare:/x');
   expect(stderr).toMatch(
     /^error: Internal error occurred: .*exec: "tar": executable file not found in \$PATH: unknown\n$/,
   );
   expect(code).toBe(1);
 });
 
-test('port-forward reaches a Service and a Deployment, on a given or a free port', () => {
-  const { stdout } = run(`
+test('port-forward reaches a Service and a Deployment, on a given or a free port', async () => {
+  const { stdout } = await run(`
     kubectl port-forward svc/web 9000:8080 & sleep 1
     kubectl port-forward deploy/web :80 > free & sleep 1
     curl -s localhost:9000 | grep '<h1>'
@@ -88,15 +91,17 @@ test('port-forward reaches a Service and a Deployment, on a given or a free port
   );
 });
 
-test('port-forward reports a closed Pod port and a local port in use', () => {
-  const refused = run(
+test('port-forward reports a closed Pod port and a local port in use', async () => {
+  const refused = await run(
     'kubectl port-forward box 9100:81 & sleep 1; curl localhost:9100; echo $?; wait',
   );
   expect(refused.stdout).toContain('52\n');
   expect(refused.stderr).toMatch(
     /portforward\.go:424\] "Unhandled Error" err="an error occurred forwarding 9100 -> 81: error forwarding port 81 to pod [0-9a-f]{64}, uid : failed to execute portforward in network namespace \\"\/var\/run\/netns\/cni-.*dial tcp4 127\.0\.0\.1:81: connect: connection refused IPv6 dial tcp6: address localhost: no suitable address found "\nerror: lost connection to pod\n/,
   );
-  const taken = run('kubectl port-forward box 9200:80 & sleep 1; kubectl port-forward box 9200:80');
+  const taken = await run(
+    'kubectl port-forward box 9200:80 & sleep 1; kubectl port-forward box 9200:80',
+  );
   expect(taken).toMatchObject({
     code: 1,
     stderr:
@@ -107,8 +112,8 @@ test('port-forward reports a closed Pod port and a local port in use', () => {
   });
 });
 
-test('proxy serves the API on a port of the laptop', () => {
-  const { stdout } = run(`
+test('proxy serves the API on a port of the laptop', async () => {
+  const { stdout } = await run(`
     kubectl proxy & sleep 1
     curl -s localhost:8001/api/v1/namespaces/default/pods/box | grep '"name": "box"'
     curl -s 'localhost:8001/api/v1/pods?labelSelector=app%3Dweb' | grep -c '"kind": "Pod"'

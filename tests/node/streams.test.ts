@@ -1,38 +1,25 @@
 /** exec, logs and watches through the bridge to a full cluster. */
 import http from 'node:http';
 import type net from 'node:net';
-import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { createBridge } from '../../src/cli/bridge/bridge.ts';
-import { PacedWorld } from '../../src/cli/paced-world.ts';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
 
-class Served extends ConsoleWorld {
-  readonly paced: PacedWorld = new PacedWorld(this.world, 1);
-  readonly bridge = createBridge(this.paced);
-  constructor() {
-    super('three-nodes', (client, message) => this.paced.answer(client, message));
-  }
-}
-
-const world = new Served();
+const cluster = await createCluster();
 let port = 0;
 
 beforeAll(async () => {
-  world.script('kubectl run box --image=busybox:1.36 -- sh -c "echo one; echo two; sleep 1000"');
-  world.script('kubectl run gone --image=busybox:1.36 --restart=Never -- true');
-  world.script('kubectl run echo --image=registry.k8s.io/e2e-test-images/agnhost:2.39 -- netexec');
-  world.run(20_000);
-  await new Promise<void>((resolve) => world.bridge.listen(0, '127.0.0.1', resolve));
-  ({ port } = world.bridge.address() as AddressInfo);
-  world.paced.start();
+  await cluster.run(
+    'kubectl run box --image=busybox:1.36 -- sh -c "echo one; echo two; sleep 1000"',
+  );
+  await cluster.run('kubectl run gone --image=busybox:1.36 --restart=Never -- true');
+  await cluster.run(
+    'kubectl run echo --image=registry.k8s.io/e2e-test-images/agnhost:2.39 -- netexec',
+  );
+  await cluster.advance(20_000);
+  port = Number(new URL((await cluster.serve({ http: true })).url).port);
 });
-afterAll(() => {
-  world.paced.stop();
-  world.bridge.closeAllConnections();
-  world.bridge.close();
-});
+afterAll(() => cluster.close());
 
 const pod = '/api/v1/namespaces/default/pods/box';
 

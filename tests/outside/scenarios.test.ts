@@ -6,7 +6,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { unifiedDiff } from '../../src/lib/diff/unified-diff.ts';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
+import type { Cluster } from '../../src/library/kubarium.d.ts';
 import { isRewriting } from '../rewriting.ts';
 import { comparable, type Transcript, transcriptsOf } from './scenario-text.ts';
 import { reasonOf } from './scenarios/reasons.ts';
@@ -35,26 +36,26 @@ const settling: readonly (readonly [RegExp, number])[] = [
   [/^kubectl (apply|create|scale|uncordon|run)/, 8],
 ];
 
-function play(world: ConsoleWorld, { command }: Transcript): Transcript {
+async function play(cluster: Cluster, { command }: Transcript): Promise<Transcript> {
   const line = command
     .replace(/\bw([12])\b/g, 'worker-$1')
     .replace(/--overrides=(\S+)/, "--overrides='$1'");
-  const { stdout, stderr, code } = world.script(line);
-  world.run(1_000 * (settling.find(([pattern]) => pattern.test(command))?.[1] ?? 0));
+  const { stdout, stderr, code } = await cluster.run(line);
+  await cluster.advance(1_000 * (settling.find(([pattern]) => pattern.test(command))?.[1] ?? 0));
   return { command, code, output: (stdout + stderr).trimEnd() };
 }
 
-function differences(): Map<string, string> {
-  const world = new ConsoleWorld();
+async function differences(): Promise<Map<string, string>> {
+  const cluster = await createCluster();
   for (const name of readdirSync(pathOf('man'))) {
-    world.file(name, runnable(readFileSync(pathOf(`man/${name}`), 'utf8')));
+    await cluster.write(name, runnable(readFileSync(pathOf(`man/${name}`), 'utf8')));
   }
   for (const name of ['cert.pem', 'key.pem']) {
-    world.file(name, readFileSync(path.join(folder, name), 'utf8'));
+    await cluster.write(name, readFileSync(path.join(folder, name), 'utf8'));
   }
   const found = new Map<string, string>();
   for (const [i, theirs] of recorded.entries()) {
-    const ours = play(world, theirs);
+    const ours = await play(cluster, theirs);
     const text = (each: Transcript, isRecorded: boolean): string =>
       [`exit ${each.code}`, ...comparable(each.output, each.command, isRecorded), ''].join('\n');
     const diff = unifiedDiff(text(theirs, true), text(ours, false));
@@ -63,8 +64,8 @@ function differences(): Map<string, string> {
   return found;
 }
 
-describe('the recorded transcripts', () => {
-  const found = differences();
+describe('the recorded transcripts', async () => {
+  const found = await differences();
 
   it('differ from our output only as listed in differences.txt', () => {
     const text = [...found]

@@ -18,41 +18,29 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { ApiConnection, ApiLink } from '../../src/cli/bridge/api-link.ts';
 import { createBridge } from '../../src/cli/bridge/bridge.ts';
-import { descriptions } from '../../src/cli/descriptions.ts';
+import { selectWorld } from '../../src/cli/open-world.ts';
 import { PacedWorld } from '../../src/cli/paced-world.ts';
 import { ScriptRunner } from '../../src/cli/script-runner.ts';
+import { ScriptWorld } from '../../src/cli/script-world.ts';
 import type { ServerMessage } from '../../src/k8s/client/wire.ts';
-import { timeResolution, type TraceEntry } from '../../src/kernel/index.ts';
 import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
-import { type ApiResponder, type Input, World, worldByName } from '../../src/world/index.ts';
+import type { RunResult } from '../../src/library/kubarium.d.ts';
 
-export interface CommandOutput {
-  readonly stdout: string;
-  readonly stderr: string;
-  readonly code: number;
-}
+export type CommandOutput = RunResult;
 
 /** The exit code of a command that timed out. */
 const timedOut = 124;
 
-export const epoch = 1_767_268_680_000;
+/**
+ * A world for tests that reach into its machines, or must keep a recording's exact times. Other
+ * tests use the library's `createCluster`.
+ */
+export class ConsoleWorld extends ScriptWorld {
+  /** This runner adds no notes of background programs, which a real kubectl cannot print. */
+  override readonly scripts = new ScriptRunner((input) => this.enter(input));
 
-/** A cluster that runs scripts one after another, at full speed. */
-export class ConsoleWorld {
-  readonly world: World;
-  protected readonly scripts: ScriptRunner;
-
-  constructor(name = 'three-nodes', answer: ApiResponder = () => undefined) {
-    const definition = worldByName(name);
-    if (definition === undefined) throw new Error('no world');
-    const sink = (entry: TraceEntry) => this.scripts.handleEntry(entry);
-    this.world = new World({ definition, seed: 1, epoch, sink, answer, descriptions });
-    this.scripts = new ScriptRunner((input) => this.enter(input));
-    this.world.runUntil(definition.openAt);
-  }
-
-  enter(input: Input): void {
-    this.world.enter({ at: this.world.now + timeResolution, input });
+  constructor(name?: string) {
+    super(selectWorld(name));
   }
 
   file(name: string, text: string): void {
@@ -146,7 +134,8 @@ export class BridgedWorld extends ConsoleWorld {
   private readonly starts = path.join(this.folder, '.starts');
 
   private constructor(binary: string, name?: string) {
-    super(name, (client, message) => this.paced.answer(client, message));
+    super(name);
+    this.answer = (client, message) => this.paced.answer(client, message);
     this.paced = new PacedWorld(this.world, 0);
     this.listening = new IdleDetector(this.paced);
     this.bridge = createBridge(this.listening);

@@ -1,6 +1,6 @@
 /** Upgrades first the API server and then the controllers of one cluster from 1.33 to 1.34. */
 import { expect, it } from 'vitest';
-import { ConsoleWorld } from '../parity/worlds.ts';
+import { createCluster } from '../../src/library/index.ts';
 
 const workloads = ['Deployment', 'DaemonSet', 'StatefulSet'].map(
   (kind) => `
@@ -27,10 +27,10 @@ controllerrevision.apps/statefulset-767959899b
 const claim = (metadata: string) =>
   `echo 'apiVersion: resource.k8s.io/v1\nkind: ResourceClaim\nmetadata: {name: a, ${metadata}}' | kubectl create -f -`;
 
-it('an upgrade adds kinds and changes new hashes, but replaces no Pods', () => {
-  const world = new ConsoleWorld();
-  const run = (script: string): string => {
-    const { stdout, stderr, code } = world.script(script);
+it('an upgrade adds kinds and changes new hashes, but replaces no Pods', async () => {
+  const cluster = await createCluster();
+  const run = async (script: string): Promise<string> => {
+    const { stdout, stderr, code } = await cluster.run(script);
     expect({ script, stderr, code }).toMatchObject({ code: 0 });
     return stdout;
   };
@@ -41,27 +41,27 @@ it('an upgrade adds kinds and changes new hashes, but replaces no Pods', () => {
   const upgrade = (component: string) => editManifest(component, 's/:v1.33.1/:v1.34.3/');
   const objects = () => run('kubectl get pods,rs,controllerrevisions -o jsonpath={..metadata.uid}');
 
-  world.file('workloads.yaml', workloads.join('---'));
-  run('kubectl apply -f workloads.yaml');
+  await cluster.write('workloads.yaml', workloads.join('---'));
+  await run('kubectl apply -f workloads.yaml');
   // Without a Lease to lose, the controllers keep running while the API server is replaced.
-  editManifest('kube-controller-manager', 's/leader-elect=true/leader-elect=false/');
-  const first = objects();
+  await editManifest('kube-controller-manager', 's/leader-elect=true/leader-elect=false/');
+  const first = await objects();
   for (const script of ['kubectl get vac', 'kubectl explain deviceclass', claim('')])
-    expect(world.script(script).stderr).toMatch(
+    expect((await cluster.run(script)).stderr).toMatch(
       /\nkubarium: \w+ needs Kubernetes 1.34 .* is v1.33.1\n$/,
     );
-  expect(world.script('kubectl explain pod.spec.hostnameOverride').stderr).toContain(
+  expect((await cluster.run('kubectl explain pod.spec.hostnameOverride')).stderr).toContain(
     'needs Kubernetes 1.35',
   );
 
-  upgrade('kube-apiserver');
-  run(claim('ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: gone, uid: gone}]'));
-  run(`kubectl create ns old && ${claim('namespace: old')} && kubectl delete ns old`);
-  expect(run('kubectl get resourceclaims -A')).toBe('');
+  await upgrade('kube-apiserver');
+  await run(claim('ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: gone, uid: gone}]'));
+  await run(`kubectl create ns old && ${claim('namespace: old')} && kubectl delete ns old`);
+  expect(await run('kubectl get resourceclaims -A')).toBe('');
 
-  upgrade('kube-controller-manager');
-  run('kubectl apply -f workloads.yaml && kubectl label -f workloads.yaml a=b');
-  run('kubectl create ns new && kubectl apply -n new -f workloads.yaml && sleep 10');
-  expect(objects()).toBe(first);
-  expect(run('kubectl get -n new rs,controllerrevisions -o name')).toBe(realNames);
+  await upgrade('kube-controller-manager');
+  await run('kubectl apply -f workloads.yaml && kubectl label -f workloads.yaml a=b');
+  await run('kubectl create ns new && kubectl apply -n new -f workloads.yaml && sleep 10');
+  expect(await objects()).toBe(first);
+  expect(await run('kubectl get -n new rs,controllerrevisions -o name')).toBe(realNames);
 });
