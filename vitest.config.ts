@@ -33,7 +33,7 @@ const releaseFiles = [
 ];
 
 /** The files that depend most on Node's version. The full run gives them to `$OLD_NODE`. */
-const commandLineFiles = ['tests/node/cli.test.ts', 'tests/workers/node.test.ts'];
+const commandLineFiles = ['tests/node/{cli,package}.test.ts', 'tests/workers/node.test.ts'];
 
 /** The files that take longest, in the order in which they start. All others follow. */
 const longest = [

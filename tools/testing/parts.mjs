@@ -17,6 +17,7 @@ export const commandLineTests = {
     // Without these, Vitest would also set up the browser's project.
     ...['--project=command-line', '--project=unit'],
     ...['tests/node/cli.test', 'tests/workers/node.test', 'tests/transcripts/sample.test'],
+    'tests/node/package.test',
   ),
   after: buildPage,
 };
