@@ -167,3 +167,31 @@ it.each([
   expect(() => nest(101, kind)).toThrow(new LimitError(100, 'levels of nesting'));
   expect(nest(101, wrongKind)[0]).toContain('expected kind');
 });
+
+it('builds more directories than are loaded at once', () => {
+  const names = Array.from({ length: 250 }, (_, i) => `d${i}`);
+  const tree = names.map((name) => [name, { resources: ['../../base'], namePrefix: name }]);
+  expect(run({ resources: names }, Object.fromEntries(tree))).toEqual(
+    names.map((name) => `${name}c path: ../base/c.yaml\n`),
+  );
+});
+
+it('finds a cycle by the path to a directory, also at its second use', () => {
+  const tree = {
+    d: { namePrefix: 'd' },
+    e: { resources: ['../d'] },
+    'd/f': { resources: ['../../e'] },
+  };
+  expect(run({ resources: ['e', 'd/f'] }, tree)[0]).toContain(
+    "candidate root '/app/d' contains visited root '/app/d/f'",
+  );
+});
+
+it('reports the first error, although symbolic links make the tree endless', () => {
+  const files = new Files();
+  files.makeDirectory('/app');
+  files.write('/app/kustomization.yaml', 'resources: [lost, a, b]');
+  for (const name of ['a', 'b']) files.link(`/app/${name}`, '/app');
+  const options = { files, cwd: '/app', fetchUrl: () => undefined, warn: () => {} };
+  expect(() => build('.', options)).toThrow("accumulating resources from 'lost'");
+});

@@ -10,10 +10,12 @@ import { notSimulatedError } from '../settings.ts';
 import { readObjects } from './documents.ts';
 import { addHashes } from './generators.ts';
 import { type Item, sortItems } from './item.ts';
-import { applyLayer, emptyBuild, findKustomization } from './layers.ts';
+import { applyLayer, emptyBuild } from './layers.ts';
 import { Loader, remoteResult } from './loader.ts';
 import { schemasOf } from './openapi.ts';
+import { trackPosition } from './position.ts';
 import { updateReferences } from './references.ts';
+import { Directory } from './tree.ts';
 import { annotationsOf, labelsOf, mapValues, unlessEmpty, withMetadata } from './values.ts';
 import { substituteVars } from './vars.ts';
 
@@ -35,16 +37,13 @@ export function build(directory: string, place: BuildOptions): readonly JsonObje
   if (remote !== undefined) return readObjects(remote);
   const { warn } = place;
   const loader = Loader.at(directory, place, place.isFree);
-  const fields = findKustomization(loader, warn);
+  const top = Directory.loadTree(loader);
+  const fields = top.open(warn);
   const schemas = schemasOf(fields.openapi, loader);
-  const { items, tables, vars } = applyLayer(emptyBuild, {
-    fields,
-    loader,
-    schemas,
-    depth: 0,
-    warn,
-    path: '',
-  });
+  const layer = { directory: top, fields, loader, schemas, warn, path: '', roots: [loader.root] };
+  const { items, tables, vars } = trackPosition((position) =>
+    applyLayer(emptyBuild, { ...layer, position }),
+  );
   const linked = updateReferences(addHashes(items), tables.nameReference);
   const complete = substituteVars(linked, vars, tables.varReference, warn);
   return sortItems(complete, fields.sortOptions)

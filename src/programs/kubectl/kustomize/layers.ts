@@ -7,9 +7,9 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import { tablesOfCrds } from './crds.ts';
-import { malformedYaml, readObjects } from './documents.ts';
+import { readObjects } from './documents.ts';
 import { applyEdits } from './edits.ts';
-import { fail, orElse, quote, withContext } from './failures.ts';
+import { fail, orElse, withContext } from './failures.ts';
 import {
   type TransformerConfig,
   defaultTransformerConfig,
@@ -17,25 +17,28 @@ import {
 } from './field-tables.ts';
 import { type GeneratedKind, generate, placeGenerated } from './generators.ts';
 import { type Items, appendItems, createItem } from './item.ts';
-import {
-  type Generator,
-  type Kustomization,
-  type Var,
-  deprecationWarnings,
-  readKustomization,
-  typeMetaProblems,
-} from './kustomization.ts';
-import { type Loader, httpError } from './loader.ts';
+import type { Generator, Kustomization, Var } from './kustomization.ts';
+import { type Loader, checkNoCycle, httpError } from './loader.ts';
 import type { PatchContext } from './patches.ts';
 import { checkUnchanged, runGenerator, runTransformer } from './plugins.ts';
+import {
+  type FileFailure,
+  type Inclusion,
+  type Position,
+  describeFileFailure,
+} from './position.ts';
+import type { Directory } from './tree.ts';
 import { bindVar } from './vars.ts';
 import { checkNesting } from '../../../kernel/limits.ts';
 
 interface Layer extends PatchContext {
+  readonly directory: Directory;
   readonly fields: Kustomization;
   /** The directory relative to the top layer, for origin annotations. */
   readonly path: string;
-  readonly depth: number;
+  /** The absolute paths of the layers from the top one to this one. */
+  readonly roots: readonly string[];
+  readonly position: Position;
   readonly warn: (line: string) => void;
 }
 
@@ -58,13 +61,17 @@ const inOrder =
 const forEach = <Entry>(
   entries: readonly Entry[] | undefined,
   toStep: (entry: Entry) => Step,
-): Step => inOrder(entries?.map(toStep) ?? []);
+): Step => inOrder(entries?.map((entry) => toStep(entry)) ?? []);
 
 /** Gives a step the prefix for its error messages. */
 const named =
   (prefix: string, step: Step): Step =>
-  (state, layer) =>
-    withContext(prefix, () => step(state, layer));
+  (state, layer) => {
+    layer.position.push(prefix);
+    const changes = step(state, layer);
+    layer.position.pop();
+    return changes;
+  };
 
 const planSteps = (fields: Kustomization): readonly Step[] => [
   named('accumulating resources', forEach(fields.resources, addResource)),
@@ -76,7 +83,7 @@ const planSteps = (fields: Kustomization): readonly Step[] => [
   forEach(fields.configMapGenerator, (entry) => addGenerated('ConfigMap', entry)),
   forEach(fields.secretGenerator, (entry) => addGenerated('Secret', entry)),
   named('loading generator plugins', runPlugins(fields.generators, loadGenerator)),
-  named('accumulating components', forEach(fields.components, addComponent)),
+  named('accumulating components', forEach(fields.components, addDirectory)),
   ({ items, tables }, layer) => ({ items: applyEdits(items, fields, { ...layer, tables }) }),
   runPlugins(fields.transformers, runTransformer),
   forbidChanges(runPlugins(fields.validators, runTransformer)),
@@ -86,116 +93,88 @@ const planSteps = (fields: Kustomization): readonly Step[] => [
 export const applyLayer = (state: BuildState, layer: Layer): BuildState =>
   inOrder(planSteps(layer.fields))(state, layer);
 
-const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
-
-/** Reads and checks the kustomization file in a loader's directory. */
-export function findKustomization(loader: Loader, warn: Layer['warn']): Kustomization {
-  const { root } = loader;
-  const [text, second] = fileNames.flatMap((name) => loader.find(name) ?? []);
-  if (text === undefined) {
-    fail(
-      "unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' " +
-        `in directory '${root}'`,
-    );
-  }
-  if (second !== undefined) fail(`Found multiple kustomization files under: ${root}\n`);
-  const fields = readKustomization(text);
-  for (const line of deprecationWarnings(fields)) warn(line);
-  if (Object.keys(fields).every((key) => key === 'kind' || key === 'apiVersion')) {
-    fail('kustomization.yaml is empty');
-  }
-  const problems = typeMetaProblems(fields).join('\n');
-  return problems ? fail(`Failed to read kustomization file under ${root}:\n${problems}`) : fields;
-}
-
-/** Applies the layer in a directory, which must be of the wanted kind. */
-const descend =
-  (wanted: 'Kustomization' | 'Component', entry: string, loader: Loader) =>
-  (state: BuildState, parent: Layer): BuildState => {
-    const where = `path '${loader.root}'`;
-    const fields = withContext(`couldn't make target for ${where}`, () =>
-      findKustomization(loader, parent.warn),
-    );
-    const { kind = 'Kustomization' } = fields;
-    if (kind !== wanted) {
-      fail(
-        wanted === 'Component'
-          ? `expected kind 'Component' for ${where} but got '${kind}'`
-          : `expected kind != 'Component' for ${where}`,
-      );
-    }
-    const layer = {
-      ...parent,
-      fields,
-      loader,
-      path: joinPath(parent.path, entry),
-      depth: checkNesting(parent.depth + 1),
-    };
-    return withContext(`recursed accumulation of ${where}`, () => applyLayer(state, layer));
-  };
-
-/** Adds a file, or if that fails, the directory of that name. */
 const addResource =
   (entry: string): Step =>
-  (state, layer) =>
-    orElse(
-      () => addFile(entry)(state, layer),
-      (problem) => {
-        if (problem.includes(httpError)) fail(problem);
-        const prefix = `accumulation err='${problem}'`;
-        const loader = orElse(
-          () => layer.loader.child(entry),
-          (message) => fail(problem.includes(malformedYaml) ? problem : `${prefix}: ${message}`),
-        );
-        return withContext(prefix, () => addBase(entry, loader)(state, layer));
-      },
-    );
-
-const addFile =
-  (entry: string): Step =>
-  ({ items }, { loader, path }) => {
-    const objects = orElse(
-      () => readObjects(loader.load(entry)),
-      (message) => {
-        const file = message.startsWith(malformedYaml) ? ` in File: ${entry}` : '';
-        return fail(`accumulating resources from '${entry}': ${message}${file}`);
-      },
-    );
-    const added = toItems(objects, `path: ${joinPath(path, entry)}\n`);
-    return {
-      items: withContext(`merging resources from '${entry}'`, () => appendItems(items, added)),
-    };
-  };
-
-/**
- * Builds a directory alone, and appends the result. Tables that it has extended are appended whole,
- * so the default specs then apply twice.
- */
-const addBase =
-  (entry: string, loader: Loader): Step =>
-  ({ items, tables, vars }, layer) => {
-    const base = descend('Kustomization', entry, loader)(emptyBuild, layer);
-    return {
-      items: withContext(`recursed merging from path '${loader.root}'`, () =>
-        appendItems(items, base.items),
-      ),
-      tables:
-        base.tables === emptyBuild.tables ? tables : mergeTransformerConfig(tables, base.tables),
-      vars: [...vars, ...base.vars],
-    };
-  };
-
-const addComponent =
-  (entry: string): Step =>
   (state, layer) => {
-    const loader = orElse(
-      () => layer.loader.child(entry),
-      (message) => fail(`loader.New ${quote(message)}`),
-    );
-    return orElse(
-      () => descend('Component', entry, loader)(state, layer),
-      (message) => fail(`accumulateDirectory: ${quote(message)}`),
-    );
+    const result = tryAsFile(entry, state.items, layer);
+    if ('items' in result) return result;
+    const problem = describeFileFailure(entry, result);
+    return problem.includes(httpError) ? fail(problem) : addDirectory(entry, problem)(state, layer);
+  };
+
+/** Appends the objects of a file or URL, or says why that is not possible. */
+function tryAsFile(entry: string, items: Items, layer: Layer): { items: Items } | FileFailure {
+  let stage: FileFailure['stage'] = 'reading';
+  return orElse<ReturnType<typeof tryAsFile>>(
+    () => {
+      const objects = readObjects(layer.loader.load(entry));
+      stage = 'checking';
+      const added = toItems(objects, `path: ${joinPath(layer.path, entry)}\n`);
+      stage = 'merging';
+      return { items: appendItems(items, added) };
+    },
+    (cause) => ({ stage, cause }),
+  );
+}
+
+/** The way in which a directory takes part in the build that includes it. */
+interface Role {
+  readonly kind: string;
+  readonly describeWrongKind: (root: string, kind: string) => string;
+  readonly startFrom: (outer: BuildState) => BuildState;
+  readonly merge: (outer: BuildState, inner: BuildState) => BuildState;
+}
+
+const base: Role = {
+  kind: 'Kustomization',
+  describeWrongKind: (root) => `expected kind != 'Component' for path '${root}'`,
+  startFrom: () => emptyBuild,
+  merge: ({ items, tables, vars }, inner) => ({
+    items: appendItems(items, inner.items),
+    // Extended tables are appended whole, so the default specs then apply twice.
+    tables:
+      inner.tables === emptyBuild.tables ? tables : mergeTransformerConfig(tables, inner.tables),
+    vars: [...vars, ...inner.vars],
+  }),
+};
+
+const component: Role = {
+  kind: 'Component',
+  describeWrongKind: (root, kind) =>
+    `expected kind 'Component' for path '${root}' but got '${kind}'`,
+  startFrom: (outer) => outer,
+  merge: (_, inner) => inner,
+};
+
+/** Includes an entry's directory: as a base if it has failed as a file, or else as a component. */
+const addDirectory =
+  (entry: string, fileProblem?: string): Step =>
+  (state, outer) => {
+    const role = fileProblem === undefined ? component : base;
+    const inclusion: Inclusion = { fileProblem, stage: 'locating' };
+    outer.position.push(inclusion);
+    const directory = outer.directory.follow(entry);
+    const { loader } = directory;
+    checkNoCycle(loader.root, outer.roots);
+    inclusion.root = loader.root;
+
+    inclusion.stage = 'opening';
+    const fields = directory.open(outer.warn);
+
+    inclusion.stage = 'checking';
+    const { kind = base.kind } = fields;
+    if (kind !== role.kind) fail(role.describeWrongKind(loader.root, kind));
+    checkNesting(outer.roots.length);
+
+    inclusion.stage = 'building';
+    const [path, roots] = [joinPath(outer.path, entry), [...outer.roots, loader.root]];
+    const layer = { ...outer, directory, loader, fields, path, roots };
+    const built = applyLayer(role.startFrom(state), layer);
+
+    inclusion.stage = 'merging';
+    const merged = role.merge(state, built);
+    outer.position.pop();
+    return merged;
   };
 
 const loadMap = (loader: Loader, path: string): JsonObject =>

@@ -14,23 +14,15 @@ export class Loader {
   readonly root: string;
   private readonly files: Files;
   private readonly fetchUrl: FetchUrl;
-  private readonly parent: Loader | undefined;
   /** `--load-restrictor=LoadRestrictionsNone`. */
   private readonly isFree: boolean;
 
-  // oxlint-disable-next-line max-params -- a root, its sources and its parent
-  private constructor(
-    root: string,
-    files: Files,
-    fetchUrl: FetchUrl,
-    isFree: boolean,
-    parent?: Loader,
-  ) {
+  // oxlint-disable-next-line max-params -- a root, its sources and its restriction
+  private constructor(root: string, files: Files, fetchUrl: FetchUrl, isFree: boolean) {
     this.root = root;
     this.files = files;
     this.fetchUrl = fetchUrl;
     this.isFree = isFree;
-    this.parent = parent;
   }
 
   /** Creates a loader for a directory from the command line. */
@@ -44,11 +36,6 @@ export class Loader {
     return new Loader(directory(files, typed, normalizePath(typed, cwd)), files, fetchUrl, isFree);
   }
 
-  /** The roots of this loader and its ancestors. */
-  private get visited(): readonly string[] {
-    return [this.root, ...(this.parent?.visited ?? [])];
-  }
-
   /** Creates a loader for a directory that a kustomization references. */
   child(path: string): Loader {
     if (path === '') throw cmdError('new root cannot be empty');
@@ -56,11 +43,7 @@ export class Loader {
     if (path.startsWith('/')) throw cmdError(`new root '${path}' cannot be absolute`);
     const at = normalizePath(path, this.root);
     const root = directory(this.files, at, at);
-    const visited = this.visited.find((one) => isIn(one, root));
-    if (visited !== undefined) {
-      throw cmdError(`cycle detected: candidate root '${root}' contains visited root '${visited}'`);
-    }
-    return new Loader(root, this.files, this.fetchUrl, this.isFree, this);
+    return new Loader(root, this.files, this.fetchUrl, this.isFree);
   }
 
   /** Reads a file or URL. Throws if it is missing or outside the root. */
@@ -86,6 +69,14 @@ export class Loader {
   /** Reads a file in the root. Returns undefined if there is none. */
   find(name: string): string | undefined {
     return this.files.read(`${this.root}/${name}`);
+  }
+}
+
+/** Throws if a directory is, or contains, one of those that include it. The nearest is the last. */
+export function checkNoCycle(root: string, includers: readonly string[]): void {
+  const visited = includers.findLast((one) => isIn(one, root));
+  if (visited !== undefined) {
+    throw cmdError(`cycle detected: candidate root '${root}' contains visited root '${visited}'`);
   }
 }
 
