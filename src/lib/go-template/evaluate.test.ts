@@ -258,3 +258,11 @@ it("uses the run's functions, and does not count a piped value in 'at least'", (
     't:1:6 <sum> wrong number of args for sum: want at least 2 got 0',
   );
 });
+
+it('runs one parsed template with functions of different signatures', () => {
+  const template = parse({ name: 't', text: '{{f "a"}}' }, { f: methods.Get }).get('t');
+  const results = [methods.Get, methods.Map, fn('s*', (all) => all)].map(
+    (f) => run('{{template "t"}}', { functions: { f }, findTemplate: () => template }).result,
+  );
+  expect(results).toEqual(['got a', 't:1:2 <f> wrong number of args for f: want 0 got 1', '[a]']);
+});

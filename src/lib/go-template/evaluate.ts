@@ -1,167 +1,125 @@
-/** Computes the values of pipelines. The rules are those of Go's text/template/exec.go. */
-import { checkListLength, checkTextLength } from '../../kernel/limits.ts';
-import { goQuote } from '../go/text.ts';
-import { zeroItemOf } from './builtins.ts';
-import { FunctionError, TemplateError } from './errors.ts';
-import { type Frame, slotOf } from './frame.ts';
-import { toParameter } from './parameters.ts';
-import type { Command, Operand, Pipeline } from './tree.ts';
-import {
-  type FunctionTable,
-  GoStruct,
-  type TemplateFunction,
-  type Value,
-  declaredTypeOf,
-  getKey,
-  isMap,
-  isNil,
-  isTrue,
-  typeNameOf,
-} from './value.ts';
-
-/** Returns a pipeline's value, and stores it in the pipeline's variables. */
-export function evaluate(frame: Frame, { commands, targets, declares }: Pipeline): Value {
-  const { budget, nesting } = frame.environment;
-  budget.spend(commands.length);
-  nesting.enter();
-  let value: Value;
-  for (const command of commands) {
-    checkHead(frame, command);
-    value = resolve(frame, command.head, command, value) ?? undefined;
-  }
-  for (const name of targets) {
-    if (declares) frame.declare(name, slotOf(value));
-    else frame.findVariable(name).slot = slotOf(value);
-  }
-  nesting.leave();
-  return value;
-}
-
-const argumentCountOf = (command: Command | undefined): number =>
-  command === undefined ? 0 : command.args.length + (command.isPiped ? 1 : 0);
-
-/** Throws if a command's first operand cannot have that place, whatever the data. */
-function checkHead(frame: Frame, command: Command): void {
-  const { term, fields } = command.head;
-  if (fields.length > 0 || term.kind === 'function') return;
-  if (argumentCountOf(command) > 0) {
-    const [shown, cited] = term.kind === 'group' ? [term.pipeline, frame.excerpt] : [term, term];
-    frame.fail(`can't give argument to non-function ${shown.text}`, cited);
-  }
-  if (term.kind === 'nil') frame.fail('nil is not a command', term);
-}
-
 /**
- * Returns the value of an operand.
- * @param command the command that starts with the operand. The operand's last part gets its arguments.
+ * Computes the values of pipelines. At its first run, a pipeline is compiled to closures. They hold
+ * only what the syntax decides, so all environments and nested runs share them.
+ *
+ * Helm's 300 levels of nesting must fit in a small stack (see kernel/limits.ts). So the closures
+ * call each other directly, and loop by index, which takes less stack than `for…of`.
  */
-function resolve(frame: Frame, operand: Operand, command?: Command, piped?: Value): Value {
+import { type CallSite, type Code, argumentCountOf, createLinker } from './calls.ts';
+import { type Selector, compileField } from './fields.ts';
+import { type Frame, type Slot, slotOf } from './frame.ts';
+import type { Command, Operand, Pipeline, Term } from './tree.ts';
+import type { TemplateFunction, Value } from './value.ts';
+
+const compiled = new WeakMap<Pipeline, Code>();
+
+export const evaluate = (frame: Frame, pipeline: Pipeline): Value => codeOf(pipeline)(frame);
+
+function codeOf(pipeline: Pipeline): Code {
+  let code = compiled.get(pipeline);
+  if (code === undefined) compiled.set(pipeline, (code = compilePipeline(pipeline)));
+  return code;
+}
+
+function compilePipeline({ commands, targets, declares }: Pipeline): Code {
+  const stages = commands.map(compileCommand);
+  const compute: Code = (frame) => {
+    const { budget, nesting } = frame.environment;
+    budget.spend(stages.length);
+    nesting.enter();
+    let value: Value;
+    for (let i = 0; i < stages.length; i++) value = (stages[i] as Code)(frame, value) ?? undefined;
+    nesting.leave();
+    return value;
+  };
+  return targets.reduce(declares ? withDeclaration : withAssignment, compute);
+}
+
+const withDeclaration =
+  (code: Code, name: string): Code =>
+  (frame) => {
+    const value = code(frame);
+    frame.declare(name, slotOf(value));
+    return value;
+  };
+
+const withAssignment =
+  (code: Code, name: string): Code =>
+  (frame) => {
+    const value = code(frame);
+    frame.findVariable(name).slot = slotOf(value);
+    return value;
+  };
+
+/** Compiles a command. One that is wrong whatever the data still fails only when it runs. */
+function compileCommand(command: Command): Code {
+  const { head, args, isPiped } = command;
+  const { term, fields } = head;
+  const site: CallSite = {
+    written: args.map((arg) => ({ code: compileOperand(arg, noArguments), term: arg.term })),
+    isPiped,
+    cited: fields.length === 0 ? command : head,
+  };
+  if (fields.length === 0 && term.kind !== 'function') {
+    if (argumentCountOf(site) > 0) {
+      const [shown, cited] = term.kind === 'group' ? [term.pipeline, undefined] : [term, term];
+      return (frame) => frame.fail(`can't give argument to non-function ${shown.text}`, cited);
+    }
+    if (term.kind === 'nil') return (frame) => frame.fail('nil is not a command', term);
+  }
+  return compileOperand(head, site);
+}
+
+const noArguments: CallSite = { written: [], isPiped: false, cited: undefined };
+
+/** Compiles an operand, whose last part gets the arguments of `site`. */
+function compileOperand(operand: Operand, site: CallSite): Code {
   const { term, fields } = operand;
-  let remaining = fields.length;
-  let value: Value = null;
-  let holder: Value;
-  frame.excerpt = term.kind === 'group' ? term.pipeline : operand;
-  if (term.kind === 'dot') ({ value, holder } = frame.dot);
-  else if (term.kind === 'variable') ({ value, holder } = frame.findVariable(term.text).slot);
-  else if (term.kind === 'constant') value = term.value;
-  else if (term.kind === 'group') value = evaluate(frame, term.pipeline);
-  else if (term.kind === 'function') {
-    frame.excerpt = term;
-    value = call(
-      frame,
-      frame.environment.functions,
-      term.text,
-      remaining === 0 ? command : undefined,
-      piped,
-    );
-  }
-  for (const name of fields) {
-    const caller = --remaining === 0 ? command : undefined;
-    const methods = declaredTypeOf(value)?.methods;
-    const next: Value =
-      methods !== undefined && Object.hasOwn(methods, name)
-        ? call(frame, methods, name, caller, piped)
-        : readField(frame, value, holder, name, argumentCountOf(caller) > 0);
-    holder = value;
-    value = next;
-  }
-  return value;
+  if (fields.length === 0) return compileTerm(term, site);
+  const start = compileStart(operand);
+  const selectors = fields.map((name, i) =>
+    compileField(name, i === fields.length - 1 ? site : noArguments),
+  );
+  // Nested closures would need a stack as deep as the chain is long.
+  return (frame, piped) => {
+    let slot = start(frame);
+    for (let i = 0; i < selectors.length; i++)
+      slot = slotOf((selectors[i] as Selector)(frame, slot, piped), slot.value);
+    return slot.value;
+  };
 }
 
-/** Returns a key of a map or a field of a struct. @param holder the value that `value` came from. */
-function readField(
-  frame: Frame,
-  value: Value,
-  holder: Value,
-  name: string,
-  hasArguments: boolean,
-): Value {
-  const { missingKey } = frame.environment;
-  if (isMap(value)) {
-    if (hasArguments) frame.fail(`${name} is not a method but has arguments`);
-    const item = getKey(value, name);
-    if (item !== undefined || missingKey === 'invalid') return item;
-    return missingKey === 'zero'
-      ? zeroItemOf(value)
-      : frame.fail(`map has no entry for key ${goQuote(name)}`);
-  }
-  if (value instanceof GoStruct && Object.hasOwn(value.fields, name))
-    return hasArguments
-      ? frame.fail(`${name} has arguments but cannot be invoked as function`)
-      : value.fields[name];
-  if (value === null && missingKey === 'zero')
-    frame.fail(`nil pointer evaluating interface {}.${name}`);
-  if (isNil(value)) return undefined;
-  const type = holdsInterfaces(holder) ? 'interface {}' : typeNameOf(value);
-  return frame.fail(`can't evaluate field ${name} in type ${type}`);
+/** Compiles the part of an operand before its fields. */
+function compileStart(operand: Operand): (frame: Frame) => Slot {
+  const { kind, text } = operand.term;
+  if (kind === 'dot') return (frame) => frame.cite(operand).dot;
+  if (kind === 'variable') return (frame) => frame.cite(operand).findVariable(text).slot;
+  const code = compileTerm(operand.term, noArguments);
+  return (frame) => slotOf(code(frame));
 }
 
-const holdsInterfaces = (holder: Value): boolean =>
-  holder !== undefined &&
-  !(holder instanceof GoStruct) &&
-  !/\](string|int)$/.test(typeNameOf(holder));
-
-/** Calls a function or a method with the arguments of a command, or with none. */
-function call(
-  frame: Frame,
-  table: FunctionTable,
-  name: string,
-  command: Command | undefined,
-  piped: Value,
-): Value {
-  const callee = table[name] as TemplateFunction;
-  const { signature } = callee;
-  const count = argumentCountOf(command);
-  const repeats = signature.endsWith('*');
-  const required = signature.length - (repeats ? 2 : 0);
-  if (repeats ? count < required : count !== required) {
-    const counts = repeats
-      ? `at least ${required} got ${command?.args.length ?? 0}`
-      : `${required} got ${count}`;
-    frame.fail(`wrong number of args for ${name}: want ${counts}`);
+function compileTerm(term: Term, site: CallSite): Code {
+  const { text } = term;
+  switch (term.kind) {
+    case 'dot':
+      return (frame) => frame.cite(term).dot.value;
+    case 'variable':
+      return (frame) => frame.cite(term).findVariable(text).slot.value;
+    case 'group':
+      return (frame) => codeOf(term.pipeline)(frame.cite(term.pipeline));
+    case 'function': {
+      const link = createLinker(text, site);
+      return (frame, piped) => {
+        const callee = frame.environment.functions[text] as TemplateFunction;
+        return link(callee)(frame.cite(term), callee, piped);
+      };
+    }
+    default: {
+      const value = term.kind === 'constant' ? term.value : null;
+      return (frame) => {
+        frame.cite(term);
+        return value;
+      };
+    }
   }
-
-  const args: Value[] = [];
-  for (let i = 0; i < count; i++) {
-    const operand = command?.args[i];
-    const value = operand === undefined ? piped : resolve(frame, operand);
-    if (name === 'and' ? !isTrue(value) : name === 'or' && isTrue(value)) return value;
-    const letter = signature.charAt(Math.min(i, required));
-    args.push(payFor(frame, toParameter(frame, letter, value, operand?.term)));
-  }
-  try {
-    return payFor(frame, callee.call(args));
-  } catch (error) {
-    if (!(error instanceof FunctionError || error instanceof TemplateError)) throw error;
-    const reason = error instanceof TemplateError ? error.text : error.message;
-    const cited = command?.head.fields.length === 0 ? command : command?.head;
-    return frame.fail(`error calling ${name}: ${reason}`, cited, error);
-  }
-}
-
-/** Spends steps for the size of a value, and returns the value. */
-function payFor({ environment: { budget } }: Frame, value: Value): Value {
-  if (typeof value === 'string') budget.spend(Math.floor(checkTextLength(value.length) / 128));
-  else if (Array.isArray(value)) budget.spend(Math.floor(checkListLength(value.length) / 8));
-  return value;
 }

@@ -50,6 +50,12 @@ export class Frame {
     this.variables = { name: '$', slot: this.dot, outer: undefined };
   }
 
+  /** Makes errors cite a part of the template from now on, and returns the frame. */
+  cite(excerpt: Excerpt): this {
+    this.excerpt = excerpt;
+    return this;
+  }
+
   declare(name: string, slot: Slot): void {
     this.variables = { name, slot, outer: this.variables };
   }

@@ -44,7 +44,7 @@ function runBody(frame: Frame, body: readonly Statement[], dot: Slot): Jump | un
 
 function invoke(frame: Frame, invocation: Invocation): string {
   const { name, pipeline } = invocation;
-  frame.excerpt = invocation;
+  frame.cite(invocation);
   return execute(
     frame.environment.findTemplate(name) ?? frame.fail(`template ${goQuote(name)} not defined`),
     pipeline && evaluate(frame, pipeline),
