@@ -167,21 +167,55 @@ export function numberOf({ value: text }: Node): number {
   throw new YqError(`strconv.ParseInt: parsing "${text}": invalid syntax`);
 }
 
-/** Assigns a copy of `source`. The node keeps its comments, and its quotes if the type stays. */
-export function assign(node: Node, source: Node, budget: StepBudget): void {
-  if (node === source) return;
-  if (node.tag !== source.tag || isEmptyContainer(node)) node.style = source.style;
-  const { kind, tag, value, target, items } = copyNode(source, budget);
-  inheritPresentation(node, source);
-  setItems(Object.assign(node, { kind, tag, value, target }), items);
+type Change = 'assign' | 'merge';
+
+/** Whether a node takes an attribute from the source, or keeps its own. */
+type Rule = (node: Node, source: Node, name: keyof Node) => boolean;
+
+const keep: Rule = () => false;
+const take: Rule = () => true;
+const takeIfGiven: Rule = (_, source, name) => source[name] !== undefined;
+
+const isEmpty = ({ kind, items }: Node): boolean => kind !== 'scalar' && items.length === 0;
+
+/** Whether a node's style says nothing about how to write the source's value. */
+const isStyleObsolete = (node: Node, source: Node): boolean =>
+  isEmpty(node) || node.tag !== source.tag;
+
+/** The rule for each attribute in an assignment, and in a merge of two maps. */
+const attributeRules: Readonly<Record<keyof Node, Record<Change, Rule>>> = {
+  parent: { assign: keep, merge: keep },
+  key: { assign: keep, merge: keep },
+  leading: { assign: keep, merge: keep },
+  origin: { assign: keep, merge: keep },
+  kind: { assign: take, merge: keep },
+  tag: { assign: take, merge: keep },
+  value: { assign: take, merge: keep },
+  target: { assign: take, merge: keep },
+  items: { assign: take, merge: keep },
+  anchor: { assign: takeIfGiven, merge: takeIfGiven },
+  head: { assign: takeIfGiven, merge: takeIfGiven },
+  line: { assign: takeIfGiven, merge: takeIfGiven },
+  foot: { assign: takeIfGiven, merge: takeIfGiven },
+  style: {
+    assign: (node, source) => node.style === '' || isStyleObsolete(node, source),
+    merge: (node) => node.style === '' || isEmpty(node),
+  },
+};
+
+const attributes = Object.keys(attributeRules) as readonly (keyof Node)[];
+
+/** Gives a node those attributes of the source that it takes. All rules see the node as it was. */
+export function takeAttributes(node: Node, source: Node, change: Change): void {
+  const taken = attributes.filter((name) => attributeRules[name][change](node, source, name));
+  for (const name of taken) (node as Record<keyof Node, unknown>)[name] = source[name];
 }
 
-const isEmptyContainer = ({ kind, items }: Node): boolean =>
-  kind !== 'scalar' && items.length === 0;
-
-/** Gives a node the source's anchor and comments, and its style unless the node has one to keep. */
-export function inheritPresentation(node: Node, source: Node): void {
-  if (node.style === '' || isEmptyContainer(node)) node.style = source.style;
-  for (const part of ['anchor', 'head', 'line', 'foot'] as const)
-    node[part] = source[part] ?? node[part];
+/** Gives a node a copy of the source's value. Either may contain the other. */
+export function assign(node: Node, source: Node, budget: StepBudget): void {
+  if (node === source) return;
+  // In `.a = .`, the inner copy of the node loses an obsolete style too.
+  if (isStyleObsolete(node, source)) node.style = source.style;
+  takeAttributes(node, copyNode(source, budget), 'assign');
+  setItems(node, node.items);
 }

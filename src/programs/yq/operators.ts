@@ -7,7 +7,6 @@ import {
   addItem,
   assign,
   copyNode,
-  inheritPresentation,
   isNull,
   isNumber,
   isTruthy,
@@ -19,6 +18,7 @@ import {
   resolveTag,
   setItems,
   stringNode,
+  takeAttributes,
 } from './node.ts';
 
 /** Whether a text matches a pattern with the wildcards `*` and `?`. */
@@ -154,7 +154,7 @@ function merge(node: Node, source: Node, flags: string, budget: StepBudget): voi
       else merge(old, item, flags, budget);
     }
   } else if (node.kind === 'map' && source.kind === 'map') {
-    inheritPresentation(node, source);
+    takeAttributes(node, source, 'merge');
     const own = new Map(node.items.map((item) => [keyText(item), item]));
     for (const item of source.items) {
       const old = own.get(keyText(item));
