@@ -49,7 +49,7 @@ class Cluster {
 
   constructor() {
     const [head] = this.net.machines as [Machine];
-    this.api = new FakeApiServer(() => head.site.clock, head.site.random);
+    this.api = new FakeApiServer(() => head.site.clock, head.site.randomFor('uid'));
     const { api } = this;
     head.spawn({
       args: ['kube-apiserver'],

@@ -70,7 +70,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
 };
 /** Banned in the simulation, each with what to use instead. */
 const nondeterministic: readonly (readonly [RegExp, string])[] = [
-  [/\bMath\.random\b/, 'site.random'],
+  [/\bMath\.random\b/, 'site.randomFor or process.random'],
   [/\bDate\.now\b|\bnew Date\(/, 'site.now, site.clock and kernel/calendar'],
   [/\basync\b|\bawait\b|\bPromise\b/, 'a coroutine'],
   [/\blocaleCompare\b|\bIntl\./, 'comparison by code units'],

@@ -145,7 +145,7 @@ export class Machine {
     if (this.hasPower) return;
     reportChange();
     const { site } = this;
-    const ms = pauseMs + site.random.between(minBootMs, maxBootMs);
+    const ms = pauseMs + site.randomFor('boot time').between(minBootMs, maxBootMs);
     site.trace({ type: 'power', machine: this.name, isOn: true, dueAt: site.now + ms });
     this.address ??= site.register(this);
     this.bootTimer = site.after(ms, this.address, { type: 'booted' });

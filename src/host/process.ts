@@ -4,6 +4,7 @@ import {
   type CoroutineRequestHandler,
   type Site,
   CoroutineRunner,
+  type SeededRandom,
   type TimerHandle,
   blocked,
 } from '../kernel/index.ts';
@@ -215,6 +216,11 @@ export class Process {
     // After chroot or nsenter, it has other files.
     if (given !== files && !isAuditedView(given)) return undefined;
     return auditedFiles(files, this, (path) => this.machine.rootUseListener?.(this, path));
+  }
+
+  /** The random numbers of its program, which no other program or container affects. */
+  get random(): SeededRandom {
+    return this.site.randomFor('program', `${this.program.name} ${this.container ?? ''}`);
   }
 
   /** Whether its `main` is on the stack. */

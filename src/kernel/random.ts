@@ -1,7 +1,4 @@
-/**
- * A seeded random number generator (sfc32). Each site has its own, so the numbers do not depend on
- * which shard runs the site.
- */
+/** A seeded random number generator (sfc32). The simulation gets them from `Site.randomFor`. */
 import { fnv1a } from './fnv.ts';
 
 export class SeededRandom {

@@ -19,19 +19,20 @@ class Chatter {
   constructor(site: Site) {
     this.site = site;
     this.address = site.register(this);
-    site.after(site.random.between(0, 3), this.address, { word: site.index, life: 60 });
+    site.after(site.randomFor('test').between(0, 3), this.address, { word: site.index, life: 60 });
   }
 
   receive({ word, life }: { word: number; life: number }): void {
     const { site } = this;
     site.trace({ type: 'heard', word });
     if (life === 0) return;
-    const to = site.random.below(plan.sites.length);
+    const to = site.randomFor('test').below(plan.sites.length);
     const next = { word: (word * 31 + site.index) % 10_007, life: life - 1 };
-    const delay = site.random.pick([0.25, 0.25, 0.5, 1.75, 0.3]);
-    if (to === site.index) site.after(site.random.pick([0, 0.25, 1]), this.address, next);
+    const delay = site.randomFor('test').pick([0.25, 0.25, 0.5, 1.75, 0.3]);
+    if (to === site.index)
+      site.after(site.randomFor('test').pick([0, 0.25, 1]), this.address, next);
     else site.send(to, Math.max(delay, 0.25), 1, next);
-    if (site.random.below(20) === 0) site.after(0.5, this.address, { word, life: 3 });
+    if (site.randomFor('test').below(20) === 0) site.after(0.5, this.address, { word, life: 3 });
   }
 }
 

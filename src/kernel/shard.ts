@@ -18,6 +18,8 @@ export interface ShardPlan {
    * The random choices that were recorded when this history was first played, by another release.
    */
   readonly book?: RecordedChoices;
+  /** Whether each site draws the values of all `sharedPurposes` from one stream. */
+  readonly hasSharedStream?: boolean;
 }
 
 /** An event for a site in another shard. It is plain data. */

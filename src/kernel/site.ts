@@ -1,5 +1,6 @@
 import { assert } from './assert.ts';
-import { SeededRandom } from './random.ts';
+import type { SeededRandom } from './random.ts';
+import { RandomStreams } from './random-streams.ts';
 import type { ChartLogs } from './chart-log.ts';
 import type { Choices } from './choices.ts';
 import { RunningHash } from './hash.ts';
@@ -23,7 +24,6 @@ export type TimerHandle = ScheduledEvent;
 export class Site {
   readonly index: number;
   readonly name: string;
-  readonly random: SeededRandom;
   /** The logs of the statecharts that run outside a group, by the chart's id. */
   readonly chartLogs = new Map<string, ChartLogs>();
   /** Records random values that users may read and type again: names, addresses, ports. */
@@ -31,6 +31,7 @@ export class Site {
   chartInstanceCount = 0;
   private readonly shard: Shard;
   private readonly sink: TraceSink;
+  private readonly streams: RandomStreams;
   private readonly receivers = new Map<number, EventReceiver>();
   private readonly running = new RunningHash();
   private count = 0;
@@ -42,7 +43,7 @@ export class Site {
     this.name = name;
     this.sink = sink;
     this.choices = shard.choices;
-    this.random = new SeededRandom(shard.plan.seed, name);
+    this.streams = new RandomStreams(shard.plan.seed, name, shard.plan.hasSharedStream === true);
   }
 
   get now(): Ms {
@@ -56,6 +57,15 @@ export class Site {
   /** The simulated Unix time in milliseconds, for timestamps. */
   get clock(): number {
     return this.shard.plan.epoch + Math.floor(this.shard.now);
+  }
+
+  /**
+   * Returns the generator for one purpose. Draws for other purposes and subjects do not affect it.
+   * @param purpose a fixed text, such as `node port`.
+   * @param subject what gets the value, such as `default/web`.
+   */
+  randomFor(purpose: string, subject = ''): SeededRandom {
+    return this.streams.get(purpose, subject, this.shard.now);
   }
 
   /** Registers a receiver and returns its address on this site. Addresses are never reused. */

@@ -6,16 +6,24 @@ import {
   worldAt,
 } from '../lib/kubernetes/world-name.ts';
 import { minorOf, releases } from '../lib/kubernetes/releases.ts';
+import type { RecordedChoices } from '../kernel/choices.ts';
+import { hasSharedStream, sharedStreamBook } from '../lib/shared-stream.ts';
 
 export interface LessonWorld {
   /** The world of a new session, with its exact release. */
   readonly name: string;
   readonly seed: number;
+  /** Without it, a new session has the random values that the seed gave in Kubarium 1.1.0. */
+  readonly random?: 'by-purpose';
   /** Further releases whose sessions count. */
   readonly otherReleases?: readonly string[];
   /** By release: today's values in the lesson, each with the value that it had there. */
   readonly earlierValues?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
+
+/** Returns the book with which a new session of a lesson starts. */
+export const bookOfLesson = ({ name, random }: LessonWorld): RecordedChoices | undefined =>
+  random === 'by-purpose' || hasSharedStream(name, undefined) ? undefined : sharedStreamBook;
 
 const acceptsRelease = ({ name, otherReleases = [] }: LessonWorld, release = ''): boolean =>
   release === releaseOfWorld(name) || otherReleases.includes(release);

@@ -4,7 +4,7 @@
 import type { Descriptions } from '../api/open-api.ts';
 import type { VisitRequest } from '../programs/browser/browser.ts';
 import { type PageResponse, visitOf, type VisitRecord } from '../programs/browser/record.ts';
-import type { TraceSink } from '../kernel/index.ts';
+import type { RecordedChoices, TraceSink } from '../kernel/index.ts';
 import { parseFault } from '../world/inputs/parse-fault.ts';
 import { type Input, type TimedInput, World, worldByName } from '../world/index.ts';
 import { commandTimeoutMs, parseInterruption, stayingCommand } from './interruption.ts';
@@ -22,6 +22,7 @@ export interface PlayerOptions {
   readonly seed: number;
   /** Milliseconds between 1970-01-01 UTC and the world's time 0. */
   readonly epoch: number;
+  readonly book?: RecordedChoices | undefined;
   /** Also receives the trace. */
   readonly sink?: TraceSink;
   /** Returns the texts of `kubectl explain`. */
@@ -37,14 +38,12 @@ export class Player {
   private readonly prompts = new Map<string, boolean>();
   private lastVisit: VisitRecord | undefined;
 
-  constructor({ world: name, seed, epoch, sink, descriptions = () => undefined }: PlayerOptions) {
+  constructor({ world: name, sink, ...options }: PlayerOptions) {
     const definition = worldByName(name);
     if (definition === undefined) throw new Error(`unknown world ${name}`);
     this.world = new World({
+      ...options,
       definition,
-      seed,
-      epoch,
-      descriptions,
       logsTransitions: false,
       sink: (entry) => {
         const { type, terminal, text } = entry.record as unknown as Record<string, string>;

@@ -9,13 +9,14 @@ const randomBlockBytes = 4_096;
 
 /** Returns a function that reads from /dev/zero or /dev/urandom, or undefined for other files. */
 export function endlessDevice(
-  { cwd, site }: Process,
+  process: Process,
   path: string,
 ): ((bytes: number) => string) | undefined {
-  const at = normalizePath(path, cwd);
+  const at = normalizePath(path, process.cwd);
   if (at === '/dev/zero') return (bytes) => '\0'.repeat(bytes);
   if (!/^\/dev\/u?random$/.test(at)) return undefined;
-  const block = Uint8Array.from({ length: randomBlockBytes }, () => site.random.below(256));
+  const { random } = process;
+  const block = Uint8Array.from({ length: randomBlockBytes }, () => random.below(256));
   const whole = textOf(block);
   return (bytes) =>
     whole.repeat(Math.floor(bytes / randomBlockBytes)) +

@@ -29,7 +29,7 @@ export function dynamicVariable(
     case 'PWD':
       return process.cwd;
     case 'RANDOM':
-      return String(site.random.below(32_768));
+      return String(process.random.below(32_768));
     default:
       return undefined;
   }

@@ -18,6 +18,7 @@ import { MachineWatcher } from '../trace/machine-watcher.ts';
 import type { Input, TimedInput } from './inputs/input.ts';
 import type { Watch } from '../trace/watch-records.ts';
 import { normalizedSink } from '../trace/cluster-sink.ts';
+import { hasSharedStream } from '../lib/shared-stream.ts';
 
 export interface WorldOptions {
   readonly definition: WorldDefinition;
@@ -64,6 +65,7 @@ export class World {
       sites: definition.machines.map(({ name }) => name),
       lookahead: definition.latencyMs,
       epoch,
+      hasSharedStream: hasSharedStream(definition.name, book),
       ...(book === undefined ? {} : { book }),
     };
     this.sink = sink ? normalizedSink(sink, definition.machines) : () => undefined;

@@ -27,7 +27,7 @@ const epoch = 1_767_600_000_000;
  * The cluster of a transcript that names no world. With this seed, CoreDNS runs on control-plane and
  * worker-2, so the first Pod goes to worker-1. Many transcripts rely on that.
  */
-const defaultCluster = { world: 'three-nodes@latest', seed: 3 };
+const defaultCluster = { world: 'three-nodes@latest', seed: 22 };
 
 /** An action line, with the file's lines if it is a `write`. */
 export interface TranscriptStep {

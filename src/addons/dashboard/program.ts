@@ -106,8 +106,8 @@ function* loadKey(process: Process, path: string, field: string): Coroutine<stri
   let response = yield* callOne({ method: 'GET', path });
   const secret = response.body as unknown as Secret;
   if (isOk(response) && !secret.data?.[field]) {
-    const { choices, random } = process.site;
-    const key = encodeBase64(choices.choose(`key Dashboard ${field}`, random.uuid()));
+    const { choices } = process.site;
+    const key = encodeBase64(choices.choose(`key Dashboard ${field}`, process.random.uuid()));
     const body = { ...secret, data: { ...secret.data, [field]: key } } as unknown as Json;
     response = yield* callOne({ method: 'PUT', path, body });
     // Another replica was faster.

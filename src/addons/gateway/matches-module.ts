@@ -112,6 +112,6 @@ function redirectOrigin(
 /** Chooses a backend at random, by weight. Returns undefined if it is invalid, or if there is none. */
 function chooseUpstream({ process }: NginxRequest, { backends }: MatchEntry): string | undefined {
   const total = backends.reduce((sum, { weight }) => sum + weight, 0);
-  let rest = total > 0 && backends.length > 1 ? process.site.random.below(total) : 0;
+  let rest = total > 0 && backends.length > 1 ? process.random.below(total) : 0;
   return backends.find(({ weight }) => (rest -= weight) < 0)?.upstream;
 }

@@ -67,7 +67,7 @@ function matchesCanary(context: NginxRequest, settings: Settings): boolean {
   const cookie = variableValue(context, `cookie_${settings['canary-by-cookie'] ?? ''}`);
   if (cookie === 'always' || cookie === 'never') return cookie === 'always';
   const total = Math.max(100, Number(settings['canary-weight-total'] ?? 0));
-  return context.process.site.random.below(total) < Number(settings['canary-weight'] ?? 0);
+  return context.process.random.below(total) < Number(settings['canary-weight'] ?? 0);
 }
 
 function matches(pattern: string, text: string): boolean {
@@ -101,7 +101,8 @@ function stickyIndex(
     isPersistent ? endpoints.map(endpointKey).indexOf(key) : consistentIndex(endpoints, key);
   const known = session === '' ? -1 : find(session);
   if (known >= 0) return known;
-  const { clock, random } = context.process.site;
+  const { clock } = context.process.site;
+  const { random } = context.process;
   const key = isPersistent
     ? endpointKey(endpoints[random.below(endpoints.length)] as UpstreamServer)
     : `${(clock / 1000).toFixed(3)}.29.${random.below(999_999)}`;

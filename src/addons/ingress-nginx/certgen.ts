@@ -75,7 +75,7 @@ function* send(
   return (yield* take(inbox)) as ApiResponse;
 }
 
-function newSecret({ site: { clock, random } }: Process, flags: Flags): object {
+function newSecret({ site: { clock }, random }: Process, flags: Flags): object {
   const dates = { notBefore: clock - backdateMs, notAfter: clock + 100 * yearMs };
   const [authorityKey, key] = [random.uuid(), random.uuid()];
   const subject = { commonName: 'nil1', organizations: ['nil1'], ...dates };

@@ -95,7 +95,7 @@ class AddressController {
     const name = this.component.setting('ml-secret-name');
     this.hasSpeakerSecret ||= this.secrets.store.get(`${namespace}/${name}`) !== undefined;
     if (!name || this.hasSpeakerSecret) return;
-    const data = { secretkey: encodeBase64(process.site.random.uuid()) };
+    const data = { secretkey: encodeBase64(process.random.uuid()) };
     const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name }, data };
     const path = collectionPath(resources.Secret, namespace);
     const request = { method: 'POST', path, body } as const;

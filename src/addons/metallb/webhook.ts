@@ -87,7 +87,8 @@ export class Webhook {
 
   private newCertificate(): Record<string, string> {
     const { process, namespace } = this.component;
-    const { clock, random } = process.site;
+    const { clock } = process.site;
+    const { random } = process;
     const service = this.component.flag('cert-service-name') ?? 'metallb-webhook-service';
     const name = `${service}.${namespace}.svc`;
     const dates = { notBefore: clock - backdateMs, notAfter: clock + 10 * yearMs };

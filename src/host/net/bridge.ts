@@ -67,12 +67,13 @@ export function attach(machine: BridgeHost, pod: RoutedNamespace, attachment: At
   const prefixLength = parseCidr(podCidr)?.prefix ?? 24;
   const gateway = gatewayOf(podCidr);
   ensureBridge(host, master, podCidr, mtu);
-  const name = `veth${hex8(machine.site.random.next())}`;
+  const random = machine.site.randomFor('device', pod.name);
+  const name = `veth${hex8(random.next())}`;
   const index = pod.nextIndex;
   const outside = host.addDevice({
     name,
     kind: 'veth',
-    mac: randomMac(machine.site.random.next(), machine.site.random.next()),
+    mac: randomMac(random.next(), random.next()),
     mtu,
     master,
     peer: { namespace: pod.name, device: 'eth0', index },

@@ -98,7 +98,9 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     super(() => stack.changed());
     this.stack = stack;
     this.name = name;
-    this.lastPort = firstEphemeral + stack.site.random.below(lastEphemeral - firstEphemeral);
+    this.lastPort =
+      firstEphemeral +
+      stack.site.randomFor('ephemeral port', name).below(lastEphemeral - firstEphemeral);
   }
 
   get isHost(): boolean {

@@ -27,8 +27,9 @@ export class Netem implements NetemSettings {
   /** Calls `send` after the delay. Returns false if the packet is lost. */
   enqueue(send: () => void): boolean {
     const { site, namespace } = this;
-    if (this.loss > 0 && site.random.fraction() < this.loss) return false;
-    const jitter = this.jitterMs > 0 ? site.random.fraction() * this.jitterMs : 0;
+    if (this.loss > 0 && site.randomFor('packet loss').fraction() < this.loss) return false;
+    const jitter =
+      this.jitterMs > 0 ? site.randomFor('packet delay').fraction() * this.jitterMs : 0;
     this.queue.push(send);
     site.after(this.extraDelayMs + jitter, nicAddress, { type: 'dequeue', namespace });
     return true;

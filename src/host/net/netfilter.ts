@@ -282,7 +282,10 @@ export class Netfilter {
       const { value, mask, isNot = false } = rule.mark;
       if (((packet.mark & mask) === value) === isNot) return false;
     }
-    if (rule.probability !== undefined && this.site.random.fraction() >= rule.probability) {
+    if (
+      rule.probability !== undefined &&
+      this.site.randomFor('iptables match', rule.comment).fraction() >= rule.probability
+    ) {
       return false;
     }
     return rule.recent === undefined || this.matchesRecent(rule.recent, packet.src);

@@ -115,7 +115,8 @@ export class Nic {
       return this.drop(packet.id, isCut ? 'link down' : `blocked ${to.name}`, packet.call);
     }
     if (this.isLost()) return this.drop(packet.id, 'lost', packet.call);
-    const jitter = this.jitterMs > 0 ? site.random.fraction() * this.jitterMs : 0;
+    const jitter =
+      this.jitterMs > 0 ? site.randomFor('packet delay').fraction() * this.jitterMs : 0;
     const due = Math.max(
       site.now + this.fabric.latencyMs + this.extraDelayMs + jitter,
       this.lastDue.get(to.site) ?? 0,
@@ -128,7 +129,7 @@ export class Nic {
 
   /** Decides whether the next outgoing packet is lost. */
   isLost(): boolean {
-    return this.loss > 0 && this.site.random.fraction() < this.loss;
+    return this.loss > 0 && this.site.randomFor('packet loss').fraction() < this.loss;
   }
 
   /** Whether a packet from a machine is accepted. Traces the drop if it is not. */

@@ -148,7 +148,7 @@ export function* queryServer(
   timeoutMs: number,
 ): Coroutine<DnsAnswer | undefined> {
   const inbox = new Inbox<DnsAnswer>();
-  const id = process.site.random.below(65_536);
+  const id = process.site.randomFor('DNS query', name).below(65_536);
   const socket = process.net.openUdp(process, 0, ({ payload }) => {
     if (isDnsAnswer(payload) && payload.id === id) inbox.push(payload);
   });

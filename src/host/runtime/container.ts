@@ -156,9 +156,10 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
       HOME: this.env['HOME'] ?? homeOf(this.files, config.user ?? image.user),
     };
     if (!config.hasStdin) this.stdin.close();
+    const random = site.randomFor('container timing', this.id);
     const timing = {
-      createMs: site.random.between(25, 60),
-      startMs: site.random.between(30, 80) + image.startMs,
+      createMs: random.between(25, 60),
+      startMs: random.between(30, 80) + image.startMs,
       graceMs: 0,
     };
     this.setUpMs = timing.startMs;

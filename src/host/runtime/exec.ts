@@ -109,7 +109,8 @@ function withTerminal({ HOME, ...env }: Readonly<Record<string, string>>): Recor
 }
 
 /** Returns a random id of 64 hexadecimal digits. */
-function execId({ site: { random } }: Machine): string {
+function execId({ site }: Machine): string {
+  const random = site.randomFor('id', 'exec');
   let id = '';
   for (let i = 0; i < 8; i++) id += random.next().toString(16).padStart(8, '0');
   return id;

@@ -109,8 +109,9 @@ export function startPull(
       : outcomeOf(resolution, reference);
   const size = resolved.ok && !store.hasLayersOf(resolved.value) ? resolved.value.sizeBytes : 0;
   const waitedMs = resolution.errors.reduce((sum, error) => sum + error.waitedMs, 0);
-  const resolveMs = waitedMs + (waitedMs > 0 && !resolved.ok ? 0 : site.random.between(350, 700));
-  const downloadMs = site.random.jitter((size / bandwidth) * 1000, 0.3);
+  const random = site.randomFor('pull time', name);
+  const resolveMs = waitedMs + (waitedMs > 0 && !resolved.ok ? 0 : random.between(350, 700));
+  const downloadMs = random.jitter((size / bandwidth) * 1000, 0.3);
   const trace = (state: string) =>
     site.trace({
       type: 'pull',

@@ -422,10 +422,11 @@ export class ContainerRuntime {
   }
 
   private newId(of: string): string {
-    const { random, choices } = this.machine.site;
+    const { site } = this.machine;
+    const random = site.randomFor('id', of);
     let id = '';
     for (let i = 0; i < 8; i++) id += random.next().toString(16).padStart(8, '0');
-    return choices.choose(`id ${of}`, id);
+    return site.choices.choose(`id ${of}`, id);
   }
 }
 

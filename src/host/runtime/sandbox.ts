@@ -49,9 +49,10 @@ export class Sandbox {
     const { site } = port.machine;
     this.createdAt = site.clock;
     this.sharedMemory = new Files({}, () => site.clock);
+    const random = site.randomFor('container timing', this.id);
     const timing = {
-      createMs: site.random.between(120, 240),
-      stopMs: site.random.between(20, 60),
+      createMs: random.between(120, 240),
+      stopMs: random.between(20, 60),
     };
     const subject = `sandbox ${config.namespace}/${config.name}`;
     this.actor = new Actor(site, sandboxChart, subject, timing, this.perform);

@@ -21,7 +21,7 @@ const alphabet = 'bcdfghjklmnpqrstvwxz2456789';
 const logsGenerator: Program = {
   name: 'agnhost',
   *main(process) {
-    const { random } = process.site;
+    const { random } = process;
     const pick = (words: readonly string[]) => words[random.below(words.length)] ?? '';
     const total = Number(flagValue(process, 'log-lines-total', flagValue(process, 't', '0')));
     const duration = parseGoDuration(flagValue(process, 'run-duration', '0s')) ?? 0;

@@ -90,12 +90,12 @@ class CassandraNode {
     const own =
       saved === undefined
         ? {
-            id: site.random.uuid(),
+            id: process.random.uuid(),
             tokens: Array.from({ length: Number(env['CASSANDRA_NUM_TOKENS'] ?? 32) }, () =>
-              site.random.fraction(),
+              process.random.fraction(),
             ),
             // The size of the system tables, which are the only tables.
-            loadKiB: 65 + site.random.fraction() * 40,
+            loadKiB: 65 + process.random.fraction() * 40,
           }
         : (JSON.parse(saved) as Pick<Member, 'id' | 'tokens' | 'loadKiB'>);
     process.files.makeDirectory(this.directory);

@@ -123,7 +123,8 @@ export class MongoClient {
   }
 
   newObjectId(): JsonObject {
-    const { clock, random } = this.process.site;
+    const { clock } = this.process.site;
+    const { random } = this.process;
     const parts = [Math.floor(clock / 1000), random.below(2 ** 31), random.below(2 ** 31)];
     return { $oid: parts.map((part) => part.toString(16).padStart(8, '0')).join('') };
   }

@@ -19,8 +19,8 @@ const computed = new Map<string, (process: Process) => string>([
   ['logTime', ({ site }) => slashTime(site.clock)],
   ['seconds', ({ site, startedAt }) => String(Math.round(site.now - startedAt) / 1000)],
   ['ip', ({ net }) => net.ip ?? '127.0.0.1'],
-  ['random', ({ site }) => String(site.random.below(100))],
-  ['uuid', ({ site }) => site.random.uuid()],
+  ['random', ({ random }) => String(random.below(100))],
+  ['uuid', ({ random }) => random.uuid()],
 ]);
 
 /** Replaces `${NAME}` and `${NAME:-default}`. Values are not searched for placeholders again. */

@@ -44,7 +44,7 @@ type Logger = (text: string) => void;
 
 /** Uses the CPU time of one key, and returns a random fingerprint. */
 function* generateKey(thread: Process): Coroutine<string> {
-  const { random } = thread.site;
+  const { random } = thread;
   const ms = 1000 + random.below(3000);
   if (thread.cgroup === undefined) yield* sleep(ms);
   else {

@@ -45,7 +45,7 @@ export function memq({ site }: Process): Feature {
       } else {
         if (queue.messages.length >= maxDepth)
           return plainText(400, `the queue has reached Kubarium's limit of ${maxDepth} messages\n`);
-        const id = site.random.uuid().replaceAll('-', '');
+        const id = site.randomFor('id', 'kuard message').uuid().replaceAll('-', '');
         const message = {
           kind: 'message',
           id,

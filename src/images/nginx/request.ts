@@ -156,7 +156,7 @@ const builtInVariables: Readonly<Record<string, (context: NginxRequest) => strin
     return String(byteLength(`${text}\r\n${body}`));
   },
   request_id: ({ variables, process }) => {
-    const id = process.site.random.uuid().replaceAll('-', '');
+    const id = process.random.uuid().replaceAll('-', '');
     variables.set('request_id', id);
     return id;
   },

@@ -9,9 +9,10 @@ import { readAllInput } from '../standard-input.ts';
 import { parseCommandLine, usage } from './command-line.ts';
 import { EventLoop } from './event-loop.ts';
 import type { CommandLine, ProcessStart } from './process-start.ts';
+import { chooseSeed } from './seed.ts';
 
 function describeStart(process: Process, version: string, command: CommandLine): ProcessStart {
-  const { env, cwd, identity, parent, site, tty } = process;
+  const { env, cwd, identity, parent, tty } = process;
   return {
     command,
     version,
@@ -24,7 +25,7 @@ function describeStart(process: Process, version: string, command: CommandLine):
     groups: identity.groups,
     terminals: [isStdinTerminal(process), isStdoutTerminal(process)],
     columns: tty?.columns ?? 80,
-    seed: [site.random.next(), site.random.next(), site.random.next()],
+    seed: chooseSeed(process, command.source?.name ?? command.args[0] ?? ''),
   };
 }
 

@@ -166,7 +166,7 @@ class Script {
     const { env, site } = this.process;
     const [first = null, second = null] = args;
     const draw = (items: readonly PythonValue[]) =>
-      applyPythonOperator('[]', items, int(site.random.fraction() * items.length));
+      applyPythonOperator('[]', items, int(this.process.random.fraction() * items.length));
     switch (name) {
       case '[]':
         return args;
@@ -192,7 +192,7 @@ class Script {
       case 'time.time':
         return site.clock / 1000;
       case 'random.random':
-        return site.random.fraction();
+        return this.process.random.fraction();
       case 'random.randint':
         return draw(range([first, int(second) + 1n]));
       case 'random.choice':

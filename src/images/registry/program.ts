@@ -52,7 +52,7 @@ function respond(process: Process, server: RegistryServer, request: HttpRequest)
 function serve(process: Process, version: string, configPath: string): Daemon {
   const { machine, site } = process;
   const config = readRegistryConfig(process, configPath);
-  const digits = () => site.random.next().toString(16).padStart(8, '0');
+  const digits = () => process.random.next().toString(16).padStart(8, '0');
   const server: RegistryServer = {
     config,
     storage: new RegistryStorage(process.files, config.root),

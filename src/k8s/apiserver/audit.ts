@@ -154,7 +154,7 @@ export class AuditLog {
   ): object {
     const { request, route, user } = context;
     const { site } = this.process;
-    const id = this.ids.get(context) ?? site.random.uuid();
+    const id = this.ids.get(context) ?? site.randomFor('id', 'audit event').uuid();
     this.ids.set(context, id);
     const isRequested = level === 'Request' || level === 'RequestResponse';
     const status = outcome?.status ?? 0;

@@ -34,6 +34,7 @@ import { deleteObject } from './deletion.ts';
 import { readEntry } from './storage.ts';
 import { updateObject } from './updating.ts';
 import { withAddedRules } from './default-roles.ts';
+import { isAddedDefault } from './uid.ts';
 
 /** The interval at which the objects are reconciled. */
 const resyncMs = 60_000;
@@ -55,6 +56,8 @@ export class Bootstrap {
   private readonly server: Server;
   private readonly address: number;
   private readonly fixedObjects: readonly JsonObject[];
+  /** Those of the fixed objects that come last, so that they delay nothing in a stored history. */
+  private readonly addedObjects: ReadonlySet<JsonObject>;
   private readonly flowObjects: readonly JsonObject[];
   /** The resource of the latest object. Objects of one kind come in a row. */
   private lastResource: Resource | undefined;
@@ -71,6 +74,7 @@ export class Bootstrap {
       server.release,
       server.process.machine.revision,
     );
+    this.addedObjects = new Set(this.fixedObjects.filter(isAddedDefault));
     this.flowObjects = flowObjects(server.release);
     this.address = server.site.register(this);
     this.timer = server.site.after(0, this.address, { type: 'begin' });
@@ -121,7 +125,8 @@ export class Bootstrap {
   }
 
   private *run(): Coroutine {
-    for (const object of this.fixedObjects) yield* this.ensure(object, false);
+    for (const object of this.fixedObjects)
+      if (!this.addedObjects.has(object)) yield* this.ensure(object, false);
     if (!this.isDone) yield* this.upgradeRoles();
     for (const object of systemConfigMaps(this.server.process)) yield* this.ensure(object, false);
     yield* this.syncEndpoints();
@@ -130,6 +135,7 @@ export class Bootstrap {
     yield* this.syncFlowSchemaStatus();
     yield* this.syncApiServices();
     yield* this.syncAggregatedStatus();
+    for (const object of this.addedObjects) yield* this.ensure(object, false);
   }
 
   /** Adds this release's rules to the default roles that an earlier one created. */
@@ -287,7 +293,10 @@ export class Bootstrap {
     const key = resource.key(meta.namespace ?? '', meta.name);
     const cached = resource.cache.get(key);
     if (cached !== undefined && (!isKept || isAsWanted(cached.object, object))) return;
-    const context = this.contextFor(resource, meta);
+    const context = {
+      ...this.contextFor(resource, meta),
+      isAddedDefault: this.addedObjects.has(object),
+    };
     try {
       const current = cached ?? (yield* readEntry(context, key));
       if (current === undefined) {

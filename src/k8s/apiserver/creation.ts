@@ -6,7 +6,6 @@ import { freeze } from '../../api/freeze.ts';
 import { generateName } from '../../api/names.ts';
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
 import { type Status, StatusError, alreadyExists, generateNameConflict } from '../../api/status.ts';
-import { hexIdFrom, uuidFrom } from '../../host/machine-id.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { writeContext } from './before-update.ts';
@@ -21,6 +20,7 @@ import { admitWrite } from './write-stages.ts';
 import { validateWrite } from './validation.ts';
 import { noteStandInControllers } from './stand-in-controllers.ts';
 import { noteSimplifications } from './simplification-notes.ts';
+import { newUid } from './uid.ts';
 
 /** How many generated names are tried before the client gets a conflict. */
 const nameTries = 8;
@@ -100,11 +100,7 @@ function newMetadata(
   const metadata: Record<string, unknown> = { name: generated ?? '' };
   if (base) metadata['generateName'] = base;
   if (resource.kind.namespaced) metadata['namespace'] = context.route.namespace;
-  // Every cluster creates CSINodes while it boots. A random draw would change all later names.
-  metadata['uid'] =
-    resource.kind.kind === 'CSINode'
-      ? uuidFrom(hexIdFrom(`${generated}@${site.now}`))
-      : site.random.uuid();
+  metadata['uid'] = newUid(context, resource.kind.kind, generated ?? '');
   metadata['creationTimestamp'] = formatTime(site.clock);
   for (const key in given) {
     if (!serverMetadataFields.has(key)) metadata[key] = given[key as keyof ObjectMeta];
@@ -118,10 +114,13 @@ function newName(
   base: string,
   isDryRun: boolean,
 ): string {
-  const { random, choices } = context.server.site;
+  const { site } = context.server;
+  const { choices } = site;
+  const subject = `${kind.kind} ${context.route.namespace}/${base}`;
+  const random = site.randomFor('name', subject);
   const drawn = generateName(base, (bound) => random.below(bound));
   if (isDryRun) return drawn;
-  const what = `name ${kind.kind} ${context.route.namespace}/${base}`;
+  const what = `name ${subject}`;
   const name = choices.choose(what, drawn);
   context.reverts.push(() => choices.release(what, name));
   return name;

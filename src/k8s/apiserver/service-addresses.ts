@@ -155,7 +155,8 @@ export class ServiceAddresses {
     // A retried update keeps the address that it got the first time.
     const given = this.given.get(context);
     if (given !== undefined) return given;
-    const { random, choices } = context.server.site;
+    const { choices } = context.server.site;
+    const random = context.server.site.randomFor('cluster IP', allocation.key);
     const what = `address Service ${allocation.key}`;
     const tried = new Set<string>();
     const isTaken = (ip: string) => this.ips.has(ip) || tried.has(ip) || hasAddress(context, ip);
@@ -293,13 +294,13 @@ export class ServiceAddresses {
     const { choices } = context.server.site;
     const what = `port Service ${key}:${of}`;
     const isPossible = (recorded: string) => !this.ports.has(Number(recorded));
-    const port = Number(choices.choose(what, String(this.randomPort(context)), isPossible));
+    const port = Number(choices.choose(what, String(this.randomPort(context, what)), isPossible));
     context.reverts.push(() => choices.release(what, String(port)));
     return port;
   }
 
-  private randomPort(context: RequestContext): number {
-    const { random } = context.server.site;
+  private randomPort(context: RequestContext, subject: string): number {
+    const random = context.server.site.randomFor('node port', subject);
     const dynamic = this.portFirst + staticPortCount(this.portLast - this.portFirst + 1);
     for (let turn = 0; turn < 200; turn++) {
       const port = dynamic + random.below(this.portLast - dynamic + 1);

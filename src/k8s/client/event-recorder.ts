@@ -245,7 +245,10 @@ export class EventRecorder {
     if (status === 0 && pending.tries < triesMax) {
       // Randomize the first retry, so that the clients of a restarted server do not all retry at
       // once.
-      const delay = pending.tries === 1 ? retryMs * site.random.fraction() : retryMs;
+      const delay =
+        pending.tries === 1
+          ? retryMs * site.randomFor('retry delay', pending.key).fraction()
+          : retryMs;
       site.after(delay, this.address, {});
       return;
     }

@@ -48,7 +48,7 @@ export class LeaderElection {
     this.because = ['leader election of {}', name];
     this.callbacks = callbacks;
     const { process } = client;
-    this.identity = `${process.machine.name}_${process.site.random.uuid()}`;
+    this.identity = `${process.machine.name}_${process.site.randomFor('leader election', this.name).uuid()}`;
     this.recorder = new EventRecorder(client, { component: name });
     this.actor = new Actor(process.site, leaderChart, name, undefined, ({ type }) =>
       this.perform(type),
@@ -153,7 +153,7 @@ export class LeaderElection {
   }
 
   private denied(): void {
-    const { random } = this.client.process.site;
+    const random = this.client.process.site.randomFor('leader election', this.name);
     this.actor.send({ type: 'denied', delayMs: random.jitter(retryPeriodMs, jitterFactor) });
   }
 

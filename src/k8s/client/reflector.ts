@@ -12,6 +12,7 @@ import { networkFailureOf, isOk } from './network-failure.ts';
 import { reflectorChart, type reflectorMachine } from './reflector-chart.ts';
 import { collectionPath, type Resource } from './resources.ts';
 import type { ApiResponse, WatchEvent } from './wire.ts';
+import type { SeededRandom } from '../../kernel/random.ts';
 
 /** Limits a list and watch to a namespace and to selectors. */
 export interface ListSelection {
@@ -45,6 +46,7 @@ export class Reflector implements StreamHandlers {
   private readonly selection: ListSelection;
   private readonly target: ReflectorTarget;
   private readonly backoff: Backoff;
+  private readonly timeouts: SeededRandom;
   private readonly actor: Actor<typeof reflectorMachine>;
   private stream: ApiStream | undefined;
   private listId = 0;
@@ -65,8 +67,9 @@ export class Reflector implements StreamHandlers {
     this.selection = selection;
     this.target = target;
     const { process } = client;
-    this.backoff = new Backoff(reflectorBackoff, process.site.random);
     const subject = `${process.program.name} ${resource.plural}`;
+    this.backoff = new Backoff(reflectorBackoff, process.site.randomFor('retry delay', subject));
+    this.timeouts = process.site.randomFor('watch timeout', subject);
     this.actor = new Actor(process.site, reflectorChart, subject, undefined, ({ type }) =>
       type === 'list' ? this.list() : this.watch(),
     );
@@ -138,11 +141,10 @@ export class Reflector implements StreamHandlers {
   }
 
   private watch(): void {
-    const { random } = this.client.process.site;
     const query = this.query({
       allowWatchBookmarks: 'true',
       resourceVersion: this.resourceVersion,
-      timeoutSeconds: String(Math.floor(random.jitter(watchTimeoutSeconds, 1))),
+      timeoutSeconds: String(Math.floor(this.timeouts.jitter(watchTimeoutSeconds, 1))),
       watch: 'true',
     });
     this.watchedSince = this.client.process.site.now;

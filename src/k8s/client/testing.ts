@@ -40,7 +40,7 @@ export class ApiClientRig {
     (entry) => this.trace.push(entry),
   );
   readonly site = this.shard.site('machine');
-  readonly server = new FakeApiServer(() => this.site.clock, this.site.random);
+  readonly server = new FakeApiServer(() => this.site.clock, this.site.randomFor('uid'));
   readonly machine: Machine;
   private readonly address: number;
 

@@ -67,7 +67,7 @@ export class DnsServer {
   /** The `loop` plugin: sends a query for a random name. If it comes back, there is a loop. */
   sendLoopProbe(): void {
     if (this.plugin('loop') === undefined || this.plugin('forward') === undefined) return;
-    const { random } = this.process.site;
+    const { random } = this.process;
     this.loopName = `${random.next()}${random.next()}.${random.next()}${random.next()}`;
     const [zone = '.'] = this.block.zones;
     if (zone !== '.') this.loopName += `.${zone}`;
@@ -215,7 +215,7 @@ export class DnsServer {
     const { records } = answer;
     if (records.length < 2 || this.plugin('loadbalance') === undefined) return answer;
     const shuffled = [...records];
-    const { random } = this.process.site;
+    const random = this.process.site.randomFor('DNS answer', records[0]?.name);
     for (let i = shuffled.length - 1; i > 0; i--) {
       const j = random.below(i + 1);
       [shuffled[i], shuffled[j]] = [shuffled[j] as DnsRecord, shuffled[i] as DnsRecord];

@@ -160,7 +160,7 @@ export class Replica {
   private tick(): void {
     this.tickIn(this.tickMs);
     this.transport.tick();
-    this.raft.tick(this.process.site.random);
+    this.raft.tick(this.process.site.randomFor('Raft timing'));
     this.requests.tick();
   }
 
@@ -168,7 +168,7 @@ export class Replica {
     if (this.hasPeers) return;
     this.traceStatus = raftStatusTracer(this.process, this.raft);
     // Start at a random offset, so that machines do not tick at the same time.
-    this.tickIn(this.process.site.random.between(0, this.tickMs));
+    this.tickIn(this.process.site.randomFor('Raft timing').between(0, this.tickMs));
   }
 
   private configure(): void {

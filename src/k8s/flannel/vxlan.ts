@@ -86,7 +86,12 @@ export class VxlanBackend implements Backend {
         name: deviceName,
         kind: 'vxlan',
         mtu: this.mtu,
-        mac: this.mac ?? randomMac(site.random.next(), site.random.next()),
+        mac:
+          this.mac ??
+          randomMac(
+            site.randomFor('device', deviceName).next(),
+            site.randomFor('device', deviceName).next(),
+          ),
         vxlan: { id: vni, local: self.ip, port: 8472, device: 'eth0' },
       });
     this.mac = device.mac;

@@ -29,6 +29,9 @@ export function* stopPodsWithoutCgroup(
       }
       runtime.stopPodSandbox(id, () => undefined);
     }
-    yield* timers.sleep(site.random.between(1, timing.resyncInterval / 2), 'cgroups');
+    yield* timers.sleep(
+      site.randomFor('Pod sync').between(1, timing.resyncInterval / 2),
+      'cgroups',
+    );
   }
 }

@@ -47,7 +47,7 @@ function query(
     const socket = process.net.openUdp(process, 0, ({ payload }) => {
       if (isDnsAnswer(payload)) finish(payload);
     });
-    const id = process.site.random.below(65_536);
+    const id = process.site.randomFor('DNS query', name).below(65_536);
     const message = { type: 'dns-query', id, name, recordType: 'A' };
     socket?.send({ ip: server, port: 53 }, message, `DNS A? ${name}`);
   });

@@ -319,7 +319,7 @@ export class PodWorker {
   private *sync(): Coroutine<SyncResult> {
     if (this.pendingResize !== undefined) this.allocate();
     const { kubelet, pod, work } = this;
-    const { random } = kubelet.machine.site;
+    const random = kubelet.machine.site.randomFor('Pod sync', this.uid);
     if (kubelet.health.problem !== undefined) return { again: timing.runtimeStatusPeriod };
     const status = this.reportStatus(['the kubelet synced the Pod']);
     if (isFinal(status.phase)) return 'finished';
@@ -396,7 +396,9 @@ export class PodWorker {
     const { containers } = kubelet.runtime.recordsOf(this.uid);
     kubelet.probes.stopLivenessAndStartup(containers);
     while (!(yield* killPod(kubelet, work, this.graceSeconds))) {
-      const delay = kubelet.machine.site.random.jitter(timing.backOffPeriod, 0.5);
+      const delay = kubelet.machine.site
+        .randomFor('Pod sync', this.uid)
+        .jitter(timing.backOffPeriod, 0.5);
       yield* kubelet.timers.sleep(delay, 'kill again');
     }
     kubelet.probes.remove(this.uid, containers);
@@ -405,7 +407,7 @@ export class PodWorker {
   }
 
   private *cleanUp(): Coroutine {
-    const { random } = this.kubelet.machine.site;
+    const random = this.kubelet.machine.site.randomFor('Pod sync', this.uid);
     yield* this.kubelet.timers.sleep(random.between(100, 300), 'unmount volumes');
   }
 }

@@ -122,7 +122,7 @@ export class KubeletRig {
     for (const name of ['runc', 'containerd-shim-runc-v2'])
       machine.files.write(`/usr/bin/${name}`, executable(name), 0o755);
     const { site } = machine;
-    this.server = new FakeApiServer(() => site.clock, site.random);
+    this.server = new FakeApiServer(() => site.clock, site.randomFor('uid'));
     this.server.intercept = (request) => this.patchStatus(request);
     machine.files.makeDirectory('/etc/cni/net.d');
     machine.files.makeDirectory('/etc/kubernetes/manifests');

@@ -231,11 +231,12 @@ export class Scheduler {
 
   private score(queued: QueuedPodInfo, filtered: SchedulingDecision): void {
     const { info } = queued;
-    const { random, choices } = this.process.site;
+    const { site } = this.process;
+    const random = site.randomFor('scheduler tie', info.key);
     const drawn = prioritizeNodes(info, this.cache.snapshot, this.view, filtered, (n) =>
       random.below(n),
     );
-    const decision = applyRecordedChoice(drawn, info.key, choices);
+    const decision = applyRecordedChoice(drawn, info.key, site.choices);
     this.decisions.set(queued, decision);
     queued.chart.send({ type: 'scored', detail: decision.node?.name ?? '' });
   }

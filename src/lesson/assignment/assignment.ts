@@ -18,10 +18,14 @@ import {
   writeCommand,
 } from './shell-text.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
+import type { RecordedChoices } from '../../kernel/index.ts';
+import { hasSharedStream } from '../../lib/shared-stream.ts';
 
 export interface Assignment {
   readonly world: string;
   readonly seed: number;
+  /** That of the teacher's session, whose generated names the assignment must repeat. */
+  readonly book?: RecordedChoices | undefined;
   readonly start: readonly RecordedAction[];
   readonly solution: readonly RecordedAction[];
   readonly language: LessonLanguage;
@@ -52,12 +56,17 @@ const fixedTexts = {
 
 /** Returns the pack. The lesson's id is a digest of its content, so each version has its own. */
 export function packOf(assignment: Assignment): LessonPack {
-  const { world, seed, goals, language } = assignment;
+  const { world, seed, book, goals, language } = assignment;
   const [name, version] = world.split('@');
   const hints = assignment.hints.map(blocksOf).filter((hint) => hint !== '');
   const lesson = {
     minutes: 10,
-    world: { name, seed, ...(version && { version }) },
+    world: {
+      name,
+      seed,
+      ...(version && { version }),
+      ...(!hasSharedStream(world, book) && { random: 'by-purpose' }),
+    },
     setup: {
       run: [...setupOf(assignment.start).map(({ written }) => written), `touch ${readyFile}`],
       until: `"${readyFile}" in files`,

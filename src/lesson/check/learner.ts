@@ -28,6 +28,7 @@ import type { VisitorsInput } from '../../lib/traffic/visitors.ts';
 import { allowsVisitors, inputsAtBegin } from '../lesson-visitors.ts';
 import { visitorsInput } from '../visitors-action.ts';
 import { visitorStreamId } from '../../lib/traffic/visitor-input.ts';
+import { bookOfLesson } from '../lesson-world.ts';
 
 /** Simulated ms between two checks of a condition. */
 const pollMs = 100;
@@ -88,6 +89,7 @@ export class Learner {
       world: lesson.world.name,
       seed: lesson.world.seed + seedOffset,
       epoch: defaultEpoch,
+      book: bookOfLesson(lesson.world),
       sink: (entry) => {
         observe?.(entry);
         take(entry);
@@ -149,9 +151,11 @@ export class Learner {
   /** The session so far, as a file that the page can open. */
   get session(): SessionFile {
     const { id, world } = this.lesson;
+    const { seed, book } = this.world.plan;
     return {
       ...sessionHeader(world.name),
-      ...{ seed: this.world.plan.seed, epoch: defaultEpoch, until: this.now },
+      ...{ seed, epoch: defaultEpoch, until: this.now },
+      ...(book && { book }),
       inputs: this.player.inputs.toSorted((a, b) => a.at - b.at),
       lesson: { id, moves: this.recording.items.filter((item) => 'move' in item) },
     };

@@ -47,6 +47,7 @@ export function withFrozenReleases(today: LessonWorld, frozen: LessonWorld): Les
   return {
     name: today.name,
     seed: today.seed,
+    ...(today.random && { random: today.random }),
     ...(otherReleases.length > 0 && { otherReleases }),
     ...(values.length > 0 && { earlierValues: Object.fromEntries(values) }),
   };

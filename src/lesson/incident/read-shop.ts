@@ -9,7 +9,7 @@ import type { Problems, SourceLocation } from '../read/problems.ts';
 import { readSetup } from '../read/setup-part.ts';
 import { openText, type ReadFile } from '../read/text.ts';
 import { readSetupVisitors } from '../read/visitors-part.ts';
-import { readWorld, versionKeys } from '../read/world-part.ts';
+import { readWorld, worldKeys } from '../read/world-part.ts';
 import { parseYamlFile, type YamlPart } from '../read/yaml-part.ts';
 import { readHint, readSentence } from '../read/yaml-texts.ts';
 import type { Block, Span } from '../words.ts';
@@ -62,7 +62,7 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
       'places',
       ...textKeys,
     ],
-    versionKeys,
+    worldKeys,
   );
   const locations = new Map([
     ['world', whole.place],

@@ -24,7 +24,7 @@ import { openText, type ReadFile } from './text.ts';
 import type { WordsFile } from './words-file.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
-import { readWorld, versionKeys } from './world-part.ts';
+import { readWorld, worldKeys } from './world-part.ts';
 import { readSetupVisitors } from './visitors-part.ts';
 
 /** The id of the only step. */
@@ -65,7 +65,7 @@ class ChallengeParser {
       ['minutes', 'title', 'complaint', 'symptom', 'goals', 'mended', 'repairs'],
       [
         ...syllabusKeys,
-        ...versionKeys,
+        ...worldKeys,
         'hints',
         'wrong',
         'apply',

@@ -9,7 +9,7 @@ import { type SourceLocations, readStep } from './step-part.ts';
 import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import type { ReadBeside } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
-import { readWorld, versionKeys } from './world-part.ts';
+import { readWorld, worldKeys } from './world-part.ts';
 
 export interface LessonFile {
   readonly lesson: Lesson;
@@ -118,7 +118,7 @@ function readControlGroup(part: YamlPart): ControlGroup {
 }
 
 function readLessonWorld(part: YamlPart, places: SourceLocations): Lesson['world'] {
-  const { name, seed, ...versions } = part.fields(['name', 'seed'], versionKeys);
+  const { name, seed, ...versions } = part.fields(['name', 'seed'], worldKeys);
   places.set('world', name.place);
   return readWorld(name.text(), seed.count(), versions);
 }

@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { latestRelease } from '../../lib/kubernetes/releases.ts';
 import { isInLessonWorld, lessonWorldAt } from '../lesson-world.ts';
 import { Problems } from './problems.ts';
-import { readWorld, versionKeys } from './world-part.ts';
+import { readWorld, worldKeys } from './world-part.ts';
 import { parseYamlFile } from './yaml-part.ts';
 
 function read(yaml: string, name = 'ha') {
   const problems = new Problems();
-  const fields = parseYamlFile('lesson.yaml', `{${yaml}}`, problems).fields([], versionKeys);
+  const fields = parseYamlFile('lesson.yaml', `{${yaml}}`, problems).fields([], worldKeys);
   return { world: readWorld(name, 1, fields), causes: problems.found.map(({ cause }) => cause) };
 }
 

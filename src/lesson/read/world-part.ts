@@ -1,4 +1,4 @@
-/** Parses the world of a lesson or a task, with its `version` and `earlierVersions`. */
+/** Parses the world of a lesson or a task, with its `version`, `earlierVersions` and `random`. */
 import { findRelease, minorOf, releases } from '../../lib/kubernetes/releases.ts';
 import {
   missingReleaseText,
@@ -10,13 +10,13 @@ import type { LessonWorld } from '../lesson-world.ts';
 import type { YamlPart } from './yaml-part.ts';
 import { isObject } from '../../lib/json.ts';
 
-export const versionKeys = ['version', 'earlierVersions'] as const;
+export const worldKeys = ['version', 'earlierVersions', 'random'] as const;
 
 /** @param name the world's name, which may end in `@VERSION`. The checker reports an unknown one. */
 export function readWorld(
   name: string,
   seed: number,
-  fields: Partial<Record<(typeof versionKeys)[number], YamlPart>>,
+  fields: Partial<Record<(typeof worldKeys)[number], YamlPart>>,
 ): LessonWorld {
   const named = versionOfWorld(name);
   if (named !== undefined) fields.version?.report(`the world "${name}" already names a version`);
@@ -33,9 +33,13 @@ export function readWorld(
           .filter((other) => otherReleases.includes(other))
           .map((other) => [other, Object.fromEntries(each.replace)] as const),
   );
+  const random = fields.random?.oneOf(['by-purpose', 'shared'] as const);
+  if (random === 'by-purpose' && version === undefined)
+    fields.random?.report('"random: by-purpose" needs a "version" of Kubernetes');
   return {
     name: exact,
     seed,
+    ...(random === 'by-purpose' && { random }),
     ...(otherReleases.length > 0 && { otherReleases }),
     ...(values.length > 0 && { earlierValues: Object.fromEntries(values) }),
   };

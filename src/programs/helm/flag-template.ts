@@ -9,7 +9,7 @@ import { chartFunctions } from './functions/index.ts';
 const maxSteps = 1_000_000;
 
 export function runFlagTemplate(helm: HelmContext, text: string, data: Json): string {
-  const functions = chartFunctions(helm.process.site.random, helm.nowMs, new StepBudget(maxSteps));
+  const functions = chartFunctions(helm.process.random, helm.nowMs, new StepBudget(maxSteps));
   try {
     return new TemplateRunner(parseTemplate(text, '_', functions), false).run(data);
   } catch (error) {

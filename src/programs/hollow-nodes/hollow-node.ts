@@ -97,7 +97,12 @@ export class HollowNode implements PodHost {
   private run(node: Node): void {
     this.isRunning = true;
     // A random first period spreads the renewals of nodes that start together.
-    this.report(node, this.context.process.site.random.between(10_000, 10_000 + renewMs));
+    this.report(
+      node,
+      this.context.process.site
+        .randomFor('boot time', node.metadata.name)
+        .between(10_000, 10_000 + renewMs),
+    );
     for (const pod of this.pods.values()) pod.resume();
   }
 

@@ -134,7 +134,7 @@ class HollowNodes implements Daemon {
     }
     power.onChange = (name, isOn) => {
       const node = this.nodes.get(name);
-      if (isOn) node?.start(process.site.random.between(8_000, 12_000));
+      if (isOn) node?.start(process.site.randomFor('boot time', name).between(8_000, 12_000));
       else node?.stop();
     };
   }

@@ -193,7 +193,7 @@ function validateEdited(text: string): string | undefined {
 
 function tempFilePath(process: Process, extension: string): string {
   process.files.makeDirectory('/tmp');
-  return `/tmp/kubectl-edit-${process.site.random.next()}${extension}`;
+  return `/tmp/kubectl-edit-${process.random.next()}${extension}`;
 }
 
 /** Runs KUBE_EDITOR, EDITOR or vi. An editor command with quotes runs through a shell. */

@@ -92,7 +92,7 @@ export class Agent {
     this.connection?.close();
     this.connection = undefined;
     this.backoffMs = Math.min(firstBackoffMs + 2 * this.backoffMs, maxBackoffMs);
-    this.setTimer(this.process.site.random.below(this.backoffMs), 'connect');
+    this.setTimer(this.process.random.below(this.backoffMs), 'connect');
   }
 
   private handleMessage(message: ManagerMessage | undefined): void {

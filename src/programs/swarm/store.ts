@@ -145,9 +145,10 @@ export interface Membership {
 }
 
 /** Returns 25 random digits and letters. Users type them again, so a session records them. */
-export function newSwarmId({ random, choices, name }: Site, kind: string): string {
+export function newSwarmId(site: Site, kind: string): string {
+  const random = site.randomFor('id', `swarm ${kind}`);
   const drawn = Array.from({ length: 25 }, () => random.below(36).toString(36)).join('');
-  return choices.choose(`id swarm ${kind} on ${name}`, drawn);
+  return site.choices.choose(`id swarm ${kind} on ${site.name}`, drawn);
 }
 
 export const storePath = '/var/lib/docker/swarm/raft/store';

@@ -17,6 +17,7 @@ import {
 } from './replay-engine.ts';
 import { revisionKey } from '../../lib/corrections.ts';
 import type { TypedWord } from './typed-words.ts';
+import { randomKey } from '../../lib/shared-stream.ts';
 
 /** The maximum number of replays. Names that are still missing then stay missing. */
 const maxRounds = 40;
@@ -63,7 +64,7 @@ export function* replayHistory<Engine extends ReplayEngine>(
 }
 
 const hasChoices = (book: RecordedChoices): boolean =>
-  Object.keys(book).some((key) => key !== revisionKey);
+  Object.keys(book).some((key) => key !== revisionKey && key !== randomKey);
 
 function* playRound<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,

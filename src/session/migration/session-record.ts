@@ -10,6 +10,8 @@ import { selectFiles } from './recorded-files.ts';
 
 /** The maximum number of recorded choices that were never typed. */
 const maxChoices = 400;
+/** The maximum number of recorded seeds of one JavaScript program. */
+const maxStarts = 20;
 
 /** Returns the record of an engine's current state. */
 export function buildSessionRecord(
@@ -42,9 +44,23 @@ function bookOf(
     typed.has(value) ||
     (key.startsWith('id ') && [...typed].some((word) => value.startsWith(word)));
   // Skip ids, which are long and seldom typed, and the names of system objects.
-  const isPlain = (key: string) => !/^(?:id |\w+ \w+ (?:kube-|\/))/.test(key);
+  const isPlain = (key: string) => !/^(?:id |seed |\w+ \w+ (?:kube-|\/))/.test(key);
   const untyped = made.filter(([key]) => isPlain(key)).slice(-maxChoices);
-  return Object.fromEntries([...made.filter(([key, value]) => isTyped(key, value)), ...untyped]);
+  return Object.fromEntries([
+    ...made.filter(([key, value]) => isTyped(key, value)),
+    ...untyped,
+    ...latestSeeds(made),
+  ]);
+}
+
+/** Returns the seeds of each JavaScript program's latest starts, so that a probe displaces no server's. */
+function latestSeeds(made: readonly [string, string][]): [string, string][] {
+  const byProgram = new Map<string, [string, string][]>();
+  for (const choice of made.filter(([key]) => key.startsWith('seed '))) {
+    const program = choice[0].replace(/ \d+$/, '');
+    byProgram.set(program, [...(byProgram.get(program) ?? []), choice].slice(-maxStarts));
+  }
+  return [...byProgram.values()].flat().slice(-maxChoices);
 }
 
 /** Objects that the cluster creates in each namespace, and kinds derived from other objects. */

@@ -124,8 +124,8 @@ function* sourceOf(process: Process, path: string | undefined): Coroutine<BlockS
 
 const randomBytes = 4_096;
 
-function randomOf({ site }: Process): BlockSource {
-  const block = Uint8Array.from({ length: randomBytes }, () => site.random.below(256));
+function randomOf({ random }: Process): BlockSource {
+  const block = Uint8Array.from({ length: randomBytes }, () => random.below(256));
   const whole = textOf(block);
   const text = (_: number, length: number) =>
     whole.repeat(Math.floor(length / randomBytes)) +

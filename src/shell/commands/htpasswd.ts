@@ -18,7 +18,7 @@ const usage = `Usage:
 \thtpasswd -nb[mB25dps] [-C cost] [-r rounds] username password
 `;
 
-export const randomSalt = ({ site: { random } }: Process, length: number): string =>
+export const randomSalt = ({ random }: Process, length: number): string =>
   Array.from({ length }, () => cryptLetters[random.below(64)]).join('');
 
 /** Reads a line for each prompt, and returns the lines. */

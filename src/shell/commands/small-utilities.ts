@@ -202,7 +202,7 @@ const mktemp = command('mktemp', mktempOptions, function* (process, { operands, 
       : undefined);
   const template = `${folder === undefined ? '' : `${folder}/`}${given ?? 'tmp.XXXXXXXXXX'}${value('suffix') ?? ''}`;
   const name = template.replace(/X{3,}(?=[^X/]*$)/, (run) =>
-    Array.from(run, () => letters[process.site.random.below(letters.length)]).join(''),
+    Array.from(run, () => letters[process.random.below(letters.length)]).join(''),
   );
   const path = normalizePath(name, process.cwd);
   const { files } = process;

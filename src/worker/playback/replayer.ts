@@ -142,8 +142,9 @@ export class Replayer {
     const { player, copies } = built;
     if (!player.timeline.hasSameWorld(timeline))
       return { is: 'moved', session: player.timeline.session(), copies };
-    const { inputs, until } = player.timeline.current;
+    const { inputs, until, book } = player.timeline.current;
     timeline.startBranch(inputs, until);
+    timeline.current.book = book;
     this.checkpoints.keep(player.engine);
     return { is: 'ready', branch: timeline.current.id, copies };
   }

@@ -4,6 +4,7 @@ import { startingInputs } from '../../session/starting-points/inputs.ts';
 import { defaultWorld, type WorldDefinition, worldByName } from '../../world/index.ts';
 import type { OpenRequest, SessionDifference, SessionProblem, SessionFile } from '../protocol.ts';
 import { Timeline } from './timeline.ts';
+import { bookOfLesson } from '../../lesson/lesson-world.ts';
 
 export interface RequestedTimeline {
   readonly timeline: Timeline;
@@ -27,6 +28,8 @@ export function requestedTimeline(request: OpenRequest): RequestedTimeline | Ses
     ? Timeline.fromSession(saved)
     : Timeline.fresh(definition.name, seed, definition.openAt);
   timeline.lesson = lesson;
+  if (saved === undefined && lesson !== undefined)
+    timeline.current.book = bookOfLesson(lesson.world);
   if (saved === undefined && start !== undefined) {
     const { inputs, until } = startingInputs(start, definition.openAt);
     timeline.current.inputs.push(...inputs);

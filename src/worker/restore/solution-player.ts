@@ -34,6 +34,7 @@ import {
 } from '../playback/lesson-setup.ts';
 import { enterScriptedInputs } from '../playback/scripted-inputs.ts';
 import { Timeline } from '../playback/timeline.ts';
+import { bookOfLesson } from '../../lesson/lesson-world.ts';
 
 /** Work that yields whenever a slice of real time is used up. */
 export type Sliced<Result = void> = Generator<unknown, Result>;
@@ -68,6 +69,7 @@ export class SolutionPlayer {
     this.slice = context.limits();
     this.timeline = new Timeline(world, seed, epoch, 0);
     this.timeline.lesson = context.lesson;
+    this.timeline.current.book = bookOfLesson(context.lesson.world);
     const { inputs } = this.timeline.current;
     this.engine = new InlineEngine(this.timeline.engineOptions(inputs, context.descriptions));
     this.progress = this.engine.lesson as Progress;

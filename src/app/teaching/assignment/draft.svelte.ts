@@ -115,7 +115,13 @@ export class AssignmentDraft {
     const content = JSON.stringify(this.#content);
     const { split, ...texts } = this.#content;
     const parts = { start: actions.slice(0, split), solution: actions.slice(split) };
-    const assignment = { world: session.world, seed: session.seed, ...parts, ...texts };
+    const assignment = {
+      world: session.world,
+      seed: session.seed,
+      book: session.book,
+      ...parts,
+      ...texts,
+    };
     this.isChecking = true;
     await this.#attempt(async () => {
       this.#checked = {

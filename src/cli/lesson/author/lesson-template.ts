@@ -6,7 +6,7 @@ id: ID
 minutes: 3
 topic: workloads
 difficulty: beginner
-world: {name: three-nodes, seed: 1, version: ${minorOf(latestRelease)}}
+world: {name: three-nodes, seed: 1, version: ${minorOf(latestRelease)}, random: by-purpose}
 # The objects to create before the first step, and the condition that says they are ready.
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 2'}
 # Placeholders for object names: {one} in a command is replaced by the name of a Pod.

@@ -30,8 +30,7 @@ export const serviceAccount: AdmissionPlugin = {
     // A new namespace gets its default account a moment later.
     for (let waitsLeft = name === 'default' ? 9 : 0; ; waitsLeft--) {
       const account = yield* lookUp<ServiceAccount>(context, 'serviceaccounts', name, namespace);
-      if (account !== undefined)
-        return { ...pod, spec: withAccount(pod.spec, account, context.server) };
+      if (account !== undefined) return { ...pod, spec: withAccount(pod, account, context.server) };
       if (waitsLeft === 0) break;
       yield* pause(50);
     }
@@ -54,7 +53,8 @@ const mirrorRefusals: readonly Refusal<PodSpec>[] = [
 const volumePrefix = 'kube-api-access-';
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-function withAccount(given: PodSpec, account: ServiceAccount, { site }: Server): PodSpec {
+function withAccount(pod: Pod, account: ServiceAccount, { site }: Server): PodSpec {
+  const given = pod.spec;
   const { metadata, imagePullSecrets, automountServiceAccountToken = true } = account;
   const { containers, initContainers, volumes = [] } = given;
   const spec = { ...given, serviceAccountName: metadata.name, serviceAccount: metadata.name };
@@ -63,7 +63,9 @@ function withAccount(given: PodSpec, account: ServiceAccount, { site }: Server):
   if (!(given.automountServiceAccountToken ?? automountServiceAccountToken)) return spec;
 
   const existing = volumes.find(({ name }) => name.startsWith(volumePrefix));
-  const name = existing?.name ?? volumePrefix + randomSuffix((bound) => site.random.below(bound));
+  const subject = `${metadata.namespace}/${pod.metadata.name || pod.metadata.generateName}`;
+  const random = site.randomFor('name', `token volume ${subject}`);
+  const name = existing?.name ?? volumePrefix + randomSuffix((bound) => random.below(bound));
   if (!existing && !allContainersOf(given).every(hasToken))
     spec.volumes = [...volumes, tokenVolume(name)];
   spec.containers = containers.map((one) => withToken(one, name));

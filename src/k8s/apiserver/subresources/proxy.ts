@@ -145,8 +145,9 @@ function* endpointsOn(
   }
 }
 
-function rotateRandomly<T>({ server }: RequestContext, list: readonly T[]): T[] {
-  const start = list.length === 0 ? 0 : server.site.random.below(list.length);
+function rotateRandomly<T>({ server, route }: RequestContext, list: readonly T[]): T[] {
+  const start =
+    list.length === 0 ? 0 : server.site.randomFor('proxy endpoint', route.name).below(list.length);
   return [...list.slice(start), ...list.slice(0, start)];
 }
 

@@ -61,7 +61,7 @@ export function* createToken(context: RequestContext): Coroutine<ApiResponse> {
     exp: now + lifetime,
     iat: now,
     iss: serviceAccountIssuer,
-    jti: context.server.site.random.uuid(),
+    jti: context.server.site.randomFor('id', `token ${uid}`).uuid(),
     'kubernetes.io': {
       namespace,
       ...bound,

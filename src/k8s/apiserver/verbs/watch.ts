@@ -92,7 +92,10 @@ class WatchSession {
     const { site, options } = this.context.server;
     const asked = Number(param(this.context, 'timeoutSeconds') || 0);
     const timeoutMs =
-      asked > 0 ? asked * 1000 : options.minRequestTimeoutMs * (1 + site.random.fraction());
+      asked > 0
+        ? asked * 1000
+        : options.minRequestTimeoutMs *
+          (1 + site.randomFor('watch timeout', this.context.request.path).fraction());
     this.address = site.register(this);
     this.context.stream.ended = () => {
       site.unregister(this.address);

@@ -5,7 +5,7 @@ import type { Problems } from '../../read/problems.ts';
 import { openText, type ReadFile } from '../../read/text.ts';
 import { parseYamlFile, type YamlPart } from '../../read/yaml-part.ts';
 import { readBilingual } from '../../read/yaml-texts.ts';
-import { versionKeys } from '../../read/world-part.ts';
+import { worldKeys } from '../../read/world-part.ts';
 import { drawerOf } from '../read/variables.ts';
 import { readChallengeCause } from './challenge-cause.ts';
 import { actionsOnHost } from './host-actions.ts';
@@ -37,7 +37,7 @@ export function chooseCause(
   if (!new Map(file.entries()).has('causes')) return undefined;
   const { causes: list, points } = file.fields(
     ['causes', 'points', 'minutes', 'title', 'text', 'explanation'],
-    [...versionKeys, 'bullets', 'docs', 'wait'],
+    [...worldKeys, 'bullets', 'docs', 'wait'],
   );
   const items = list.items();
   const names = items.map((item) => item.text());

@@ -12,6 +12,7 @@ import { endsInPrompt, lineToType, type Task, taskStep } from '../exam.ts';
 import { TaskJudge } from '../judge.ts';
 import type { TaskAction } from '../read/read-task.ts';
 import type { TaskScore } from '../score.ts';
+import { bookOfLesson } from '../../lesson-world.ts';
 
 const setupLimitMs: Ms = 10 * 60_000;
 const commandLimitMs: Ms = 10 * 60_000;
@@ -32,17 +33,20 @@ export class Candidate {
     this.task = task;
     this.judge = new TaskJudge(task, task.edition);
     const { name, seed } = task.module.lesson.world;
+    const book = bookOfLesson(task.module.lesson.world);
     const sink = (entry: TraceEntry): void => this.handleEntry(entry);
-    this.player = new Player({ world: name, seed, epoch: defaultEpoch, sink });
+    this.player = new Player({ world: name, seed, epoch: defaultEpoch, book, sink });
     this.player.world.watch(this.judge.progress.watch);
   }
 
   /** The session so far, as the page would save it. */
   get session(): SessionFile {
     const { id, world } = this.task.module.lesson;
+    const { book } = this.player.world.plan;
     return {
       ...sessionHeader(world.name),
       ...{ seed: world.seed, epoch: defaultEpoch, until: this.player.world.now },
+      ...(book && { book }),
       inputs: [...this.player.inputs],
       lesson: {
         id,

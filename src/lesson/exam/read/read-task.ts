@@ -28,7 +28,7 @@ import type { ParsedGoal } from './task-goal.ts';
 import { readTaskSetup, setupKeys } from './task-setup.ts';
 import { drawerOf, parseTemplate, type Template } from './variables.ts';
 import type { LessonLanguage } from '../../../lib/languages.ts';
-import { readWorld, versionKeys } from '../../read/world-part.ts';
+import { readWorld, worldKeys } from '../../read/world-part.ts';
 
 /** An action of a solution or a wrong attempt. */
 export type TaskAction = { readonly command: string } | { readonly waitMs: number };
@@ -103,7 +103,7 @@ function parseTask(
     [...(['minutes', 'lesson', 'title', 'text', 'goals', 'explanation'] as const), 'solutions'],
     [
       ...setupKeys,
-      ...versionKeys,
+      ...worldKeys,
       'vary',
       'wrong',
       'undo',

@@ -65,7 +65,7 @@ function readSources(source: FileSource, paths: readonly string[], scope: StepSc
     return source.read(paths);
   } catch (problem) {
     if (!(problem instanceof BuildError) || !problem.message.endsWith(': not found')) throw problem;
-    const { random } = scope.session.process.site;
+    const { random } = scope.session.process;
     const id = (): string =>
       Array.from({ length: 25 }, () => (random.next() % 36).toString(36)).join('');
     const ofTask = `failed to calculate checksum of ref ${id()}::${id()}: ${problem.message}`;

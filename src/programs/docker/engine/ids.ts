@@ -2,9 +2,10 @@
 import type { Site } from '../../../kernel/index.ts';
 
 /** Returns 64 random hexadecimal digits. */
-export function newId({ random, choices, name }: Site, kind: string): string {
+export function newId(site: Site, kind: string): string {
+  const random = site.randomFor('id', kind);
   const words = Array.from({ length: 8 }, () => random.next().toString(16).padStart(8, '0'));
-  return choices.choose(`id ${kind} on ${name}`, words.join(''));
+  return site.choices.choose(`id ${kind} on ${site.name}`, words.join(''));
 }
 
 /** Returns the first 12 digits of an id, as tables show it. */
@@ -24,7 +25,7 @@ const surnames =
 export function newName(site: Site, isFree: (name: string) => boolean): string {
   const pick = (list: string) => {
     const words = list.split(' ');
-    return words[site.random.below(words.length)];
+    return words[site.randomFor('name', 'container').below(words.length)];
   };
   const base = `${pick(adjectives)}_${pick(surnames)}`;
   let name = base;

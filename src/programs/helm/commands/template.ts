@@ -93,7 +93,7 @@ function* render(
     capabilities: cluster
       ? yield* capabilitiesOf(cluster)
       : { kubeVersion, apiVersions: [...defaults.apiVersions, ...flags['api-versions']] },
-    site: helm.process.site,
+    process: helm.process,
     warn: helm.warn,
     skipsSchema: flags['skip-schema-validation'],
     ...(cluster && { lookup: (query) => lookUp(cluster, query) }),

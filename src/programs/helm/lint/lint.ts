@@ -121,7 +121,7 @@ function* lintTemplates(
     output = yield* renderTemplates(chart, values, {
       release: { name: 'test-release', namespace: helm.namespace, revision: 0, isUpgrade: false },
       capabilities: { ...defaultCapabilities(), kubeVersion },
-      site: helm.process.site,
+      process: helm.process,
       warn: helm.warn,
       isLinting: true,
     });

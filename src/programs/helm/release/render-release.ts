@@ -91,7 +91,7 @@ export function* renderRevision(
   const rendered = yield* renderChart(chart, values, {
     release,
     capabilities: cluster ? yield* capabilitiesOf(cluster) : defaultCapabilities(),
-    site: helm.process.site,
+    process: helm.process,
     warn: helm.warn,
     skipsSchema,
     hasSubchartNotes,

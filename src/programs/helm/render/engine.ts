@@ -45,8 +45,8 @@ type LookupAnswer = JsonObject | string | undefined;
 export interface EngineOptions {
   readonly release: ReleaseOptions;
   readonly capabilities: Capabilities;
-  /** The source of random values and of the time. A process's `site` is one. */
-  readonly site: { readonly random: SeededRandom; readonly clock: number };
+  /** The source of random values and of the time. */
+  readonly process: { readonly random: SeededRandom; readonly site: { readonly clock: number } };
   readonly warn: Warn;
   /** Asks the cluster. Without it, `lookup` finds nothing. */
   readonly lookup?: (query: LookupQuery) => Coroutine<LookupAnswer>;
@@ -71,8 +71,8 @@ export function* renderTemplates(
   values: Values,
   options: EngineOptions,
 ): Coroutine<Map<string, string>> {
-  const { site, lookup } = options;
-  const [seed, now] = [site.random.next(), site.clock];
+  const { process, lookup } = options;
+  const [seed, now] = [process.random.next(), process.site.clock];
   const answers = new Map<string, LookupAnswer>();
   for (
     let pass = 1;

@@ -116,7 +116,7 @@ export class KubeadmCall {
 
   /** Returns a unique path for a temporary folder. */
   temporaryFolder(purpose: string): string {
-    return `/etc/kubernetes/tmp/kubeadm-${purpose}${this.process.site.random.below(1e9)}`;
+    return `/etc/kubernetes/tmp/kubeadm-${purpose}${this.process.random.below(1e9)}`;
   }
 
   println(line: string): void {

@@ -44,7 +44,7 @@ export const certificateKeyOf = ({
 
 /** Returns a random key: 32 bytes in hex. */
 export const randomCertificateKey = ({ process }: KubeadmCall): string =>
-  Array.from({ length: 64 }, () => process.site.random.below(16).toString(16)).join('');
+  Array.from({ length: 64 }, () => process.random.below(16).toString(16)).join('');
 
 /** A toy cipher that shifts each character by an amount derived from the key. -1 decrypts. */
 function cipher(text: string, key: string, direction: 1 | -1 = 1): string {

@@ -32,7 +32,7 @@ const keyLength = 64;
 
 /** Returns a random private key. */
 export const privateKey = ({ process }: KubeadmCall): string =>
-  Array.from({ length: keyLength }, () => process.site.random.pick(letters)).join('');
+  Array.from({ length: keyLength }, () => process.random.pick(letters)).join('');
 
 /** Loads a CA certificate. Throws if the certificate or its key is missing. */
 function loadCa(call: KubeadmCall, path: string): Certificate {

@@ -44,7 +44,7 @@ function* makeCertificate(context: InitContext, spec: CertificateSpec): Coroutin
     );
     return;
   }
-  yield* sleep(call.process.site.random.between(minKeyMs, maxKeyMs));
+  yield* sleep(call.process.random.between(minKeyMs, maxKeyMs));
   const authority = certificates.find(({ phase }) => phase === spec.authority);
   if (authority && call.read(`${folder}/${authority.file}.crt`) === undefined)
     throw new KubeadmError(

@@ -33,7 +33,9 @@ const letters = [...'abcdefghijklmnopqrstuvwxyz0123456789'];
 
 export function randomToken({ site }: Process): string {
   const some = (count: number) =>
-    Array.from({ length: count }, () => site.random.pick(letters)).join('');
+    Array.from({ length: count }, () => site.randomFor('id', 'bootstrap token').pick(letters)).join(
+      '',
+    );
   return `${some(6)}.${some(16)}`;
 }
 

@@ -388,11 +388,7 @@ function applyProfiles(
 
 const letters = 'bcdfghjklmnpqrstvwxz2456789';
 
-const suffix = ({
-  process: {
-    site: { random },
-  },
-}: Context): string =>
+const suffix = ({ process: { random } }: Context): string =>
   Array.from({ length: 5 }, () => letters[random.below(letters.length)]).join('');
 
 function warnIfNonRoot(context: Context, pod: Pod, name: string): void {

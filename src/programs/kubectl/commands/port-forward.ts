@@ -179,7 +179,7 @@ class Forwarder {
     for (let tries = 0; tries < 100; tries += 1) {
       const number =
         isFree && port.local === 0
-          ? ephemeral.first + process.site.random.below(ephemeral.count)
+          ? ephemeral.first + process.random.below(ephemeral.count)
           : port.local;
       const listener = bindTcp(process, { ip, port: number }, accept);
       if (typeof listener !== 'string') {

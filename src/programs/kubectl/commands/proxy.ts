@@ -109,8 +109,8 @@ function listen(
 }
 
 /** The port is a recorded choice, because users open it in the browser. */
-const randomPort = ({ site }: Context['process']): number =>
-  Number(site.choices.choose('listen kubectl proxy', String(32_768 + site.random.below(28_232))));
+const randomPort = ({ site, random }: Context['process']): number =>
+  Number(site.choices.choose('listen kubectl proxy', String(32_768 + random.below(28_232))));
 
 function* serve(
   context: Context,

@@ -348,7 +348,7 @@ export class AwkInterpreter {
         return found === null ? 0 : found.index + 1;
       }
       case 'rand':
-        return this.process.site.random.below(1_000_000) / 1_000_000;
+        return this.process.random.below(1_000_000) / 1_000_000;
       case 'close':
         this.streams.close(text(first));
         return 0;

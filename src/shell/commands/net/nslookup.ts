@@ -79,7 +79,7 @@ function questionsFor(
   asked: readonly RecordType[],
   search: readonly string[],
 ): readonly Question[] {
-  const first = process.site.random.below(60_000);
+  const first = process.random.below(60_000);
   const all: { name: string; type: RecordType }[] = [];
   if (asked.length === 0 && isIp(host)) all.push({ name: reverseName(host), type: 'PTR' });
   else {

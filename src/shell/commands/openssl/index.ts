@@ -39,7 +39,7 @@ function* digestCommand(call: Invocation): Coroutine<number> {
 }
 
 function randomCommand(call: Invocation): number {
-  const { random } = call.process.site;
+  const { random } = call.process;
   const count = Number(call.args[0] ?? 16);
   checkLimit(count, 2_000_000, 'random bytes');
   const bytes = Array.from({ length: count }, () => random.below(256));

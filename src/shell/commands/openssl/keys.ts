@@ -17,7 +17,7 @@ export function generateKey(
 ): string {
   if (!(bits >= 512)) throw new OpensslError('Error setting RSA length');
   if (bits > maxBits) throw notSimulated(`with a key of more than ${maxBits} bits`);
-  const letter = () => String.fromCharCode(33 + process.site.random.below(94));
+  const letter = () => String.fromCharCode(33 + process.random.below(94));
   return encodePem(type, Array.from({ length: Math.floor(bits * 0.58) }, letter).join(''));
 }
 

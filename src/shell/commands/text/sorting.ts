@@ -303,7 +303,7 @@ export const shuf = command(
           words.value('n') ?? String(maxRange),
           'invalid line count',
         );
-        const { random } = process.site;
+        const { random } = process;
         print(
           process,
           Array.from({ length: Math.min(count, maxRange) }, () =>
@@ -321,7 +321,7 @@ export const shuf = command(
       'invalid line count',
     );
     const rest = [...lines];
-    const { random } = process.site;
+    const { random } = process;
     for (let i = 0; i < Math.min(count, rest.length); i++) {
       const at = i + random.below(rest.length - i);
       [rest[i], rest[at]] = [rest[at] as string, rest[i] as string];

@@ -67,7 +67,7 @@ class HttpServers {
   private bind(server: OpenServer, { ip, port }: Endpoint): Listener {
     const { process } = this.host;
     for (let tries = 1; ; tries += 1) {
-      const local = { ip, port: port || 32_768 + process.site.random.below(28_232) };
+      const local = { ip, port: port || 32_768 + process.random.below(28_232) };
       const result = bindTcp(process, local, (connection) => this.accept(server, connection));
       if (typeof result !== 'string') return result;
       if (port !== 0 || tries === 10) throw new HostCallError(result);

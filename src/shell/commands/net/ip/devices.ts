@@ -67,7 +67,7 @@ function addLink(request: IpRequest): void {
   const values = parseKeywords(words, { implied: 'name', valued: 'type dev', notSimulated });
   const name = values.get('name') ?? values.get('dev') ?? `${type}0`;
   if (net.devices.has(name)) throw netlinkError(request, 'File exists');
-  const { random } = process.site;
+  const { random } = process;
   const mac = randomMac(random.next(), random.next());
   net.setDeviceUp(net.addDevice({ name, kind: type, mac, mtu: 1_500 }), false);
 }

@@ -157,7 +157,10 @@ function probabilityOption(text: string, { process: { site } }: OptionContext): 
     const problem = 'bad value for option "--probability", or out of range (0.00-1.00).';
     throw new IptablesError(`statistic: ${problem}`);
   }
-  return { value: probabilityText(probability), test: () => site.random.fraction() < probability };
+  return {
+    value: probabilityText(probability),
+    test: () => site.randomFor('iptables match').fraction() < probability,
+  };
 }
 
 const recentOption =
