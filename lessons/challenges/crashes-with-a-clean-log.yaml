@@ -1,5 +1,6 @@
 minutes: 5
 version: 1.37
+random: by-purpose
 topic: observability
 difficulty: intermediate
 requires: [logs-and-events]

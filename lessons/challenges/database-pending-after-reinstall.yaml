@@ -1,5 +1,6 @@
 minutes: 7
 version: 1.37
+random: by-purpose
 topic: storage
 difficulty: advanced
 requires: [storage-classes]

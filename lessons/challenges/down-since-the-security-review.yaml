@@ -1,5 +1,6 @@
 minutes: 8
 version: 1.37
+random: by-purpose
 topic: networking
 difficulty: advanced
 requires: [network-policies]

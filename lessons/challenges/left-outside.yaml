@@ -1,5 +1,6 @@
 minutes: 5
 version: 1.37
+random: by-purpose
 topic: workloads
 difficulty: intermediate
 requires: [nobody-lives-here]

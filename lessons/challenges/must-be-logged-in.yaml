@@ -1,5 +1,6 @@
 minutes: 8
 version: 1.37
+random: by-purpose
 topic: security
 difficulty: advanced
 requires: [certificates-and-users, rbac]

@@ -1,5 +1,6 @@
 minutes: 3
 version: 1.37
+random: by-purpose
 topic: basics
 difficulty: beginner
 requires: [one-too-many]

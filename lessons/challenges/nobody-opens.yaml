@@ -1,5 +1,6 @@
 minutes: 4
 version: 1.37
+random: by-purpose
 topic: networking
 difficulty: beginner
 requires: [nobody-lives-here]

@@ -1,5 +1,6 @@
 minutes: 6
 version: 1.37
+random: by-purpose
 topic: networking
 difficulty: intermediate
 requires: [service-dns, probes]

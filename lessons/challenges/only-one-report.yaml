@@ -1,5 +1,6 @@
 minutes: 10
 version: 1.37
+random: by-purpose
 topic: workloads
 difficulty: advanced
 requires: [jobs-and-daemonsets]

@@ -1,5 +1,6 @@
 minutes: 7
 version: 1.37
+random: by-purpose
 topic: networking
 difficulty: intermediate
 requires: [ingress]

@@ -1,5 +1,6 @@
 minutes: 7
 version: 1.37
+random: by-purpose
 topic: cluster
 difficulty: advanced
 requires: [repair-the-control-plane]

@@ -1,5 +1,6 @@
 minutes: 6
 version: 1.37
+random: by-purpose
 topic: cluster
 difficulty: advanced
 requires: [cut-off]

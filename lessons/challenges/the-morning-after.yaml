@@ -1,5 +1,6 @@
 minutes: 3
 version: 1.37
+random: by-purpose
 topic: scheduling
 difficulty: beginner
 requires: [cut-off]

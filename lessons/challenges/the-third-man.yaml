@@ -1,5 +1,6 @@
 minutes: 5
 version: 1.37
+random: by-purpose
 topic: scheduling
 difficulty: intermediate
 requires: [a-new-coat-of-paint]

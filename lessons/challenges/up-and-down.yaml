@@ -1,5 +1,6 @@
 minutes: 4
 version: 1.37
+random: by-purpose
 topic: workloads
 difficulty: beginner
 requires: [your-first-pod]

@@ -1,5 +1,6 @@
 # The healthy shop, and what all incidents have in common. See FORMAT.md.
 version: 1.37
+random: by-purpose
 minutes: 10
 objects:
   - kind: ConfigMap

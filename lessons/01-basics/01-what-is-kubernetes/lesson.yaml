@@ -7,7 +7,7 @@ bullets: [K1.1, K1.4]
 teaches: [cluster, node, container, image, kubectl]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 controls: []
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {}
 steps:
   - id: list-the-nodes

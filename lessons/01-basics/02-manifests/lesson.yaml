@@ -12,6 +12,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   files: [web.yaml]
 pane: application

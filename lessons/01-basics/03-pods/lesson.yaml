@@ -8,7 +8,7 @@ bullets: [K1.1, K1.4, K3.2, D3.4]
 teaches: [pod, container.restart, pod.pause-container]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
 controls: [editor, application, browser, layout, events, components, time]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {}
 names:
   # The Pod that the learner started, whatever its name is.

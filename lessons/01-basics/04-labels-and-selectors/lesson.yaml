@@ -7,7 +7,7 @@ difficulty: beginner
 bullets: [K1.1, A3.4]
 teaches: [label, selector, owner-reference]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   one: 'pods'

@@ -7,7 +7,7 @@ bullets: [K2.1, D5.2, A2.5, A5.3]
 requires: [one-too-many]
 teaches: [service.cluster-ip, service.node-port, service.endpoints]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   door: 'services.filter(s, s.metadata.name != "kubernetes")'

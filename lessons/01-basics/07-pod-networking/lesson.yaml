@@ -11,6 +11,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   apply: [web.yaml, toolbox.yaml]
   until: 'deploy["web"].status.readyReplicas == 4 && po["toolbox"].status.phase == "Running"'

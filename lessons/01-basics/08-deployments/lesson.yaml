@@ -7,7 +7,7 @@ bullets: [K3.1, D1.2, D2.2, A3.1]
 requires: [cut-off]
 teaches: [deployment.rolling-update, deployment.rollback]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-deployment], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   # The image that the Deployment wants, and how many Pods are ready to serve.

@@ -7,7 +7,7 @@ bullets: [A2.1, A3.4]
 requires: [a-new-coat-of-paint]
 teaches: [node.failure, pod.eviction]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling, troubleshooting]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   dead: 'nodes.filter(n, !machines[n.metadata.name].isOn)'

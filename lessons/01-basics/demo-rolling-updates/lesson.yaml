@@ -8,6 +8,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   apply: [web.yaml]
   run: ['kubectl expose deployment web --port=80']

@@ -4,7 +4,7 @@ kind: demo
 minutes: 8
 topic: workloads
 difficulty: beginner
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {}
 names:
   web: 'pods.filter(p, !has(p.metadata.deletionTimestamp))'

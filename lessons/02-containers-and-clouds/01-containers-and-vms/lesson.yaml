@@ -7,7 +7,7 @@ requires: [your-first-pod]
 teaches: [container.kernel, container.process, container.cgroup]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.4]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [distributions.yaml]
   until: 'size(pods) == 3 && pods.all(p, p.status.phase == "Running")'

@@ -11,6 +11,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   run: ['ssh worker-1 sudo systemctl stop kubelet']
   until: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status != "True")'

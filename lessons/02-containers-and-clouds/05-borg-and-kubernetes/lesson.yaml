@@ -7,7 +7,7 @@ bullets: [K1.1]
 requires: [pull-the-plug, containers-and-vms]
 teaches: [borg, api.watch, node.communication]
 curriculum: {KCNA: [kubernetes-fundamentals]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=4'

@@ -7,7 +7,7 @@ bullets: [K1.1]
 requires: [borg-and-kubernetes]
 teaches: [borg.polling, node.recovery-storm]
 curriculum: {KCNA: [kubernetes-fundamentals]}
-world: {name: borg-cell, seed: 1, version: 1.37}
+world: {name: borg-cell, seed: 1, version: 1.37, random: by-purpose}
 setup:
   until: 'size(nodes) == 11'
 names:

@@ -11,6 +11,7 @@ world:
   name: one-node
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   run:
     - 'mkdir team'

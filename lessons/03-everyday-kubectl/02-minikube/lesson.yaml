@@ -11,6 +11,7 @@ world:
   name: minikube
   seed: 1
   version: 1.37
+  random: by-purpose
 setup: {}
 steps:
   - id: start-the-cluster

@@ -11,6 +11,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   run:
     - 'kubectl create namespace shop'

@@ -7,7 +7,7 @@ requires: [namespaces]
 teaches: [logs.selector, logs.previous, logs.stdout, events.list]
 curriculum: {KCNA: [cloud-native-application-delivery], CKAD: [application-observability-and-maintenance], CKA: [troubleshooting]}
 bullets: [K3.2, D3.4, A2.4]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=3'

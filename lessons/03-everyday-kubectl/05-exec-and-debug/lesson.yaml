@@ -7,7 +7,7 @@ requires: [logs-and-events]
 teaches: [kubectl.exec, debug.ephemeral-container, debug.node]
 curriculum: {KCNA: [cloud-native-application-delivery], CKAD: [application-observability-and-maintenance]}
 bullets: [K3.2, D3.5]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [pods.yaml]
   run: ['rm pods.yaml']

@@ -9,6 +9,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   apply: [web.yaml]
   until: 'isReady(deploy["web"], 1)'

@@ -7,7 +7,7 @@ bullets: [D4.5, A3.2]
 requires: [exec-and-debug]
 teaches: [configmap, configmap.env, configmap.volume, configmap.updates]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [shop.yaml]
   until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'

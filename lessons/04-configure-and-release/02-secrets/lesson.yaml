@@ -7,7 +7,7 @@ bullets: [K2.2, D4.6, A3.2]
 requires: [configmaps]
 teaches: [secret, secret.base64, secret.encryption-at-rest]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [db.yaml]
   run: ['kubectl create secret generic mail --from-literal=user=postmaster --from-literal=password=maple-river-7']

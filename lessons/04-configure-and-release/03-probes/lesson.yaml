@@ -7,7 +7,7 @@ bullets: [D3.2, A3.4]
 requires: [exec-and-debug]
 teaches: [probe.readiness, probe.liveness, probe.startup]
 curriculum: {CKAD: [application-observability-and-maintenance], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [web.yaml]
   run: ['kubectl expose deployment web --port=80']

@@ -7,7 +7,7 @@ bullets: [D1.3, D1.4]
 requires: [configmaps]
 teaches: [pod.init-container, pod.sidecar, volume.empty-dir]
 curriculum: {CKAD: [application-design-and-build]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [web.yaml]}
 steps:
   - id: prepare-a-page

@@ -7,7 +7,7 @@ bullets: [D1.2, A3.4]
 requires: [init-containers-and-sidecars]
 teaches: [job, job.backoff-limit, cronjob, daemonset]
 curriculum: {CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [resize.yaml]}
 pane: application
 steps:

@@ -7,7 +7,7 @@ bullets: [K3.1, D2.1]
 requires: [probes]
 teaches: [release.canary, release.blue-green]
 curriculum: {KCNA: [cloud-native-application-delivery], CKAD: [application-deployment]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [shop-v1.yaml]
   files: [shop-v2.yaml]

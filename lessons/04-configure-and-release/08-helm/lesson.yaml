@@ -7,7 +7,7 @@ requires: [configmaps, a-new-coat-of-paint]
 teaches: [helm.install, helm.values, helm.upgrade, helm.rollback]
 curriculum: {CKAD: [application-deployment], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [D2.3, A4.6]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {}
 names:
   # Sessions of the earlier editions have the charts nginx and apache.

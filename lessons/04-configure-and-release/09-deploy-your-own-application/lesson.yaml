@@ -7,7 +7,7 @@ requires: [images-and-dockerfile, configmaps, probes]
 teaches: [application.deploy, image.stand-in]
 curriculum: {CKAD: [application-design-and-build, application-deployment]}
 bullets: [D1.1, D3.2]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files:
     - {path: shop/web/Dockerfile, from: web.Dockerfile}

@@ -7,7 +7,7 @@ requires: [exec-and-debug]
 teaches: [dns.service-names, dns.search-domains, service.headless]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [A5.6, A2.5, D5.2]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [client.yaml]
   run:

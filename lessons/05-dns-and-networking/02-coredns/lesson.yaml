@@ -7,7 +7,7 @@ requires: [service-dns, configmaps]
 teaches: [coredns.corefile, coredns.query-log, coredns.hosts, coredns.repair]
 curriculum: {CKA: [services-and-networking, troubleshooting]}
 bullets: [A5.6, A2.5]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [client.yaml, coredns.yaml]
   until: 'po["client"].status.phase == "Running"'

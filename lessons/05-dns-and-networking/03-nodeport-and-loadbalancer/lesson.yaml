@@ -7,7 +7,7 @@ requires: [logs-and-events]
 teaches: [service.load-balancer, service.source-nat, service.external-traffic-policy, service.metallb]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [A5.3, D5.2]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [service.yaml]
   apply: [web.yaml]

@@ -7,7 +7,7 @@ requires: [nodeport-and-loadbalancer, secrets]
 teaches: [ingress.controller, ingress.class, ingress.rules, ingress.tls]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [D5.3, A5.5]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [shop.yaml]
   run:

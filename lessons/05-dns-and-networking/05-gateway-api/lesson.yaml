@@ -7,7 +7,7 @@ requires: [ingress]
 teaches: [gateway.class, gateway.listeners, gateway.routes, gateway.weights, gateway.reference-grant]
 curriculum: {CKAD: [application-deployment], CKA: [services-and-networking]}
 bullets: [A5.4, D2.1]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [ingress.yaml]
   run:

@@ -7,7 +7,7 @@ requires: [service-dns]
 teaches: [network-policy.enforcement, network-policy.ingress, network-policy.egress, network-policy.selectors]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [D5.1, A5.2, K2.1]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [deny-all.yaml]
   apply: [clients.yaml]

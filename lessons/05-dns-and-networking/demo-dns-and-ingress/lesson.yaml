@@ -4,7 +4,7 @@ kind: demo
 minutes: 12
 topic: networking
 difficulty: intermediate
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [client.yaml]
   run:

@@ -7,7 +7,7 @@ requires: [init-containers-and-sidecars]
 teaches: [volume.host-path, volume.persistent-volume, volume.claim, volume.access-modes]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-design-and-build], CKA: [storage]}
 bullets: [K2.4, D1.4, A1.2, A1.3]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files:
     - notes.yaml

@@ -7,7 +7,7 @@ requires: [persistent-volumes]
 teaches: [storage-class.provisioning, storage-class.default, storage-class.binding-mode, volume.reclaim-policy]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-design-and-build], CKA: [storage]}
 bullets: [K2.4, A1.1, A1.2]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [claim.yaml, notes.yaml]}
 steps:
   - id: install-a-provisioner

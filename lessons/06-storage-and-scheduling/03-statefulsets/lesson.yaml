@@ -7,7 +7,7 @@ requires: [storage-classes, service-dns]
 teaches: [stateful-set.identity, stateful-set.claim-template, stateful-set.order]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
 bullets: [D1.2, D1.4, A3.4]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [cassandra.yaml]
   run:

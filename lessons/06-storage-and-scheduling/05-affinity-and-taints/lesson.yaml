@@ -11,6 +11,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup: {apply: [db.yaml], until: 'size(pods) == 1'}
 pane: nodes
 steps:

@@ -7,7 +7,7 @@ requires: [requests-and-limits]
 teaches: [metrics.top, autoscaler.cpu, autoscaler.behavior]
 curriculum: {KCNA: [cloud-native-architecture], CKAD: [application-observability-and-maintenance], CKA: [workloads-and-scheduling, troubleshooting]}
 bullets: [K4.1, D3.3, A2.3, A3.3]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [web.yaml]
   run:

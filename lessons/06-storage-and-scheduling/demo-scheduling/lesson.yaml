@@ -4,7 +4,7 @@ kind: demo
 minutes: 12
 topic: scheduling
 difficulty: intermediate
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [reports.yaml, shop.yaml, search.yaml, cache.yaml, batch.yaml]}
 names:
   first: 'po["reports"].spec.nodeName'

@@ -4,7 +4,7 @@ kind: demo
 minutes: 10
 topic: storage
 difficulty: beginner
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [with-claim.yaml]
   apply: [notes.yaml]

@@ -4,7 +4,7 @@ kind: demo
 minutes: 10
 topic: cluster
 difficulty: advanced
-world: {name: fleet-600, seed: 1, version: 1.37}
+world: {name: fleet-600, seed: 1, version: 1.37, random: by-purpose}
 # Hollow nodes answer no request. So visitors get a site on the two real workers, one in each zone.
 setup:
   apply: [shop.yaml, web.yaml]

@@ -7,7 +7,7 @@ bullets: [D4.2, K2.2]
 requires: [one-node-cluster, secrets]
 teaches: [authentication, client-certificate, certificate-signing-request]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-environment-configuration-and-security]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [csr.yaml]
   run:

@@ -7,7 +7,7 @@ bullets: [A4.1, D4.2, D4.7]
 requires: [certificates-and-users]
 teaches: [rbac.role, rbac.cluster-role, service-account]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run: ['kubectl create secret generic db --from-literal=password=blue-whale-42']
   until: 'size(secrets) == 1'

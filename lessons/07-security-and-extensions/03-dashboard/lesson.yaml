@@ -7,7 +7,7 @@ bullets: [D4.7]
 requires: [rbac]
 teaches: [dashboard, service-account.token]
 curriculum: {CKAD: [application-environment-configuration-and-security]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run: ['kubectl create deployment web --image=nginx:1.30']
   until: 'deploy["web"].status.readyReplicas == 1'

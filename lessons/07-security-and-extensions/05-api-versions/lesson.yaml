@@ -7,7 +7,7 @@ bullets: [D3.1, K1.2]
 requires: [ingress, jobs-and-daemonsets, autoscaling]
 teaches: [api-group, api-version, api-deprecation]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-observability-and-maintenance]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 1'}
 names:
   slice: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "web")'

@@ -11,6 +11,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup: {files: [site-crd.yaml, blog.yaml, operator.yaml]}
 names:
   backupCrd: 'customresourcedefinitions.filter(d, d.metadata.name == "backups.example.com")'

@@ -4,7 +4,7 @@ kind: demo
 minutes: 10
 topic: security
 difficulty: intermediate
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [csr.yaml]
   run:

@@ -11,6 +11,7 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   apply: [shop.yaml]
   until: 'allLimitranges.exists(l, l.metadata.namespace == "shop") && allServiceaccounts.exists(a, a.metadata.namespace == "shop")'

@@ -7,7 +7,7 @@ requires: [api-request, affinity-and-taints]
 teaches: [scheduling.queue, scheduling.filtering, scheduling.scoring, scheduling.binding, scheduling.preemption]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
 bullets: [K1.3, A3.5]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [busy.yaml]
   files: [web.yaml]

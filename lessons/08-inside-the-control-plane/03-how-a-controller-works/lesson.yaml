@@ -6,7 +6,7 @@ difficulty: intermediate
 requires: [how-the-scheduler-decides, borg-and-kubernetes]
 teaches: [controller.work-queue, controller.reconcile, controller.level-triggered, controller.back-off]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [troubleshooting]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run: ['kubectl create deployment web --image=nginx:1.30 --replicas=3']
   until: 'deploy["web"].status.readyReplicas == 3'

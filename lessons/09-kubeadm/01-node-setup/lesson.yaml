@@ -11,6 +11,7 @@ world:
   name: bare
   seed: 1
   version: 1.37
+  random: by-purpose
 setup: {}
 names:
   box: 'machines["control-plane"]'

@@ -7,7 +7,7 @@ bullets: [K1.2, K1.3, K2.2, A2.2, A4.3]
 requires: [only-a-computer]
 teaches: [kubeadm.init, static-pod, kubeconfig]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: prepared, seed: 1, version: 1.37}
+world: {name: prepared, seed: 1, version: 1.37, random: by-purpose}
 setup: {}
 names:
   box: 'machines["control-plane"]'

@@ -7,7 +7,7 @@ bullets: [K2.1, A3.5, A4.3, A4.7, A5.1]
 requires: [eleven-steps]
 teaches: [node.ready, network.cni]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration, services-and-networking]}
-world: {name: prepared, seed: 1, version: 1.37}
+world: {name: prepared, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run: ['ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16']
   until: 'allPods.filter(p, p.status.phase == "Running").size() == 5'

@@ -7,7 +7,7 @@ bullets: [K1.2, K2.2, A4.3]
 requires: [not-ready]
 teaches: [kubeadm.join, tls-bootstrap]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: prepared, seed: 1, version: 1.37}
+world: {name: prepared, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16 --token harbor.0123456789abcdef'

@@ -7,7 +7,7 @@ bullets: [K2.3, A2.2, A4.2]
 requires: [eleven-steps]
 teaches: [kubeadm.init-failures]
 curriculum: {CKA: [troubleshooting]}
-world: {name: bare, seed: 1, version: 1.37}
+world: {name: bare, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'ssh control-plane "curl -fsSL https://download.docker.com/linux/ubuntu/gpg | gpg --dearmor -o /etc/apt/keyrings/docker.gpg"'

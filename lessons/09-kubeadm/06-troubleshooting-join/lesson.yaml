@@ -7,7 +7,7 @@ bullets: [K2.3, A2.1, A2.5]
 requires: [the-second-machine]
 teaches: [kubeadm.join-failures]
 curriculum: {CKA: [troubleshooting]}
-world: {name: prepared, seed: 1, version: 1.37}
+world: {name: prepared, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'ssh worker-2 "hostnamectl set-hostname worker-1; modprobe -r br_netfilter; rm /etc/modules-load.d/k8s.conf"'

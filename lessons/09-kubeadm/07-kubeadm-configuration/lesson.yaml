@@ -7,7 +7,7 @@ bullets: [A4.3]
 requires: [the-second-machine, it-will-not-start]
 teaches: [kubeadm.config, kubeadm.image-mirror]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: prepared, seed: 1, version: 1.37}
+world: {name: prepared, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     # The address is that of the simulated registry.k8s.io.

@@ -11,6 +11,7 @@ world:
   name: bare-rocky
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   files: [prepare.sh]
   run: ['ssh control-plane bash -s < prepare.sh']

@@ -7,7 +7,7 @@ bullets: [A2.2, A4.5]
 requires: [eleven-steps]
 teaches: [etcd.election, etcd.quorum]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: ha, seed: 1, version: 1.37}
+world: {name: ha, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'kubectl create service nodeport web --tcp=80 --node-port=30080'

@@ -7,7 +7,7 @@ bullets: [A4.7, A2.1]
 requires: [not-ready, it-will-not-start, storage-classes]
 teaches: [interface.cri, interface.cni, interface.csi]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'

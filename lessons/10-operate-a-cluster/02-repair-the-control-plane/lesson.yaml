@@ -7,7 +7,7 @@ bullets: [K2.3, A2.1, A2.2]
 requires: [it-will-not-start, not-ready, logs-and-events]
 teaches: [control-plane.repair, kubelet.repair]
 curriculum: {CKA: [troubleshooting]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'

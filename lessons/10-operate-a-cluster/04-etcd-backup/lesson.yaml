@@ -7,7 +7,7 @@ bullets: [A4.4]
 requires: [repair-the-control-plane]
 teaches: [etcd.snapshot, etcd.restore]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run:
     - 'kubectl create deployment shop --image=nginx:1.30 && kubectl annotate deployment shop team=sales'

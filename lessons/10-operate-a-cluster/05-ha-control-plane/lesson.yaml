@@ -7,7 +7,7 @@ bullets: [A4.5]
 requires: [two-out-of-three, the-second-machine]
 teaches: [kubeadm.high-availability, etcd.replace-member]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: bare-ha, seed: 1, version: 1.37}
+world: {name: bare-ha, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [prepare.sh]
   run:

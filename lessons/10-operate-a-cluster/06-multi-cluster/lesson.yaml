@@ -11,6 +11,7 @@ world:
   name: federation
   seed: 1
   version: 1.37
+  random: by-purpose
 setup:
   files: [policy.yaml]
 names:

@@ -7,7 +7,7 @@ requires: [probes]
 teaches: [rollout.zero-downtime, pod.pre-stop, pod.grace-period]
 curriculum: {CKAD: [application-deployment], CKA: [workloads-and-scheduling]}
 bullets: [D2.2, A3.1]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [web.yaml]
   # Without a probe, the Pods are ready before they listen.

@@ -7,7 +7,7 @@ requires: [rollout-without-errors]
 teaches: [drain.zero-downtime, pod-disruption-budget.limits]
 curriculum: {CKA: [workloads-and-scheduling]}
 bullets: [A3.4, A4.4]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [web.yaml]
   run:

@@ -7,7 +7,7 @@ requires: [drain-with-a-budget, affinity-and-taints]
 teaches: [node.failure-and-traffic, pod.topology-spread]
 curriculum: {CKA: [workloads-and-scheduling]}
 bullets: [A3.4, A3.5]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [web.yaml]
   run:

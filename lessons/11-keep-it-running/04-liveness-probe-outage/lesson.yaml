@@ -7,7 +7,7 @@ requires: [rollout-without-errors]
 teaches: [probe.cascading-failure, probe.timeout]
 curriculum: {CKAD: [application-observability-and-maintenance], CKA: [troubleshooting]}
 bullets: [D3.2, A3.4]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [cart.yaml, web.yaml]
   run:

@@ -7,7 +7,7 @@ requires: [rollout-without-errors, autoscaling]
 teaches: [capacity.load-test, autoscaler.delay, capacity.headroom]
 curriculum: {CKAD: [application-observability-and-maintenance], CKA: [workloads-and-scheduling]}
 bullets: [D4.4, A3.3]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [web.yaml]
   run:

@@ -7,7 +7,7 @@ requires: [images-and-dockerfile, rollout-without-errors]
 teaches: [application.write, container.pid-1, application.graceful-shutdown]
 curriculum: {CKAD: [application-design-and-build, application-deployment]}
 bullets: [D1.1, D2.2]
-world: {name: desktop, seed: 1, version: 1.37}
+world: {name: desktop, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files:
     - {path: hello/app.js, from: app.js}

@@ -5,7 +5,7 @@ topic: cluster
 difficulty: advanced
 requires: [crds-and-operators, how-a-controller-works]
 teaches: [operator, controller.reconcile, controller.owner-reference]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [controller.mjs, api.mjs, run.sh, role.yaml, controller.yaml, site-crd.yaml, sites.yaml]
   run:

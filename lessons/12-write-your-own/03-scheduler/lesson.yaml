@@ -5,7 +5,7 @@ topic: scheduling
 difficulty: advanced
 requires: [own-controller, how-the-scheduler-decides]
 teaches: [scheduling.scheduler-name, scheduling.binding, scheduling.filtering, scheduling.scoring]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [scheduler.mjs, api.mjs, run.sh, role.yaml, scheduler.yaml, web.yaml]
   run:

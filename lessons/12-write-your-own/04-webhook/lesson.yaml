@@ -7,7 +7,7 @@ requires: [own-application, api-request]
 teaches: [admission.webhook, admission.failure-policy]
 curriculum: {CKAD: [application-environment-configuration-and-security]}
 bullets: [D4.2]
-world: {name: desktop, seed: 1, version: 1.37}
+world: {name: desktop, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files:
     - {path: policy/server.js, from: server.js}

@@ -5,7 +5,7 @@ topic: security
 difficulty: advanced
 requires: [rbac, etcd-backup]
 teaches: [secret.encryption-at-rest, secret.key-rotation]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 chart: folded
 setup:
   files:

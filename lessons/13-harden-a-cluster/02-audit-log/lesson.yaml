@@ -5,7 +5,7 @@ topic: security
 difficulty: advanced
 requires: [encrypt-secrets]
 teaches: [audit.log, audit.policy]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 chart: folded
 narration: own
 setup:

@@ -7,7 +7,7 @@ requires: [security-contexts, exec-and-debug, images-and-dockerfile]
 teaches: [admission.policy, image.trusted-registries]
 curriculum: {CKAD: [application-environment-configuration-and-security]}
 bullets: [D4.2]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 chart: folded
 setup:
   apply: [web.yaml]

@@ -7,7 +7,7 @@ requires: [rbac, exec-and-debug, probes]
 teaches: [service-account.least-privilege, service-account.automount]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [A4.1, D4.7]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 chart: folded
 setup:
   files: [web.yaml, menu.yaml, read-secret.sh]

@@ -7,7 +7,7 @@ requires: [security-contexts, containers-and-vms]
 teaches: [security-context.read-only-root, apparmor]
 curriculum: {CKAD: [application-environment-configuration-and-security]}
 bullets: [D4.8]
-world: {name: three-nodes, seed: 1, version: 1.37}
+world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 chart: folded
 setup:
   apply: [web.yaml]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: kustomize
 bullets: [A4.6, D2.4]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   ns: [billing, staging, sales, support]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: rbac
 bullets: [A4.1, D4.2]
 version: 1.37
+random: by-purpose
 vary:
   user: [jane, omar, mei]
   ns: [billing, staging, sales, support]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: images-and-dockerfile
 bullets: [D1.1]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   tag: [v2, v3, v4]

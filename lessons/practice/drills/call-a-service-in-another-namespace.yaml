@@ -2,6 +2,7 @@ minutes: 2
 lesson: service-dns
 bullets: [A5.6, A5.1, D5.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   ns: [billing, staging, sales, support]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: crds-and-operators
 bullets: [A4.8, D4.1]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   n: {from: 2, to: 5}

@@ -1,6 +1,7 @@
 minutes: 1
 lesson: a-pod-drifts-away
 version: 1.37
+random: by-purpose
 vary:
   pod: [shop, blog, wiki, forum]
   env: [prod, staging, debug]

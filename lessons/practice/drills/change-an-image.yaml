@@ -2,6 +2,7 @@ minutes: 1
 lesson: one-too-many
 bullets: [A3.1, D2.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   container: [server, page, main]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: storage-classes
 bullets: [A1.1]
 version: 1.37
+random: by-purpose
 vary:
   old: [standard, slow]
   new: [fast, ssd, premium]

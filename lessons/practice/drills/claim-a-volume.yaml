@@ -2,6 +2,7 @@ minutes: 2
 lesson: persistent-volumes
 bullets: [A1.3, A1.2, D1.4]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   size: {from: 1, to: 5}

@@ -2,6 +2,7 @@ minutes: 2
 lesson: jobs-and-daemonsets
 bullets: [D1.2]
 version: 1.37
+random: by-purpose
 vary:
   name: [report, backup, cleanup]
   hour: {from: 1, to: 5}

@@ -2,6 +2,7 @@ minutes: 1
 lesson: the-second-machine
 bullets: [A4.3]
 version: 1.37
+random: by-purpose
 vary:
   name: [join, add-node, new-worker]
 host: control-plane

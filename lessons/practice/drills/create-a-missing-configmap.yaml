@@ -2,6 +2,7 @@ minutes: 2
 lesson: configmaps
 bullets: [A3.2, D4.5]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   key: [theme, color, style]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: autoscaling
 bullets: [A3.3]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   max: {from: 4, to: 8}

@@ -2,6 +2,7 @@ minutes: 2
 lesson: gateway-api
 bullets: [A5.4]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   gateway: [edge, public]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: ingress
 bullets: [A5.5, D5.3]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   port: [8000, 8080, 9000]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: secrets
 bullets: [A3.2, D4.6]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   word: [maple, river, cloud]

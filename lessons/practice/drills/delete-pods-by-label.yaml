@@ -1,6 +1,7 @@
 minutes: 1
 lesson: a-pod-drifts-away
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   env: [test, staging, dev]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: network-policies
 bullets: [A5.2, D5.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [billing, staging, sales, support]
   name: [deny-all, default-deny, isolate]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: cut-off
 bullets: [A4.4]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   node: [worker-1, worker-2]

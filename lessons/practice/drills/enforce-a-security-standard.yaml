@@ -2,6 +2,7 @@ minutes: 1
 lesson: security-contexts
 bullets: [A3.5, D4.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [billing, staging, sales, support]
   level: [baseline, restricted]

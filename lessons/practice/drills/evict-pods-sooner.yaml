@@ -2,6 +2,7 @@ minutes: 2
 lesson: pull-the-plug
 bullets: [A3.4]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   seconds: [20, 30, 45, 60]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: nobody-lives-here
 bullets: [A5.3, D5.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   port: [8000, 8080, 9000]

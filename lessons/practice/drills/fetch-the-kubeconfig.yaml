@@ -2,6 +2,7 @@ minutes: 1
 lesson: not-ready
 bullets: [A4.3]
 version: 1.37
+random: by-purpose
 vary:
   name: [lab, demo, staging, training]
 title:

@@ -2,6 +2,7 @@ minutes: 1
 lesson: api-versions
 bullets: [D3.1]
 version: 1.37
+random: by-purpose
 vary:
   api: [{kind: CronJob, group: batch}, {kind: NetworkPolicy, group: networking.k8s.io}, {kind: PodDisruptionBudget, group: policy}, {kind: Lease, group: coordination.k8s.io}]
   file: [api, version]

@@ -4,6 +4,7 @@ bullets: [A4.5]
 world: ha
 host: control-plane-1
 version: 1.37
+random: by-purpose
 vary:
   node: [control-plane-2, control-plane-3]
   file: [member, id]

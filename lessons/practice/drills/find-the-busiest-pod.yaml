@@ -2,6 +2,7 @@ minutes: 1
 lesson: autoscaling
 bullets: [A2.3, D3.3]
 version: 1.37
+random: by-purpose
 vary:
   pod: [{busy: shop, calm: wiki}, {busy: wiki, calm: blog}, {busy: blog, calm: forum}]
 apply:

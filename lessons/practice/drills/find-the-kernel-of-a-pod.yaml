@@ -1,6 +1,7 @@
 minutes: 1
 lesson: containers-and-vms
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   file: [kernel, release, version]

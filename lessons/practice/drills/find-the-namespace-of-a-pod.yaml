@@ -1,6 +1,7 @@
 minutes: 1
 lesson: namespaces
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   ns: [billing, staging, sales, support]

@@ -1,6 +1,7 @@
 minutes: 1
 lesson: your-first-pod
 version: 1.37
+random: by-purpose
 vary:
   pod: [shop, blog, wiki, forum]
   node: [{own: worker-1, other: worker-2}, {own: worker-2, other: worker-1}]

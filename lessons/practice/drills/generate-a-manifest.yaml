@@ -2,6 +2,7 @@ minutes: 2
 lesson: one-too-many
 bullets: [D1.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   n: {from: 2, to: 5}

@@ -2,6 +2,7 @@ minutes: 2
 lesson: nodeport-and-loadbalancer
 bullets: [A5.3, D5.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   port: {from: 30010, to: 30090}

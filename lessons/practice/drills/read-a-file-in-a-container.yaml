@@ -2,6 +2,7 @@ minutes: 1
 lesson: exec-and-debug
 bullets: [D3.5]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   file: [build, release, host]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: it-will-not-start
 bullets: [A2.4, A2.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   node: [worker-1, worker-2]

@@ -1,6 +1,7 @@
 minutes: 1
 lesson: your-first-pod
 version: 1.37
+random: by-purpose
 vary:
   pod: [shop, blog, wiki, forum]
   port: {from: 7100, to: 7900}

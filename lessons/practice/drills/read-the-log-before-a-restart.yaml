@@ -2,6 +2,7 @@ minutes: 1
 lesson: logs-and-events
 bullets: [A2.4, D3.4]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   code: {from: 410, to: 490}

@@ -2,6 +2,7 @@ minutes: 2
 lesson: init-containers-and-sidecars
 bullets: [D1.3, D3.4]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   init: [prepare, setup, check]

@@ -1,6 +1,7 @@
 minutes: 1
 lesson: certificates-and-users
 version: 1.37
+random: by-purpose
 vary:
   user: [jane, omar, mei, ravi]
   days: [30, 90, 180, 400]

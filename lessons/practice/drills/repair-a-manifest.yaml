@@ -1,6 +1,7 @@
 minutes: 2
 lesson: your-first-manifest
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   typo: [imgae, images, Image]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: probes
 bullets: [A3.4, D3.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   port: [8080, 8000, 3000]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: nobody-lives-here
 bullets: [A2.5, D5.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   fault: [{label: site, port: '80'}, {label: web, port: '8080'}]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: repair-the-control-plane
 bullets: [A2.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   typo: [schedular, sheduler, scheduler-old]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: certificates-and-users
 bullets: [D4.2]
 version: 1.37
+random: by-purpose
 vary:
   user: [jane, omar, mei]
   group: [developers, testers, auditors]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: a-new-coat-of-paint
 bullets: [A3.1, D2.2]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   tag: ['1.26', '1.30', '1.31']

@@ -2,6 +2,7 @@ minutes: 1
 lesson: helm
 bullets: [A4.6, D2.3]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   message: [Welcome, Hello, Open]

@@ -1,6 +1,7 @@
 minutes: 2
 lesson: eleven-steps
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   image: [nginx:1.30, nginx:1.31, httpd:2.4]

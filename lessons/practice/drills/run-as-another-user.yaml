@@ -2,6 +2,7 @@ minutes: 2
 lesson: security-contexts
 bullets: [D4.8]
 version: 1.37
+random: by-purpose
 vary:
   app: [mailer, indexer, reporter]
   user: [1000, 2000, 10001]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: etcd-backup
 bullets: [A4.4]
 version: 1.37
+random: by-purpose
 vary:
   name: [nightly, weekly, manual]
   n: {from: 1, to: 9}

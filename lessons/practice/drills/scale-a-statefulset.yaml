@@ -1,6 +1,7 @@
 minutes: 1
 lesson: statefulsets
 version: 1.37
+random: by-purpose
 vary:
   name: [cache, queue, store]
   last: [{ordinal: 1, replicas: 2}, {ordinal: 2, replicas: 3}]

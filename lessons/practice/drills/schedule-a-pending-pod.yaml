@@ -2,6 +2,7 @@ minutes: 2
 lesson: how-the-scheduler-decides
 bullets: [A3.5]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   label: [{key: disk, value: ssd}, {key: zone, value: east}, {key: tier, value: fast}]

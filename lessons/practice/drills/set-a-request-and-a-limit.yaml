@@ -2,6 +2,7 @@ minutes: 1
 lesson: requests-and-limits
 bullets: [A3.5, D4.4, D4.3]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   cpu: [50, 100, 150, 200]

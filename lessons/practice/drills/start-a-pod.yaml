@@ -1,6 +1,7 @@
 minutes: 1
 lesson: what-is-kubernetes
 version: 1.37
+random: by-purpose
 vary:
   pod: [shop, blog, wiki, forum]
   image: [nginx, redis, httpd]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: repair-the-control-plane
 bullets: [A2.1]
 version: 1.37
+random: by-purpose
 vary:
   node: [worker-1, worker-2]
 run:

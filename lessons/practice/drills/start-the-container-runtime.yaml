@@ -2,6 +2,7 @@ minutes: 1
 lesson: cri-cni-csi
 bullets: [A4.7, A2.1]
 version: 1.37
+random: by-purpose
 vary:
   node: [worker-1, worker-2]
 run:

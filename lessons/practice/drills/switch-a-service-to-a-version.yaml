@@ -2,6 +2,7 @@ minutes: 1
 lesson: canary-and-blue-green
 bullets: [D2.1]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   version: [{old: blue, new: green}, {old: green, new: blue}, {old: v1, new: v2}]

@@ -1,6 +1,7 @@
 minutes: 1
 lesson: one-node-cluster
 version: 1.37
+random: by-purpose
 vary:
   context: [staging, testing, demo]
   user: [admin, ops]

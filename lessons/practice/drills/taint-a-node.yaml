@@ -2,6 +2,7 @@ minutes: 1
 lesson: affinity-and-taints
 bullets: [A3.5]
 version: 1.37
+random: by-purpose
 vary:
   node: [worker-1, worker-2]
   team: [finance, search, data]

@@ -2,6 +2,7 @@ minutes: 2
 lesson: only-a-computer
 bullets: [A4.2]
 version: 1.37
+random: by-purpose
 host: __node__
 vary:
   node: [worker-1, worker-2]

@@ -2,6 +2,7 @@ minutes: 1
 lesson: rbac
 bullets: [D4.7]
 version: 1.37
+random: by-purpose
 vary:
   app: [shop, blog, wiki, forum]
   account: [reader, reporter, runner]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: statefulsets
 bullets: [A1.1, A1.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [queues, metrics, ledgers]
   name: [broker, shard, spool]

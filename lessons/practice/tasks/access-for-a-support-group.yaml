@@ -2,6 +2,7 @@ minutes: 7
 lesson: rbac
 bullets: [A4.1, D4.2]
 version: 1.37
+random: by-purpose
 vary:
   group: [support, helpdesk, on-call]
   user: [mei, omar, ines]

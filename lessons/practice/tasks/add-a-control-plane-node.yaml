@@ -9,6 +9,7 @@ docs:
     zh: 利用 kubeadm 创建高可用集群
   - { url: 'https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-token/', en: kubeadm token, zh: kubeadm token }
 version: 1.37
+random: by-purpose
 vary:
   node: [{ name: control-plane-2, ip: 192.168.56.20 }, { name: control-plane-3, ip: 192.168.56.30 }]
   zone: [hall-b, hall-c, annex]

@@ -2,6 +2,7 @@ minutes: 8
 lesson: crds-and-operators
 bullets: [D4.1]
 version: 1.37
+random: by-purpose
 vary:
   group: [insights.example.com, office.example.com]
   usual: [pdf, html]

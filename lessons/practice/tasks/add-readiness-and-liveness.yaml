@@ -2,6 +2,7 @@ minutes: 5
 lesson: probes
 bullets: [D3.2, A3.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [games, arcade, league]
   app: [lobby, scores, matches]

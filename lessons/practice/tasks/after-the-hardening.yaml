@@ -2,6 +2,7 @@ minutes: 8
 lesson: repair-the-control-plane
 bullets: [A2.2, A2.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [tickets, booking, parcels]
   app: [search, tracker, pricing]

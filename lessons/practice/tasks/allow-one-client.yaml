@@ -2,6 +2,7 @@ minutes: 8
 lesson: network-policies
 bullets: [A5.2, A5.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [billing, orders, payroll, catalog]
   app: [ledger, stock, quotes]

@@ -2,6 +2,7 @@ minutes: 7
 lesson: rbac
 bullets: [D4.2, D4.7]
 version: 1.37
+random: by-purpose
 vary:
   ns: [dispatch, freight, customs]
   app: [syncer, watcher, notifier]

@@ -2,6 +2,7 @@ minutes: 8
 lesson: autoscaling
 bullets: [A3.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [imaging, printing, mapping]
   app: [resizer, renderer, converter]

@@ -2,6 +2,7 @@ minutes: 9
 lesson: storage-classes
 bullets: [D1.4, D1.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [handbook, support, training]
   app: [wiki, notes, journal]

@@ -3,6 +3,7 @@ lesson: repair-the-control-plane
 bullets: [A2.1]
 host: __node__
 version: 1.37
+random: by-purpose
 vary:
   node: [worker-1, worker-2]
   path: [pki/kubelet-ca.crt, ca.crt, pki/ca.pem]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: images-and-dockerfile
 bullets: [D1.1]
 version: 1.37
+random: by-purpose
 vary:
   app: [exporter, reporter, archiver]
   tag: ['2.1', '3.4', '1.8']

@@ -2,6 +2,7 @@ minutes: 7
 lesson: canary-and-blue-green
 bullets: [D2.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [travel, booking, tickets]
   app: [search, offers, planner]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: storage-classes
 bullets: [A1.1, A1.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [wiki, registry, tracking]
   class: [durable, local-keep, retained]

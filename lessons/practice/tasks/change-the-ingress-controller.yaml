@@ -2,6 +2,7 @@ minutes: 7
 lesson: ingress
 bullets: [A5.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [{ a: press, b: radio }, { a: sports, b: culture }, { a: campus, b: alumni }]
   class: [public, edge, external]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: rbac
 bullets: [D4.7, D4.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [platform, tooling, discovery]
   app: [indexer, surveyor, mapper]

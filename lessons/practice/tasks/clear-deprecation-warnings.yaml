@@ -2,6 +2,7 @@ minutes: 8
 lesson: api-versions
 bullets: [D3.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [treasury, exchange, payroll]
   backend: [rates, ledger, quotes]

@@ -2,6 +2,7 @@ minutes: 4
 lesson: logs-and-events
 bullets: [A2.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [shipping, returns, booking]
   pod: [dispatch, tracker, planner]

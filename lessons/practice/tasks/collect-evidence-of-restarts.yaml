@@ -2,6 +2,7 @@ minutes: 5
 lesson: logs-and-events
 bullets: [D3.4, D3.5, D3.3, A2.4]
 version: 1.37
+random: by-purpose
 vary:
   ns:
     - { failing: north, second: south, third: west }

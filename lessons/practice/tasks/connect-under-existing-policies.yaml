@@ -2,6 +2,7 @@ minutes: 7
 lesson: network-policies
 bullets: [D5.1, A5.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [clinic, pharmacy, imaging]
   app: [scheduler, intake, referrals]

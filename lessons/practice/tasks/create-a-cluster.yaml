@@ -8,6 +8,7 @@ docs:
     zh: 使用 kubeadm 创建集群
   - { url: 'https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/', en: kubeadm init, zh: kubeadm init }
 version: 1.37
+random: by-purpose
 vary:
   pods: [10.32.0.0/16, 10.48.0.0/16, 172.20.0.0/16]
   services: [10.112.0.0/16, 10.128.0.0/20, 172.24.0.0/16]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [press, studio, gazette]
   app: [wiki, drafts, assets]

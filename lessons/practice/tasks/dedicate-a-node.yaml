@@ -2,6 +2,7 @@ minutes: 7
 lesson: affinity-and-taints
 bullets: [A3.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [forecast, genomics, training]
   app: [solver, cruncher, sampler]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: exec-and-debug
 bullets: [D3.5, D3.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [telemetry, metering, tracking]
   pod: [collector, receiver, intake]

@@ -2,6 +2,7 @@ minutes: 5
 lesson: nodeport-and-loadbalancer
 bullets: [D5.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [weather, climate, marine]
   app: [forecast, tides, radar]

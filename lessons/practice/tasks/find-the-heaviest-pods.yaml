@@ -2,6 +2,7 @@ minutes: 4
 lesson: autoscaling
 bullets: [A2.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [analytics, media, research]
   tier: [batch, backend, pipeline]

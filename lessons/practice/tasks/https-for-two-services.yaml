@@ -2,6 +2,7 @@ minutes: 7
 lesson: ingress
 bullets: [A5.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [library, museum, cinema]
   site: [tickets, members, events]

@@ -1,6 +1,7 @@
 minutes: 5
 lesson: helm
 version: 1.37
+random: by-purpose
 bullets: [A4.6]
 vary:
   ns: [intranet, docs, status]

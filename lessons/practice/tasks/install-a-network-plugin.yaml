@@ -7,6 +7,7 @@ docs:
     en: Installing a Pod network add-on
     zh: 安装 Pod 网络附加组件
 version: 1.37
+random: by-purpose
 vary:
   pods: [10.40.0.0/16, 10.200.0.0/18, 172.22.0.0/16, 172.28.0.0/20]
   ns: [checks, smoke-test, acceptance]

@@ -5,6 +5,7 @@ docs:
   - { url: 'https://kubernetes.io/docs/concepts/extend-kubernetes/operator/', en: Operator pattern, zh: Operator 模式 }
   - { url: 'https://kubernetes.io/docs/reference/kubectl/generated/kubectl_explain/', en: kubectl explain, zh: kubectl explain }
 version: 1.37
+random: by-purpose
 vary:
   ns: [retail, outlet, market]
   name: [shop, store, catalog]

@@ -2,6 +2,7 @@ minutes: 7
 lesson: images-and-dockerfile
 bullets: [D1.1]
 version: 1.37
+random: by-purpose
 vary:
   app: [planner, invoicer, scanner]
   edition: [team, campus, premium]

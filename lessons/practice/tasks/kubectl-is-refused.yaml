@@ -2,6 +2,7 @@ minutes: 7
 lesson: repair-the-control-plane
 bullets: [A2.2, A2.4]
 version: 1.37
+random: by-purpose
 vary:
   flag:
     - { right: authorization-mode, typo: authorisation-mode, value: 'Node,RBAC' }

@@ -2,6 +2,7 @@ minutes: 7
 lesson: security-contexts
 bullets: [D4.8, D1.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [telemetry, sensors, metering]
   app: [collector, sampler, recorder]

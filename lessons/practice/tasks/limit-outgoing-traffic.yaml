@@ -2,6 +2,7 @@ minutes: 7
 lesson: network-policies
 bullets: [A5.2, A5.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [imports, uploads, partners]
   app: [converter, parser, fetcher]

@@ -2,6 +2,7 @@ minutes: 5
 lesson: jobs-and-daemonsets
 bullets: [A3.4, A3.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [logging, telemetry, inventory]
   name: [log-reader, collector, shipper]

@@ -1,6 +1,7 @@
 minutes: 8
 lesson: helm
 version: 1.37
+random: by-purpose
 bullets: [D2.3]
 vary:
   ns: [docs, wiki, support]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: kustomize
 bullets: [A4.6, A2.3]
 version: 1.37
+random: by-purpose
 vary:
   env: [lab, staging, training]
   team: [platform, sre, infra]

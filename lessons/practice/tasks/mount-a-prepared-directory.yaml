@@ -2,6 +2,7 @@ minutes: 7
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [legal, finance, design]
   name: [scans, drafts, exports]

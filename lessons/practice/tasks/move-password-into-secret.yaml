@@ -2,6 +2,7 @@ minutes: 6
 lesson: secrets
 bullets: [D4.6]
 version: 1.37
+random: by-purpose
 vary:
   ns: [accounts, lending, savings]
   app: [statements, invoices, transfers]

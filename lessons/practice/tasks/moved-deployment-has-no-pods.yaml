@@ -2,6 +2,7 @@ minutes: 8
 lesson: security-contexts
 bullets: [D4.8, D4.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [payments, treasury, claims]
   app: [receipts, statements, invoices]

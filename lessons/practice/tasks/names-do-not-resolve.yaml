@@ -2,6 +2,7 @@ minutes: 7
 lesson: coredns
 bullets: [A2.5, A5.6, A4.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [media, survey, travel]
   app: [gallery, forms, routes]

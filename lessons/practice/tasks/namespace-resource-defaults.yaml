@@ -2,6 +2,7 @@ minutes: 7
 lesson: requests-and-limits
 bullets: [D4.4, D4.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [analytics, research, forecast]
   cpu: [50m, 100m, 150m]

@@ -2,6 +2,7 @@ minutes: 7
 lesson: rbac
 bullets: [A4.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [delivery, staging, release]
   sa: [deployer, promoter, rollout-bot]

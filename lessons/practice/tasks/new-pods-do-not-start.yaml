@@ -2,6 +2,7 @@ minutes: 6
 lesson: repair-the-control-plane
 bullets: [A2.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [reports, invoices, tickets]
   app: [exporter, indexer, renderer]

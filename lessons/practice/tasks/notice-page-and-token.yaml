@@ -2,6 +2,7 @@ minutes: 5
 lesson: configmaps
 bullets: [A3.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [campus, clinic, council]
   app: [intranet, helpdesk, bulletin]

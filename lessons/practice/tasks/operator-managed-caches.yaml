@@ -2,6 +2,7 @@ minutes: 6
 lesson: crds-and-operators
 bullets: [D4.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [storefront, booking, loyalty]
   cache: [carts, prices, tokens]

@@ -2,6 +2,7 @@ minutes: 8
 lesson: kustomize
 bullets: [D2.4]
 version: 1.37
+random: by-purpose
 vary:
   env: [staging, preview, qa]
   replicas: { from: 2, to: 4 }

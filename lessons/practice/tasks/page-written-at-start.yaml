@@ -2,6 +2,7 @@ minutes: 6
 lesson: init-containers-and-sidecars
 bullets: [D1.3, D1.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [campaigns, outreach, newsroom]
   app: [landing, teaser, signup]

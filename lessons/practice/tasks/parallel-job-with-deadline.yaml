@@ -2,6 +2,7 @@ minutes: 6
 lesson: jobs-and-daemonsets
 bullets: [D1.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [media, archive, studio]
   job: [thumbnails, transcode, checksums]

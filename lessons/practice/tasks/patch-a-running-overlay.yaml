@@ -2,6 +2,7 @@ minutes: 10
 lesson: kustomize
 bullets: [D2.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [travel, rentals, ferries]
   team: [checkout, growth, partners]

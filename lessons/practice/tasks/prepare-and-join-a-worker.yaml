@@ -2,6 +2,7 @@ minutes: 8
 lesson: the-second-machine
 bullets: [A4.2, A4.3]
 version: 1.37
+random: by-purpose
 vary:
   node: [worker-1, worker-2]
   pool: [batch, general, edge]

@@ -3,6 +3,7 @@ lesson: only-a-computer
 bullets: [A4.2, A4.7]
 world: bare
 version: 1.37
+random: by-purpose
 vary:
   node: [worker-1, worker-2]
   release: [1.37.1, 1.37.2, 1.37.3]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: how-the-scheduler-decides
 bullets: [A3.5, A3.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [render, forecast, genome]
   app: [solver, encoder, planner]

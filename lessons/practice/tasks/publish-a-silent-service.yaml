@@ -2,6 +2,7 @@ minutes: 6
 lesson: nodeport-and-loadbalancer
 bullets: [D5.2, A2.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [weather, traffic, tides]
   app: [radar, sensors, maps]

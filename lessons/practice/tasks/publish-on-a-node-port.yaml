@@ -2,6 +2,7 @@ minutes: 6
 lesson: nodeport-and-loadbalancer
 bullets: [A5.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [support, partners, library]
   app: [helpdesk, directory, calendar]

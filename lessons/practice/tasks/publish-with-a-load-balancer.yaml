@@ -9,6 +9,7 @@ docs:
     en: Services of type LoadBalancer
     zh: LoadBalancer 类型的 Service
 version: 1.37
+random: by-purpose
 vary:
   ns: [tickets, travel, library]
   app: [portal, kiosk, finder]

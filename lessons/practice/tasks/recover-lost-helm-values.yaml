@@ -2,6 +2,7 @@ minutes: 7
 lesson: helm
 bullets: [D2.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [library, campus, clinic]
   app: [notices, lobby, kiosk]

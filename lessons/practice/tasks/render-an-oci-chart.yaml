@@ -1,6 +1,7 @@
 minutes: 6
 lesson: helm
 version: 1.37
+random: by-purpose
 bullets: [A4.6]
 docs:
   - { url: 'https://helm.sh/docs/helm/helm_template/', en: helm template, zh: helm template }

@@ -2,6 +2,7 @@ minutes: 7
 lesson: configmaps
 bullets: [D4.5, A3.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [parcels, freight, courier]
   app: [tracker, dispatch, pickup]

@@ -2,6 +2,7 @@ minutes: 5
 lesson: probes
 bullets: [D3.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [routing, pricing, scoring]
   app: [engine, solver, ranker]

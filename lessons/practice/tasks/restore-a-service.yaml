@@ -2,6 +2,7 @@ minutes: 7
 lesson: nobody-lives-here
 bullets: [A2.5, A5.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [travel, rentals, events]
   app: [pricing, ratings, offers]

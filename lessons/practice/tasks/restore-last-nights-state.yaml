@@ -2,6 +2,7 @@ minutes: 8
 lesson: etcd-backup
 bullets: [A4.4, A4.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [finance, treasury, customs]
   map: [rates, tariffs, limits]

@@ -4,6 +4,7 @@ bullets: [A4.5, A4.4]
 world: ha
 host: control-plane-1
 version: 1.37
+random: by-purpose
 vary:
   node: [{ old: control-plane-2, kept: control-plane-3 }, { old: control-plane-3, kept: control-plane-2 }]
   ns: [platform, tooling, ops]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [A3.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [newsroom, forum, gallery]
   app: [feed, editor, viewer]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [D2.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [payments, wallet, refunds]
   app: [gateway, terminal, receipts]

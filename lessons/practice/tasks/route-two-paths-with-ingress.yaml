@@ -2,6 +2,7 @@ minutes: 6
 lesson: ingress
 bullets: [D5.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [library, museum, archive]
   app: [books, loans, members]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: autoscaling
 bullets: [A3.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [streaming, lookup, messaging]
   app: [resolver, gateway, broker]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: secrets
 bullets: [D4.6]
 version: 1.37
+random: by-purpose
 vary:
   ns: [partners, vendors, resellers]
   password: [Tq7-marble-41, Vx2-harbor-86, Lm9-copper-53]

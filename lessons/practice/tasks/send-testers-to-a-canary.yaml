@@ -2,6 +2,7 @@ minutes: 7
 lesson: gateway-api
 bullets: [A5.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [travel, rental, ferry]
   app: [trips, offers, seats]

@@ -2,6 +2,7 @@ minutes: 7
 lesson: requests-and-limits
 bullets: [D4.3, D4.4, A3.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [studio, render, media]
   app: [thumbnails, encoder, resizer]

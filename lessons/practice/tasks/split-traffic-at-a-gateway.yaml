@@ -2,6 +2,7 @@ minutes: 8
 lesson: gateway-api
 bullets: [A5.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [retail, market, outlet]
   app: [cart, wishlist, basket]

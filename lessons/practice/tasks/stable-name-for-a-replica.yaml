@@ -2,6 +2,7 @@ minutes: 7
 lesson: coredns
 bullets: [A5.6, A5.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [records, archive, registry]
   set: [store, journal, index]

@@ -2,6 +2,7 @@ minutes: 7
 lesson: init-containers-and-sidecars
 bullets: [D1.3, D1.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [shipping, freight, parcels]
   app: [dispatcher, tracker, router]

@@ -2,6 +2,7 @@ minutes: 11
 lesson: gateway-api
 bullets: [A5.4]
 version: 1.37
+random: by-purpose
 vary:
   ns: [clinic, school, hotel]
   app: [booking, portal, reception]

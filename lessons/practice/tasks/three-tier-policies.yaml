@@ -2,6 +2,7 @@ minutes: 9
 lesson: network-policies
 bullets: [D5.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [pharmacy, clinic, insurance]
   edge: [edge, entry, perimeter]

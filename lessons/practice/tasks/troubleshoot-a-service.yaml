@@ -2,6 +2,7 @@ minutes: 6
 points: 6
 bullets: [A2.5, D5.2]
 version: 1.37
+random: by-purpose
 wait: 30s
 causes:
   - challenges/an-empty-house

@@ -2,6 +2,7 @@ minutes: 6
 points: 6
 bullets: [D3.5]
 version: 1.37
+random: by-purpose
 wait: 30s
 causes:
   - challenges/in-mid-sentence

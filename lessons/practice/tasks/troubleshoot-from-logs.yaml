@@ -2,6 +2,7 @@ minutes: 6
 points: 6
 bullets: [A2.4, D3.4, D3.5]
 version: 1.37
+random: by-purpose
 wait: 30s
 causes:
   - challenges/up-and-down

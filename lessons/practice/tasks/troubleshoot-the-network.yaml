@@ -2,6 +2,7 @@ minutes: 7
 points: 7
 bullets: [A2.5]
 version: 1.37
+random: by-purpose
 wait: 30s
 causes:
   - challenges/what-was-the-name

@@ -2,6 +2,7 @@ minutes: 6
 lesson: requests-and-limits
 bullets: [A2.1, A3.5]
 version: 1.37
+random: by-purpose
 vary:
   ns: [claims, lending, audit]
   api: [intake, scoring, review]

@@ -2,6 +2,7 @@ minutes: 7
 lesson: ingress
 bullets: [D5.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [museum, gallery, theatre]
   site: [visit, events, members]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: api-versions
 bullets: [D3.1]
 version: 1.37
+random: by-purpose
 vary:
   ns: [newsroom, magazine, podcast]
   app: [articles, feeds, comments]

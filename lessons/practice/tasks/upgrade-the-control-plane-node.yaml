@@ -2,6 +2,7 @@ minutes: 10
 lesson: upgrade-a-cluster
 bullets: [A4.4, A4.3]
 version: 1.36.6
+random: by-purpose
 vary:
   file: [plan, upgrade-plan, before-upgrade]
   app: [audit-relay, cert-watcher, log-relay]

@@ -2,6 +2,7 @@ minutes: 5
 lesson: autoscaling
 bullets: [D3.3, A2.3]
 version: 1.37
+random: by-purpose
 vary:
   ns: [compute, modelling, rendering]
   team: [{ ours: amber, other: violet }, { ours: violet, other: amber }]

@@ -2,6 +2,7 @@ minutes: 6
 lesson: crds-and-operators
 bullets: [A4.8]
 version: 1.37
+random: by-purpose
 vary:
   group: [vault.example.com, archive.example.com, safe.example.com]
   ns: [accounts, members, contracts]

@@ -2,6 +2,7 @@ minutes: 7
 lesson: jobs-and-daemonsets
 bullets: [D1.2]
 version: 1.37
+random: by-purpose
 vary:
   ns: [reports, finance, analytics]
   app: [summary, rollup, digest]

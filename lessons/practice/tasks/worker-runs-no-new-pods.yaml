@@ -2,6 +2,7 @@ minutes: 6
 lesson: cri-cni-csi
 bullets: [A2.1, A4.7]
 version: 1.37
+random: by-purpose
 vary:
   node: [worker-1, worker-2]
   ns: [plant, depot, harbor]
