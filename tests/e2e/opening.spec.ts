@@ -208,6 +208,31 @@ test('a refused file returns to the lesson that it overtook', async ({ page }) =
   expect(errors).toEqual([]);
 });
 
+test('an import that a refused file overtakes opens with its notice', async ({ page }) => {
+  const errors = collectErrors(page);
+  const session = JSON.parse(readFileSync('tests/sessions/37c7164/jobs.json', 'utf8'));
+  const refused = JSON.stringify({ ...session, world: 'atlantis' });
+  const lessonId = () => page.evaluate(() => kubarium.world.lessonId);
+  const notice = page.locator('.notice');
+  const release = await holdAssets(page, /director\.worker/);
+  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await expect(inPanel(page, '.task')).toContainText('A busy website');
+  await importFile(page, readFileSync('tests/sessions/cd656bc/your-first-pod.midway.json', 'utf8'));
+  await expect.poll(lessonId).toBe('your-first-pod');
+  await importFile(page, refused);
+  await expect.poll(lessonId).toBeUndefined();
+  release();
+  await expect(notice).toContainText(/no cluster setup called.*saved.json: Session opened/s);
+  await holdClock(page);
+  await atStep(page, 1);
+
+  // The lesson that is open by now keeps its step.
+  await importFile(page, refused);
+  await expect(notice).toHaveText(/no cluster setup called(?!.*Session opened)/s);
+  await atStep(page, 1);
+  expect(errors).toEqual([]);
+});
+
 test('a linked lesson keeps its text in place, and is not shown from its start to a returning learner', async ({
   page,
 }) => {

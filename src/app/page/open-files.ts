@@ -1,6 +1,7 @@
 /** Opens files that the user imports or drops on the page. */
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
 import { readFileText } from '../session/read-file.ts';
+import { lifecycle } from '../state/lifecycle.svelte.ts';
 import { sessionParts } from '../state/parts.ts';
 import { importSession } from '../state/sessions/saved-sessions.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
@@ -75,19 +76,22 @@ export async function openSessionText(text: string, file: string): Promise<void>
     'value' in found
       ? checkSession(found.value)
       : { error: 'damaged' as const, detail: found.problem, place: found };
-  if (!isRefusal(session)) return openSession(session);
+  if (!isRefusal(session)) return openSession(session, file);
   notify(refusalText(session, 'file'), 'bad');
 }
 
-async function openSession(session: SessionFile): Promise<void> {
+async function openSession(session: SessionFile, file: string): Promise<void> {
   closeNotice();
-  await importSession(session, 'file', () => void reportImport(session));
+  await importSession(session, 'file', () => void reportImport(session, file));
 }
 
-async function reportImport(session: SessionFile): Promise<void> {
-  // A notice about differences from the saved session takes priority.
-  if (currentNotice() === undefined)
-    showNotice({ text: i18n.current.sessionImported, kind: 'good' });
-  if ('result' in session)
-    await (await import('../learning/progress/certificate.ts')).verifyCertificate(session);
+async function reportImport(session: SessionFile, file: string): Promise<void> {
+  const [shown, text] = [currentNotice(), i18n.current.sessionImported];
+  // A warning stays: it lists differences, or says why a later file was refused.
+  if (shown?.kind === 'bad') showNotice({ ...shown, text: `${shown.text}\n${file}: ${text}` });
+  else notify(text, 'good');
+  if (!('result' in session)) return;
+  const opened = lifecycle.session;
+  const { verifyCertificate } = await import('../learning/progress/certificate.ts');
+  await verifyCertificate(session, opened);
 }

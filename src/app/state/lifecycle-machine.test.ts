@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
 import { createActor } from 'xstate';
 import { lifecycleMachine } from './lifecycle-machine.ts';
+import { wait } from './opening-actor.ts';
 
 const session = (owner = 'learner') => ({ lessonId: undefined, owner, isNew: false });
 const update = (type, views, isBehind = false) => ({ type, position: { views, isBehind } });
 const events = {
-  open: { type: 'open', session: session() },
-  link: { type: 'open', session: session('foreign') },
-  reopen: { type: 'open', session: session(), resumption: { snapshot: undefined } },
-  refuse: { type: 'refuse', session: session() },
+  open: { type: 'expect', session: session() },
+  link: { type: 'expect', session: session('foreign') },
+  reopen: { type: 'expect', session: session(), resumption: { snapshot: undefined } },
+  request: { type: 'open', opening: { ask: () => wait(new Promise(() => undefined)) } },
   crash: { type: 'crash', crash: { message: 'broken' } },
   first: update('reset', 'current'),
   present: update('update', 'current'),
@@ -30,8 +31,8 @@ it.each([
   ['open present', 'waiting'],
   ['open first', 'live'],
   ['reopen first behind', 'takingOver'],
-  ['reopen first behind resume', 'past'],
-  ['reopen drag first resume', 'live'],
+  ['reopen first behind finish', 'past'],
+  ['reopen drag first finish', 'live'],
   ['reopen open first', 'live'],
   ['open reopen first', 'takingOver'],
   ['first behind open refuse', 'past'],
@@ -52,7 +53,7 @@ it.each([
 it.each([
   ['link first open', { shownOwner: 'foreign', session: { owner: 'learner' } }],
   ['link first open first', { shownOwner: 'learner' }],
-  ['first link refuse', { shownOwner: 'learner', session: { owner: 'learner' } }],
+  ['first request link refuse', { shownOwner: 'learner', session: { owner: 'learner' } }],
   ['reopen crash', { resumption: undefined, crash: { message: 'broken' } }],
   ['first crash open', { crash: undefined }],
 ])('after "%s" the context has %j', (names, expected) => {

@@ -1,18 +1,14 @@
 /** The life of the page's session, from its opening until another one replaces it. */
-import { assign, setup } from 'xstate';
+import { and, assign, not, setup, stateIn } from 'xstate';
 import type { CrashReport, LessonView } from '../../worker/protocol.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
-
-export interface SessionIdentity {
-  /** Undefined in the sandbox. */
-  readonly lessonId: string | undefined;
-  /** The first screen's demo is not saved. A foreign session came from someone's link or file. */
-  readonly owner: 'learner' | 'demo' | 'foreign';
-  /** Whether it had no history to replay. */
-  readonly isNew: boolean;
-  /** The id of the request that opens it. */
-  readonly requestId?: number;
-}
+import {
+  type Opening,
+  openingActor,
+  type OpeningEvent,
+  type PreviousSession,
+  type SessionIdentity,
+} from './opening-actor.ts';
 
 /** A stored session that is being replayed, and what is shown of it meanwhile. */
 export interface Resumption {
@@ -35,21 +31,31 @@ interface Context {
   readonly firstStep: LessonView | undefined;
   readonly position: Position;
   readonly crash: CrashReport | undefined;
+  /** The newest opening, and then those that it has overtaken. */
+  readonly openings: readonly Opening[];
+  readonly requestId: number;
+  readonly isRepeated: boolean;
+  /** Set until the director has answered. Meanwhile it may have either session. */
+  readonly previous: PreviousSession | undefined;
 }
 
 export type LifecycleEvent =
+  /** `slot` is that of the session that is left. */
+  | { readonly type: 'open'; readonly opening: Opening; readonly slot: PreviousSession['slot'] }
+  | OpeningEvent
+  /** The page now waits for this session's first update. */
   | {
-      readonly type: 'open';
+      readonly type: 'expect';
       readonly session: SessionIdentity;
       readonly resumption?: Resumption | undefined;
       readonly firstStep?: LessonView | undefined;
     }
-  /** `refuse` has the session that stays open. `identify` describes the open one anew. */
-  | { readonly type: 'refuse' | 'identify'; readonly session: SessionIdentity }
+  /** Describes the open session anew. */
+  | { readonly type: 'identify'; readonly session: SessionIdentity }
   /** `reset` is an update that replaces all views, as a session's first does. */
   | { readonly type: 'reset' | 'update'; readonly position: Position }
   | { readonly type: 'crash'; readonly crash: CrashReport }
-  | { readonly type: 'start' | 'resume' | 'beginStep' | 'drag' | 'release' }
+  | { readonly type: 'start' | 'holdInputs' | 'beginStep' | 'drag' | 'release' }
   | { readonly type: 'repeatInputs' | 'compare' | 'showComparison' | 'closeComparison' };
 
 /** Goes to the state that an update's position calls for. */
@@ -61,9 +67,17 @@ export const lifecycleMachine = setup({
     events: {} as LifecycleEvent,
     tags: {} as 'settled' | 'preview',
   },
+  actors: { opening: openingActor },
+  guards: { isOvertaking: ({ context }) => context.openings.length > 1 },
   actions: {
+    /** They get no refusal, after which their callers would open something in place of the newer session. */
+    resolveOvertaken: ({ context }) => {
+      for (const opening of context.openings.slice(1)) opening.resolve(undefined);
+    },
+    clearOpenings: assign({ openings: [], previous: undefined }),
+    returnToPrevious: assign({ session: ({ context }) => (context.previous ?? context).session }),
     /** Copies an event's values to the context. */
-    remember: assign(({ event: { type: _, ...values } }) => values),
+    remember: assign(({ event: { type: _, ...values } }) => values as Partial<Context>),
     ownViews: assign({ shownOwner: ({ context }) => context.session.owner }),
     clearResumption: assign({ resumption: undefined }),
     clearFirstStep: assign({ firstStep: undefined }),
@@ -79,15 +93,39 @@ export const lifecycleMachine = setup({
     firstStep: undefined,
     position: { views: 'current', isBehind: false },
     crash: undefined,
+    openings: [],
+    requestId: 0,
+    isRepeated: false,
+    previous: undefined,
   },
   states: {
-    // A page may try several sessions before one opens. Inputs wait until it has started.
+    // A page may try several sessions before one opens.
     page: { initial: 'starting', states: { starting: { on: { start: 'started' } }, started: {} } },
+    inputs: {
+      initial: 'held',
+      states: {
+        held: {
+          on: {
+            start: { guard: stateIn({ request: 'idle' }), target: 'sent' },
+            finish: 'sent',
+            refuse: {
+              guard: and([stateIn({ page: 'started' }), not('isOvertaking')]),
+              target: 'sent',
+            },
+          },
+        },
+        sent: { on: { holdInputs: 'held' } },
+      },
+    },
     session: {
       initial: 'none',
       on: {
-        open: { target: '.opening', actions: 'remember' },
-        refuse: { ...relocate, actions: ['remember', 'clearFirstStep'] },
+        expect: { target: '.opening', actions: 'remember' },
+        refuse: {
+          guard: not('isOvertaking'),
+          target: '#locating',
+          actions: ['returnToPrevious', 'clearFirstStep'],
+        },
         beginStep: { actions: 'clearFirstStep' },
         identify: { actions: ['remember', 'ownViews'] },
         crash: { target: '.failed', actions: 'remember' },
@@ -108,7 +146,7 @@ export const lifecycleMachine = setup({
                 guard: ({ context }) => context.resumption === undefined,
                 target: '#locating',
               },
-              on: { resume: '#locating' },
+              on: { finish: '#locating' },
             },
           },
         },
@@ -154,6 +192,63 @@ export const lifecycleMachine = setup({
           },
         },
         failed: { entry: 'clearFirstStep', exit: 'clearCrash' },
+      },
+    },
+    request: {
+      initial: 'idle',
+      on: {
+        // This leaves `running` first, which stops its actor.
+        open: {
+          target: '.running',
+          actions: assign(({ context: { openings, previous, session }, event }) => ({
+            openings: [event.opening, ...openings],
+            previous: previous ?? { session, slot: event.slot },
+            isRepeated: false,
+          })),
+        },
+      },
+      states: {
+        idle: {},
+        running: {
+          entry: assign({ requestId: ({ context }) => context.requestId + 1 }),
+          invoke: {
+            src: 'opening',
+            input: ({ context: { openings, previous, requestId, isRepeated } }) => ({
+              opening: openings[0] as Opening,
+              previous: previous as PreviousSession,
+              isOvertaking: openings.length > 1,
+              requestId,
+              isRepeated,
+            }),
+          },
+          on: {
+            accept: {
+              actions: [
+                'resolveOvertaken',
+                assign({
+                  openings: ({ context }) => context.openings.slice(0, 1),
+                  previous: undefined,
+                }),
+              ],
+            },
+            finish: { target: 'idle', actions: 'clearOpenings' },
+            refuse: [
+              // The director may lack the overtaken session, whose slot would then get another one's history.
+              {
+                guard: 'isOvertaking',
+                target: 'running',
+                reenter: true,
+                actions: assign({
+                  openings: ({ context }) => context.openings.slice(1),
+                  isRepeated: true,
+                }),
+              },
+              { target: 'idle', actions: 'clearOpenings' },
+            ],
+            // An error is no answer, so `previous` stays, and nothing is saved to a wrong slot.
+            fail: { target: 'idle', actions: 'resolveOvertaken' },
+          },
+        },
       },
     },
   },

@@ -28,6 +28,8 @@ class Lifecycle {
   readonly #started: Promise<void> = this.until(() => this.hasStarted);
   /** Whether a session was requested, and its first update has not arrived. */
   readonly isOpening = $derived(state.matches({ session: { opening: 'waiting' } }));
+  /** Whether an opening is running. It may end before or after the session's first update. */
+  readonly isSwitching = $derived(state.matches({ request: 'running' }));
   /** Resolves when the page has requested its first session. Another one may then overtake it. */
   readonly requested: Promise<void> = this.until(() => this.isOpening || this.hasStarted);
   /** The step that is shown while a new lesson's cluster loads, boots and is set up. Inputs and moves wait. */
@@ -65,6 +67,16 @@ class Lifecycle {
   /** Resolves when the page's first session is open. */
   get started(): Promise<void> {
     return showWait(this.#started);
+  }
+
+  /** Whether the director has not answered an opening, so that an export may be of either session. */
+  get isUnanswered(): boolean {
+    return actor.getSnapshot().context.previous !== undefined;
+  }
+
+  /** Whether inputs wait. It is no signal, so an effect that sends an input does not run again. */
+  get holdsInputs(): boolean {
+    return actor.getSnapshot().matches({ inputs: 'held' });
   }
 
   send(event: LifecycleEvent): void {

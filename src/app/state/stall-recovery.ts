@@ -68,7 +68,7 @@ class StallRecovery {
     // Later inputs of a stored session are dropped too, so keep the stored one as it is.
     if (watchdog.isOpening) keeper.fork();
     closeNotice();
-    if (!lifecycle.isOpening) lifecycle.send({ type: 'open', session: lifecycle.session });
+    if (!lifecycle.isOpening) lifecycle.send({ type: 'expect', session: lifecycle.session });
     this.restarts.emit();
     await watchdog.restart();
     showNotice({ text: i18n.current.restarted, kind: 'good', closesOnInput: true });

@@ -11,11 +11,10 @@ import { lifecycle } from './lifecycle.svelte.ts';
 import { sessionParts } from './parts.ts';
 import { keepDemo } from './sessions/demo-session.ts';
 import { openFirstSession } from './sessions/first-session.ts';
-import { heldInputs } from './sessions/held-inputs.svelte.ts';
 import { saveSnapshot } from './sessions/reopening.ts';
 import { keeper, saver } from './sessions/saver.ts';
 import { showInAddress } from './sessions/session-address.ts';
-import { untilSwitched } from './sessions/switch-session.ts';
+import { releaseInputs, untilSwitched } from './sessions/switch-session.ts';
 import { stall } from './stall-recovery.ts';
 import { world } from './world.svelte.ts';
 
@@ -40,8 +39,8 @@ export async function startPage(director?: Director): Promise<void> {
     await untilSwitched();
   }
   await attached;
-  void heldInputs.release((input) => world.act(input));
   lifecycle.send({ type: 'start' });
+  releaseInputs();
   if (!can.openSessions) return;
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   if (load?.type === 'reload' && lifecycle.session.isNew) sessionParts.current.restoreTabState();

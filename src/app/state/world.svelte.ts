@@ -72,6 +72,8 @@ class ShownWorld {
   #furthest = new FurthestTraffic();
   /** The learner's progress at the time that is shown. */
   lesson = $state.raw<LessonView | undefined>();
+  /** The director's last view of it, which is hidden while another session is expected. */
+  #sentLesson: LessonView | undefined;
   director: Director | undefined;
   #showsPicture = false;
 
@@ -132,6 +134,11 @@ class ShownWorld {
     if (picture.furthestTraffic) this.furthestTraffic = picture.furthestTraffic;
   }
 
+  /** Shows the director's lesson again, because the expected session was refused. */
+  keepSession(): void {
+    this.lesson = this.#sentLesson;
+  }
+
   /** Shows a notice if a call fails. Only a served world has a reason to: it may refuse, or disconnect. */
   #report(request: Promise<unknown> | undefined): void {
     request?.catch((problem: unknown) => {
@@ -172,6 +179,7 @@ class ShownWorld {
   }
 
   #onUpdate(update: ViewUpdate, playback: Playback): void {
+    if (update.reset || update.lesson !== undefined) this.#sentLesson = update.lesson;
     // This update is still of the session before.
     if (this.#showsPicture && !update.reset) return;
     this.#showsPicture = false;
@@ -254,7 +262,7 @@ class ShownWorld {
   /** Sends an input to the world. The session is saved within a second. */
   async act(input: Input): Promise<void> {
     if (currentNotice()?.closesOnInput === true) closeNotice();
-    if (heldInputs.isHolding) return showWait(heldInputs.add(input));
+    if (lifecycle.holdsInputs) return showWait(heldInputs.add(input));
     await lifecycle.started;
     this.inputs.emit(input);
     const acted = this.director?.act(input);

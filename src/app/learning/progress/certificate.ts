@@ -15,7 +15,8 @@ import {
 } from '../../../worker/for-lessons.ts';
 import type { Lesson, SessionFile } from '../../../worker/protocol.ts';
 import { runTask } from '../../state/connection/run-task.ts';
-import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import type { SessionIdentity } from '../../state/opening-actor.ts';
+import { staysOpen } from '../../state/sessions/switch-session.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { noteMessages } from '../marking/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -43,8 +44,11 @@ export async function showOwnCertificate(): Promise<void> {
 }
 
 /** Verifies the result file that was just opened, and shows the verdict. */
-export async function verifyCertificate(session: SessionFile): Promise<void> {
-  await lifecycle.until(() => !lifecycle.isOpening);
+export async function verifyCertificate(
+  session: SessionFile,
+  opened: SessionIdentity,
+): Promise<void> {
+  if (!(await staysOpen(opened))) return;
   const view = world.lesson;
   const result = resultOf(session);
   const module = view && (await fetchLesson(view.id));
@@ -57,7 +61,7 @@ export async function verifyCertificate(session: SessionFile): Promise<void> {
   }
   const name = result.name.slice(0, 80);
   const comparison = await compareWithReplay(session, module.lesson, replayed);
-  if (world.lessonId !== view.id) return;
+  if (!(await staysOpen(opened))) return;
   const counts = [name || messages.current.somebody, comparison.counted, steps.length] as const;
   const notes = markNotes(comparison, noteMessages.current)
     .map(({ text }) => `\n${text}`)

@@ -48,6 +48,8 @@ export class Watchdog {
   #beforeInput: SessionFile | undefined;
   /** The session that was open when another one was requested. */
   #left: OpenRequest | undefined;
+  /** The requests since `#opened` that were not refused. The worker may have the session of any. */
+  readonly #unrefused = new Set<OpenRequest>();
   #lastInputAt = 0;
   #replacing: Promise<unknown> | undefined;
 
@@ -111,18 +113,22 @@ export class Watchdog {
 
   async #open(request: OpenRequest): Promise<unknown> {
     const [worker, left] = [this.#worker, this.#opened];
-    if (!this.isOpening && (left.session ?? left.world) !== undefined) {
+    if (this.#unrefused.size === 0 && (left.session ?? left.world) !== undefined) {
       const keep = (session: unknown) =>
         (this.#left = { ...left, session: session as SessionFile });
       void worker.call('export', [true]).then(keep);
     }
     this.#opening = request;
+    this.#unrefused.add(request);
     this.#lastInputAt = 0;
     const answer = worker.call('open', [request]).then((refusal) => {
+      if (refusal !== undefined) this.#unrefused.delete(request);
       if (this.#opening !== request) return refusal;
       this.#opening = undefined;
-      if (refusal === undefined) [this.#opened, this.#beforeInput] = [request, undefined];
-      return refusal;
+      if (refusal !== undefined) return refusal;
+      [this.#opened, this.#beforeInput] = [request, undefined];
+      this.#unrefused.clear();
+      return undefined;
     });
     return this.#untilRestart(answer, (isCancelled) =>
       isCancelled ? { error: 'cancelled', detail: '' } : undefined,
@@ -148,6 +154,7 @@ export class Watchdog {
     this.isStalled = this.isDownloading = false;
     this.#opening = undefined;
     this.#opened = {};
+    this.#unrefused.clear();
     // No check runs until the new worker has loaded.
     this.#missed = -Infinity;
     const calls = [...this.#settings].map(([method, args]) => this.#worker.call(method, args));

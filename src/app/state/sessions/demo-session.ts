@@ -8,11 +8,12 @@ import { selection } from '../selection.svelte.ts';
 import { startEmptyCluster, openSandbox } from './sandbox-sessions.ts';
 import { keeper } from './saver.ts';
 import { showInAddress } from './session-address.ts';
-import { switchSession, changeOwner, replaceSession } from './switch-session.ts';
+import { switchSession, changeOwner, replaceSession, untilShown } from './switch-session.ts';
 
 /** Opens the demo as the page's first session. */
 export async function startWithDemo(): Promise<void> {
   const opened = switchSession(DEMO, { picture: demoOpening });
+  await untilShown(opened);
   showInAddress();
   await opened;
 }

@@ -1,10 +1,10 @@
 /** The inputs that wait, in order, while a session opens. They never go to another session. */
 import type { Input } from '../../../worker/protocol.ts';
+import { type Steps, wait } from '../opening-actor.ts';
 
 type LineInput = Extract<Input, { type: 'line' }>;
 
 class HeldInputs {
-  isHolding = true;
   inputs = $state.raw<readonly Input[]>([]);
   /** The inputs that were sent, until the session is saved with them. A reload sends them again. */
   unsaved: readonly Input[] = [];
@@ -40,23 +40,23 @@ class HeldInputs {
   }
 
   /** Drops the lines that the lesson's step does not allow, also those that arrive meanwhile. */
-  async dropForbidden(refusedIn: (line: string) => Promise<string | undefined>): Promise<void> {
+  *dropForbidden(refusedIn: (line: string) => Promise<string | undefined>): Steps {
     const { inputs } = this;
     for (const input of inputs) {
-      if (input.type !== 'line' || (await refusedIn(input.text)) === undefined) continue;
+      if (input.type !== 'line' || (yield* wait(refusedIn(input.text))) === undefined) continue;
       this.cancel([input]);
       this.dropped = [...this.dropped, input];
     }
-    if (inputs !== this.inputs) await this.dropForbidden(refusedIn);
+    if (inputs !== this.inputs) yield* this.dropForbidden(refusedIn);
   }
 
   /** Sends all inputs at once, so that a save has all or none of them. */
   async release(send: (input: Input) => Promise<void>): Promise<void> {
-    if (!this.isHolding) return;
     const waiting = this.#waiting.splice(0);
-    this.isHolding = false;
-    [this.unsaved, this.inputs] = [this.inputs, []];
-    await Promise.all(this.unsaved.map(send));
+    const { inputs } = this;
+    this.inputs = [];
+    this.unsaved = [...this.unsaved, ...inputs];
+    await Promise.all(inputs.map(send));
     for (const resolve of waiting) resolve();
   }
 }

@@ -20,8 +20,6 @@ class Saver {
   #changes = 0;
   #savedChanges = 0;
   #solvedCount = 0;
-  /** The number of sessions that the director is opening. */
-  #openings = 0;
   /** The open session as it was saved, and its differences that were shown, as JSON. */
   #original: { readonly session: SessionFile; readonly reported: Set<string> } | undefined;
 
@@ -44,10 +42,6 @@ class Saver {
     return this.#changes !== this.#savedChanges;
   }
 
-  get isSuspended(): boolean {
-    return this.#openings > 0;
-  }
-
   saveSoon(hasNewWork = true): void {
     if (hasNewWork) this.#changes += 1;
     if (can.save) this.#timer.schedule();
@@ -60,12 +54,6 @@ class Saver {
   /** Saves without the usual delay, because the page may be about to close. */
   flush(): void {
     this.#timer.flush();
-  }
-
-  /** Saves nothing during an opening, since an export may then be of either session. */
-  suspendDuring<Result>(opening: Promise<Result>): Promise<Result> {
-    this.#openings += 1;
-    return opening.finally(() => (this.#openings -= 1));
   }
 
   /** Remembers the file from which the open session came, in case its replay differs. */
@@ -97,7 +85,7 @@ class Saver {
   /** Returns false if some session is only in memory. */
   async #save(): Promise<boolean> {
     const { slot } = keeper;
-    if (slot === undefined || this.isSuspended || !can.save) return true;
+    if (slot === undefined || lifecycle.isUnanswered || !can.save) return true;
     const changes = this.#changes;
     const exported = heldInputs.unsaved;
     const { director } = world;
@@ -105,7 +93,7 @@ class Saver {
       director?.exportCounted(),
       director?.differences(),
     ]);
-    if (counted === undefined || slot !== keeper.slot || this.isSuspended) return true;
+    if (counted === undefined || slot !== keeper.slot || lifecycle.isUnanswered) return true;
     // Another branch is migrated only when it is shown.
     this.reportDifferences(differences);
     await keeper.save(counted);

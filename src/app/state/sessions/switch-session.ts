@@ -1,5 +1,10 @@
 /** The one way in which a session replaces another. The other files here choose which, and its slot. */
-import type { OpenRequest, SessionFile, SessionProblem } from '../../../worker/protocol.ts';
+import type {
+  OpenRequest,
+  SessionDifference,
+  SessionFile,
+  SessionProblem,
+} from '../../../worker/protocol.ts';
 import { firstStepView } from '../../../worker/for-lessons.ts';
 import { pageOptions } from '../../route/page-options.ts';
 import { lessonOf } from '../../session/check.ts';
@@ -9,8 +14,16 @@ import type { PlaybackPosition } from '../../session/session-keeper.ts';
 import { isForeignKey } from '../../session/session-keys.ts';
 import { newSlot, type SessionSlot } from '../../session/session-slots.ts';
 import { notify } from '../../ui/notices.svelte.ts';
-import type { Resumption, SessionIdentity } from '../lifecycle-machine.ts';
+import type { Resumption } from '../lifecycle-machine.ts';
 import { lifecycle } from '../lifecycle.svelte.ts';
+import {
+  type Attempt,
+  type OpeningStages,
+  type PreviousSession,
+  type SessionIdentity,
+  type Steps,
+  wait,
+} from '../opening-actor.ts';
 import { sessionParts } from '../parts.ts';
 import { selection } from '../selection.svelte.ts';
 import { type Picture, world } from '../world.svelte.ts';
@@ -26,31 +39,58 @@ interface SwitchOptions {
   readonly resumption?: Resumption;
   /** The speed and the breakpoints with which the last page left the session. */
   readonly left?: PlaybackPosition | undefined;
-  /** Called when the session is open, unless a newer request has overtaken it. */
+  /** Called when the session is open, unless a newer one has opened in its place. */
   readonly onOpen?: (() => void) | undefined;
 }
 
-/** Counts the requests, so that one that a newer one has overtaken changes nothing. */
-let requests = 0;
-let lastSwitch: Promise<unknown> | undefined;
-/** Repeats the request that the director has not answered yet. */
-let repeatUnanswered: (() => Promise<unknown>) | undefined;
+/** Hands an opening to the machine, which cancels the one that is running. */
+const requestOpening = (stages: OpeningStages): Promise<SessionProblem | undefined> =>
+  new Promise((resolve, reject) => {
+    lifecycle.send({ type: 'open', opening: { ...stages, resolve, reject }, slot: keeper.slot });
+  });
 
 /** Opens a session, with its lesson if the request lacks that. After a refusal, the previous one stays. */
 export function switchSession(
   request: OpenRequest,
   options: SwitchOptions = {},
 ): Promise<SessionProblem | undefined> {
-  const switched = runSwitch(request, options);
-  lastSwitch = switched;
-  return switched;
+  const file = request.session as SessionFile | undefined;
+  let differences: readonly SessionDifference[] | undefined;
+  return requestOpening({
+    *ask(attempt) {
+      begin(request, options, attempt);
+      return yield* askDirector({ ...request, requestId: attempt.requestId });
+    },
+    *takeOver(previous) {
+      saver.setOriginal(file);
+      rememberSession(request, previous);
+      differences = file && (yield* wait(world.director?.differences()));
+      yield* checkHeldInputs();
+    },
+    finish() {
+      if (file && lifecycle.crash) heldInputs.drop();
+      releaseInputs();
+      saver.reportDifferences(differences);
+      options.onOpen?.();
+    },
+    restore(previous) {
+      setDemoPace(previous.session.owner, request === DEMO);
+      keeper.use(previous.slot);
+      world.keepSession();
+      rememberSession(request, previous);
+      if (file) heldInputs.drop();
+      releaseInputs();
+    },
+  });
 }
 
 /** Resolves when the last request has been answered, also if it was made meanwhile. */
-export async function untilSwitched(): Promise<void> {
-  const awaited = lastSwitch;
-  await awaited;
-  if (awaited !== lastSwitch) await untilSwitched();
+export const untilSwitched = (): Promise<void> => lifecycle.until(() => !lifecycle.isSwitching);
+
+/** Waits until no session is opening, and returns whether this one is still the open one. */
+export async function staysOpen({ requestId }: SessionIdentity): Promise<boolean> {
+  await lifecycle.until(() => !lifecycle.isSwitching && !lifecycle.isOpening);
+  return lifecycle.session.requestId === requestId;
 }
 
 /** Resolves as soon as the page shows the session that `opening` opens, or when that has ended. */
@@ -59,73 +99,49 @@ export async function untilShown(opening: Promise<unknown>): Promise<void> {
   await Promise.race([opening, lifecycle.until(() => lifecycle.session !== session)]);
 }
 
-async function runSwitch(
-  request: OpenRequest,
-  options: SwitchOptions,
-  previous = { session: lifecycle.session, slot: keeper.slot },
-): Promise<SessionProblem | undefined> {
-  const requestId = (requests += 1);
-  const isCurrent = (): boolean => requestId === requests;
-  const repeatOvertaken = repeatUnanswered;
-  repeatUnanswered = () => runSwitch(request, options, previous);
-  const file = request.session as SessionFile | undefined;
-  begin(request, options);
-  const refusal = await saver.suspendDuring(askDirector({ ...request, requestId }, isCurrent));
-  // After a refusal, the caller would open something else in place of the newer session.
-  if (!isCurrent()) return undefined;
-  repeatUnanswered = undefined;
-  // The director may not have the overtaken session, whose slot would then get another one's history.
-  if (refusal && repeatOvertaken) return repeatOvertaken().then(() => refusal);
-  if (refusal === undefined) saver.setOriginal(file);
-  else {
-    setDemoPace(previous.session.owner);
-    lifecycle.send({ type: 'refuse', session: previous.session });
-    keeper.use(previous.slot);
-  }
+/** Sends the inputs that have waited, unless the machine still holds them. */
+export function releaseInputs(): void {
+  if (!lifecycle.holdsInputs) void heldInputs.release((input) => world.act(input));
+}
+
+/** Makes the director's session the one that a reload and the address lead to. */
+function rememberSession({ session, lesson, start }: OpenRequest, previous: PreviousSession): void {
   keeper.remember();
   // An untouched first cluster is not worth storing.
-  if (lifecycle.hasStarted || file || request.lesson || request.start) saver.saveSoon();
+  if (lifecycle.hasStarted || session || lesson || start) saver.saveSoon();
   showInAddress(lifecycle.hasStarted && lifecycle.lessonId !== previous.session.lessonId);
-
-  if (refusal === undefined) await checkHeldInputs(isCurrent);
-  if (!isCurrent()) return refusal;
-  if (file && (refusal || lifecycle.crash)) heldInputs.drop();
-  lifecycle.send({ type: 'resume' });
-  if (lifecycle.hasStarted || !refusal) void heldInputs.release((input) => world.act(input));
-  const differences = file && (await world.director?.differences());
-  if (!isCurrent()) return refusal;
-  saver.reportDifferences(differences);
-  if (refusal === undefined) options.onOpen?.();
-  return refusal;
 }
 
 const identityOf = (
   { lesson, session }: OpenRequest,
   owner: SessionIdentity['owner'],
+  requestId: number,
 ): SessionIdentity => ({
   lessonId: lesson?.id ?? lessonOf(session),
   owner,
   isNew: session === undefined,
-  requestId: requests,
+  requestId,
 });
 
 /** Leaves the open session, and shows what is known of the next. */
 function begin(
   request: OpenRequest,
   { slot = newSlot(), picture, resumption, left }: SwitchOptions,
+  attempt: Attempt,
 ): void {
   const owner = request === DEMO ? 'demo' : isForeignKey(slot.key) ? 'foreign' : 'learner';
   saveSnapshot(true);
-  const isOvertaking = saver.isSuspended || lifecycle.isSettingUp;
+  const isOvertaking = attempt.isOvertaking || attempt.isRepeated || lifecycle.isSettingUp;
   const isProvisional = pageOptions.hostResumes && !lifecycle.hasStarted;
   const firstStep =
     request.session || isProvisional ? undefined : request.lesson && firstStepView(request.lesson);
   if (isOvertaking) heldInputs.drop();
   heldInputs.unsaved = [];
-  heldInputs.isHolding ||= request.session !== undefined || firstStep !== undefined;
+  if (request.session !== undefined || firstStep) lifecycle.send({ type: 'holdInputs' });
   keeper.use(owner === 'demo' ? undefined : slot);
   setDemoPace(owner);
-  lifecycle.send({ type: 'open', session: identityOf(request, owner), resumption, firstStep });
+  const session = identityOf(request, owner, attempt.requestId);
+  lifecycle.send({ type: 'expect', session, resumption, firstStep });
   world.expectSession(resumption?.snapshot ?? picture);
   if (lifecycle.hasStarted || isOvertaking) return selection.select(undefined);
   if (left) {
@@ -135,15 +151,12 @@ function begin(
   if (resumption) sessionParts.current.restoreTabState(slot.key, request.session as SessionFile);
 }
 
-async function askDirector(
-  request: OpenRequest,
-  isCurrent: () => boolean,
-): Promise<SessionProblem | undefined> {
+function* askDirector(request: OpenRequest): Steps<SessionProblem | undefined> {
   const id = lessonOf(request.session);
-  if (request.lesson || id === undefined) return world.director?.open(request);
-  const found = await sessionParts.current.fetchLesson(id);
+  if (request.lesson || id === undefined) return yield* wait(world.director?.open(request));
+  const found = yield* wait(sessionParts.current.fetchLesson(id));
   if (found === undefined) return missingLessonProblem(id);
-  return isCurrent() ? world.director?.open({ ...request, lesson: found.lesson }) : undefined;
+  return yield* wait(world.director?.open({ ...request, lesson: found.lesson }));
 }
 
 export const missingLessonProblem = (id: string): SessionProblem => ({
@@ -152,17 +165,16 @@ export const missingLessonProblem = (id: string): SessionProblem => ({
 });
 
 /** Waits for the session's first update, and drops the waiting lines that its step forbids. */
-async function checkHeldInputs(isCurrent: () => boolean): Promise<void> {
+function* checkHeldInputs(): Steps {
   if (!lifecycle.isResuming && heldInputs.inputs.length === 0) return;
-  await lifecycle.until(() => !(lifecycle.isOpening || lifecycle.isSettingUp) || !isCurrent());
-  if (isCurrent()) await heldInputs.dropForbidden(async (line) => world.director?.refusedIn(line));
+  yield* wait(lifecycle.until(() => !lifecycle.isOpening && !lifecycle.isSettingUp));
+  yield* heldInputs.dropForbidden(async (line) => world.director?.refusedIn(line));
 }
 
 /** Sets the speed when the demo starts or ends. One that the visitor has chosen stays. */
-function setDemoPace(next: SessionIdentity['owner']): void {
-  if (next === 'demo' && !lifecycle.isDemo) world.setPace(DEMO_PACE);
-  if (next !== 'demo' && lifecycle.isDemo && world.playback.pace === DEMO_PACE)
-    world.setPace('explain');
+function setDemoPace(next: SessionIdentity['owner'], wasDemo = lifecycle.isDemo): void {
+  if (next === 'demo' && !wasDemo) world.setPace(DEMO_PACE);
+  if (next !== 'demo' && wasDemo && world.playback.pace === DEMO_PACE) world.setPace('explain');
 }
 
 /** Gives the open session another owner, and a slot to save to. */
@@ -184,11 +196,13 @@ export async function replaceSession(
 }
 
 /** Opens a session in a page that stores nothing, such as a figure. */
-export async function showSession(request: OpenRequest): Promise<SessionProblem | undefined> {
-  const { session } = lifecycle;
-  lifecycle.send({ type: 'open', session: identityOf(request, 'learner') });
-  await lifecycle.started;
-  const refusal = await world.director?.open(request);
-  if (refusal !== undefined) lifecycle.send({ type: 'refuse', session });
-  return refusal;
-}
+export const showSession = (request: OpenRequest): Promise<SessionProblem | undefined> =>
+  requestOpening({
+    *ask({ requestId }) {
+      lifecycle.send({ type: 'expect', session: identityOf(request, 'learner', requestId) });
+      yield* wait(lifecycle.started);
+      return yield* wait(world.director?.open({ ...request, requestId }));
+    },
+    finish: releaseInputs,
+    restore: releaseInputs,
+  });
