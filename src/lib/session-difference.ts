@@ -140,6 +140,8 @@ export const englishDifferences: DifferenceWords = {
   },
 };
 
+export type CommandDifference = Extract<SessionDifference, { readonly command: string }>;
+
 /** Returns the sentence that describes a difference. */
 export function describeDifference(difference: SessionDifference, words: DifferenceWords): string {
   switch (difference.what) {

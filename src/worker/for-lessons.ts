@@ -9,7 +9,7 @@ export { actionText, byCourseOrder, commandsInStep, distinctSolutions } from '..
 export type { Visitors } from '../lesson/lesson.ts';
 export { formatTarget, visitorsInput } from '../lesson/visitors-action.ts';
 export { compareResult } from '../lesson/results/compare-result.ts';
-export { type MarkComparison, marksDiffer, needsAttention } from '../lesson/results/comparison.ts';
+export { type MarkComparison, marksDiffer, markStatusOf } from '../lesson/results/comparison.ts';
 export { englishMarkNotes, markNotes } from '../lesson/results/mark-notes.ts';
 export { CopyGroups } from '../lesson/results/copied-sessions.ts';
 export { editionOf, stepsOfEdition } from '../lesson/results/editions.ts';
@@ -86,7 +86,8 @@ export {
   type ResultRow,
   sanitize,
   setGroupsOf,
-  withProblem,
+  statusOfRow,
+  withFailedReplay,
 } from '../lesson/results/result-row.ts';
 export { SetGroups } from '../lesson/results/set-groups.ts';
 export { parseInterruption } from '../session/interruption.ts';

@@ -170,6 +170,26 @@ describe('lesson results', () => {
     expect(csv[1]).toMatch(/^"Ada","small",,,50,"yes",.*"Stored mark: 6. .*",3,6,/);
   });
 
+  it("shows an earlier release's points as not verified, but no more than a task has", async () => {
+    const record = {
+      mark: { at: undone.until, hash: 'other' },
+      book: {},
+      failed: [undone.inputs.at(-1).at],
+      revision: 6,
+    };
+    const file = handedIn({
+      sessions: { one: { ...undone, revision: 6, record } },
+      scores: { one: { points: 9 } },
+      release: '1.1.0+681b9d9',
+    });
+    const { code, rows, csv } = await results({ 'ada.json': file }, { isVerified: true });
+    expect(code).toBe(1);
+    expect(rows[1]).toMatch(
+      / 3 of 6 .*NOT VERIFIED.*one: 9 stored, 0 now.*release 1.1.0.*First difference: “k get cm” failed then/,
+    );
+    expect(csv[1]).toMatch(/^"Ada","small",,,50,"no",.*",3,6,.*,9,"[^"]+",0,/);
+  });
+
   it('names the goals and both releases if a replay gives more points', async () => {
     const goals = [
       { id: 'map', points: 2, isMet: true },

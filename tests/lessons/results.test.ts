@@ -8,6 +8,8 @@ import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { CopyGroups, isCopy, typedLinesOf } from '../../src/lesson/results/copied-sessions.ts';
 import { markOf } from '../../src/lesson/results/marks.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { marksCsv, statusOfRow, withFailedReplay } from '../../src/lesson/results/result-row.ts';
+import { currentRevision } from '../../src/lib/corrections.ts';
 import { currentRelease } from '../../src/lib/release.ts';
 import { defaultEpoch } from '../../src/world/definition.ts';
 import { worldByName } from '../../src/world/index.ts';
@@ -70,9 +72,36 @@ it('reports steps that a replay does not solve, and goes on after a bad file', a
   expect(code).toBe(1);
   expect(errors.map((text) => text.replace(/ Judged by.*/, ''))).toEqual([
     `${files[0]} is too large: the limit is 10 years of simulated time`,
-    `${files[1]}: Stored mark: 2. Replayed mark: 1. The replay does not solve kill-the-program. The file is from release 0.1.0, and this is ${currentRelease}. The file has no record with which to compare the history.`,
+    `${files[1]}: Not verified: a replay cannot confirm this stored mark of an earlier release. Stored mark: 2. Replayed mark: 1. The replay does not solve kill-the-program. The file is from release 0.1.0, and this is ${currentRelease}. The file has no record with which to compare the history.`,
   ]);
-  expect(printed).toContain(' 1 of 4 ');
+  expect(printed).toMatch(/ 2 of 4 .* NOT VERIFIED; /);
+});
+
+it.each([
+  ['an earlier release', 5, '1.0.0+b20d641', 'unverified', '2,4,50,"no"'],
+  ['this release', currentRevision, currentRelease, 'contradicted', '1,4,25,"yes"'],
+  ['this release in an earlier session', 5, currentRelease, 'contradicted', '1,4,25,"yes"'],
+  [
+    'a release that is older than its session',
+    currentRevision,
+    '1.0.0',
+    'contradicted',
+    '1,4,25,"yes"',
+  ],
+  ['a later release', 5, '10.0.0', 'contradicted', '1,4,25,"yes"'],
+])('marks a file of %s that its replay does not confirm', (_, revision, release, status, cells) => {
+  const { lesson } = readLesson(readerOf('lessons'), 'your-first-pod').value;
+  const session = { ...exported, revision, result: { ...result, release } };
+  const rowOf = (solved?) => ({ file: 'a', mark: markOf(session, lesson, solved && { solved }) });
+  const row = rowOf(['ask-for-one']);
+  expect(statusOfRow(row)).toBe(status);
+  expect(marksCsv([row])).toMatch(new RegExp(`,${cells},.*",2,"[^"]+",1,"`));
+  expect(statusOfRow(rowOf(result.reached))).toBe('verified');
+  // As many steps, but other ones.
+  expect(statusOfRow(rowOf(['ask-for-one', rowOf().mark.missing[0]]))).toBe(status);
+  expect(marksCsv([withFailedReplay(rowOf(), 'too slow')])).toMatch(
+    status === 'unverified' ? /,2,4,50,"no",.*"too slow; .*Not verified/ : /,{10}"a","too slow"/,
+  );
 });
 
 const begin = (ms, step, edition?) => ({ at: openAt + ms, move: { do: 'begin', step, edition } });
@@ -92,6 +121,18 @@ it.each([
     {},
     1,
     /release 0.1.0.* differs from the recorded/,
+  ],
+  [
+    'the first command that differs',
+    {
+      inputs: ['true', 'kubectl get bananas', 'false'].map((text, i) =>
+        typed(openAt + 2_000 * (i + 1), text),
+      ),
+      record: { mark: { at: exported.until, hash: '0'.repeat(16) }, book: {}, failed: [] },
+    },
+    {},
+    1,
+    /Replayed mark: 0.*First difference: “kubectl get bananas” worked then and fails now/,
   ],
   [
     'unmet goals',

@@ -48,7 +48,10 @@ async function verifiedResults(...files: string[]): Promise<string> {
     return true;
   });
   onTestFinished(() => out.mockRestore());
-  expect(await printResults(files.map(pathOf), { folders: ['lessons'], isVerified: true })).toBe(0);
+  const code = await printResults(files.map(pathOf), { folders: ['lessons'], isVerified: true });
+  // Such a row has the stored mark, whatever the replay gave.
+  expect(printed).not.toMatch(/not verified/i);
+  expect(code).toBe(0);
   return printed;
 }
 

@@ -16,6 +16,7 @@ import {
   type ResultRow,
   sanitize,
   setGroupsOf,
+  withFailedReplay,
   withProblem,
 } from '../../lesson/results/result-row.ts';
 import { replayResult } from '../../worker/sessions/verify-result.ts';
@@ -139,7 +140,8 @@ class Marker {
       const lesson = this.lessonOf(id);
       if (lesson === undefined) {
         const where = this.folders.join(' or ');
-        throw new UsageError(
+        return withProblem(
+          claim,
           `${file}: unknown lesson "${sanitize(id)}" in ${where}; if it is from a pack, add the pack to the files`,
         );
       }
@@ -147,7 +149,7 @@ class Marker {
       announceLongReplay(oneLine(file), session);
       const replay = (): LessonReplay => replayResult(session, lesson, descriptions);
       const replayed = this.hasTimeLimit ? withinTimeLimit(file, replay) : replay();
-      return { ...claim, mark: markOf(session, lesson, replayed), isVerified: true };
+      return { ...claim, mark: markOf(session, lesson, replayed) };
     } catch (problem) {
       return withError(claim, problem);
     }
@@ -172,12 +174,7 @@ class Marker {
     if (handedIn === undefined) throw new UsageError(`${file} has changed while it was marked`);
     const exam = examOf(file, handedIn, this.folders);
     const scores = judgeExam(file, handedIn, exam, this.hasTimeLimit);
-    // The answers to questions have no history to replay.
-    return {
-      ...claim,
-      exam: examMarkOf(handedIn, exam, scores),
-      isVerified: exam.tasks.length > 0,
-    };
+    return { ...claim, exam: examMarkOf(handedIn, exam, scores) };
   }
 
   private lessonOf(id: string): Lesson | undefined {
@@ -198,5 +195,5 @@ function withError(row: ResultRow, problem: unknown): ResultRow {
     problem instanceof UsageError
       ? problem.message
       : `${row.file} cannot be replayed: ${String(problem)}`;
-  return withProblem(row, message);
+  return withFailedReplay(row, message);
 }

@@ -8,6 +8,7 @@ import {
   oneLine,
   type ResultRow,
   sanitize,
+  statusOfRow,
 } from '../../lesson/results/result-row.ts';
 import type { SetGroups } from '../../lesson/results/set-groups.ts';
 
@@ -15,8 +16,10 @@ export const tableHeader = ['NAME', 'LESSON', 'REACHED', 'WHEN (UTC)', 'FILE', '
 
 export function tableCells(row: ResultRow, sets: SetGroups): string[] {
   const { mark, exam } = row;
+  const status = statusOfRow(row);
   const notes = [
-    row.problem !== undefined && 'not marked',
+    status === undefined && 'not marked',
+    status === 'unverified' && 'NOT VERIFIED',
     exam && describeExam(exam),
     notesOf(row, sets),
   ]

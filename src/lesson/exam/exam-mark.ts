@@ -1,7 +1,8 @@
 /** A learner's mark for an exam, computed from the file that they handed in. */
 import { firstRelease } from '../../lib/release.ts';
-import { compareEditions, type MarkComparison } from '../results/comparison.ts';
+import { compareEditions, type MarkComparison, markStatusOf } from '../results/comparison.ts';
 import { type TypedLines, typedLinesOf } from '../results/copied-sessions.ts';
+import { isFromEarlierRelease } from '../results/earlier-release.ts';
 import type { ExamName } from '../exams-data.ts';
 import { setCodeOf } from './draw.ts';
 import type { ExamFile } from './exam-file.ts';
@@ -27,7 +28,10 @@ export const setCodeOfExam = ({ draw, seed, tasks }: Exam): string | undefined =
 
 type Scores = ExamFile['scores'];
 
-/** @param replays the scores of the replays, by task. Without them, the file's own claims count. */
+/**
+ * @param replays the scores of the replays, by task. Without them, and for a mark that is not
+ * verified, the file's own claims count.
+ */
 export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMark {
   const { isPractice, seed, seconds } = file;
   const scores = replays ?? cappedClaims(file, exam);
@@ -46,6 +50,10 @@ export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMa
   });
   const histories = differences.flatMap(({ id }) => replays?.[id]?.isHistorySame ?? []);
   const hasMark = unjudged.length === 0 || differences.length > 0;
+  const lost = differences.flatMap(({ id, stored, counted }) => (stored > counted ? id : []));
+  // An attempt may have gone on after an update, so the tasks in doubt decide.
+  const doubted = lost.length > 0 ? lost : Object.keys(file.sessions);
+  const release = releaseOfScore(file, lost[0] ?? differences[0]?.id);
   const comparison: MarkComparison = {
     ...compareEditions(
       exam.tasks.map(({ id, edition }) => ({
@@ -55,7 +63,13 @@ export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMa
         newest: edition,
       })),
     ),
-    release: releaseOfScore(file, differences[0]?.id),
+    release,
+    isEarlierRelease: [release, ...doubted.map((id) => releaseOfScore(file, id))].every((each) =>
+      isFromEarlierRelease(
+        each,
+        doubted.flatMap((id) => file.sessions[id] ?? []),
+      ),
+    ),
     stored:
       file.total?.points ??
       (hasMark ? scoreExam(exam, file.scores, file.answers).points : undefined),
@@ -63,6 +77,7 @@ export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMa
     isReplayed: replays !== undefined && exam.tasks.length > 0,
     differences,
     isHistorySame: histories.length === 0 ? undefined : !histories.includes(false),
+    firstDifference: lost.flatMap((id) => replays?.[id]?.firstDifference ?? [])[0],
     paperVerdict: exam.paperVerdict,
     ...(exam.hasConditions && {
       conditions: {
@@ -72,7 +87,12 @@ export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMa
     }),
   };
   const setCode = setCodeOfExam(exam);
-  return { ...score, certification: exam.exam, isPractice, seed, seconds, comparison, setCode };
+  const late = Object.fromEntries(unjudged.map(({ id }) => [id, scores[id] ?? notStarted]));
+  const shown =
+    markStatusOf(comparison) === 'unverified'
+      ? scoreExam(exam, { ...cappedClaims(file, exam), ...late }, file.answers)
+      : score;
+  return { ...shown, certification: exam.exam, isPractice, seed, seconds, comparison, setCode };
 }
 
 const cappedClaims = ({ scores }: ExamFile, { tasks }: Exam): Scores =>

@@ -5,6 +5,7 @@ import type { Condition } from './conditions.ts';
 import { type Exam, rightOption } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 import type { ExamHabit } from './habits/habit.ts';
+import type { CommandDifference } from '../../lib/session-difference.ts';
 import type { Trial } from '../review/review.ts';
 
 export interface GoalScore {
@@ -53,6 +54,7 @@ export interface TaskScore {
   readonly release?: string;
   /** Whether the replay reached the session's recorded hash. Absent if it has none. */
   readonly isHistorySame?: boolean;
+  readonly firstDifference?: CommandDifference;
   /** The task's conditions that its replayed cluster did not have. */
   readonly missingConditions?: readonly Condition[];
   /** The learner's habits. They do not change the points. */

@@ -1,7 +1,9 @@
 /** Compares the steps that a lesson's result lists with those that its replay solves. */
+import type { CommandDifference } from '../../lib/session-difference.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson } from '../lesson.ts';
 import { compareEditions, type MarkComparison } from './comparison.ts';
+import { isFromEarlierRelease } from './earlier-release.ts';
 import { editionOf, goalEditionsOf, newestGoalEdition } from './editions.ts';
 import { resultOf } from './result.ts';
 
@@ -11,6 +13,7 @@ export interface LessonReplay {
   readonly unmetGoals?: ReadonlyMap<string, readonly string[]>;
   /** Whether the replay reached the recorded hash. Undefined if the session has none. */
   readonly isHistorySame?: boolean | undefined;
+  readonly firstDifference?: CommandDifference | undefined;
 }
 
 export function compareResult(
@@ -45,10 +48,12 @@ export function compareResult(
     ...editions,
     unknownGoals: [...editions.unknownGoals, ...laterSteps],
     release: result?.release,
+    isEarlierRelease: isFromEarlierRelease(result?.release, [session]),
     stored: result && stored.size,
     counted: counted.size,
     isReplayed: replay !== undefined,
     isHistorySame: replay?.isHistorySame,
+    firstDifference: replay?.firstDifference,
     differences: (result && replay ? differing : []).map((id) => ({
       id,
       stored: Number(stored.has(id)),

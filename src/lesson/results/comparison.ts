@@ -1,19 +1,24 @@
 /** The comparison of a stored mark with the one that this release gives, for lessons and exams. */
 import { currentRelease } from '../../lib/release.ts';
+import type { CommandDifference } from '../../lib/session-difference.ts';
 import type { Condition } from '../exam/conditions.ts';
 import type { PaperVerdict } from '../exam/exam.ts';
 
 export interface MarkComparison extends EditionComparison {
   /** The release that gave the stored mark. Undefined for a session without a result. */
   readonly release: string | undefined;
+  readonly isEarlierRelease: boolean;
   /** The steps or points in the file. Undefined if it has no mark. */
   readonly stored: number | undefined;
   /** The steps or points that this release gives. */
   readonly counted: number;
   readonly isReplayed: boolean;
+  /** Set if a replay ended with an error, or at its time limit. */
+  readonly hasReplayFailed?: boolean;
   readonly differences: readonly MarkDifference[];
   /** Whether the replays that differ reached their recorded hashes. Undefined without a record. */
   readonly isHistorySame: boolean | undefined;
+  readonly firstDifference: CommandDifference | undefined;
   /** Set for an exam. */
   readonly paperVerdict?: PaperVerdict;
   /** Set for an exam that has conditions today. */
@@ -64,6 +69,23 @@ export function compareEditions(items: readonly ItemEditions[]): EditionComparis
 
 export const marksDiffer = ({ counted, stored = counted, differences }: MarkComparison): boolean =>
   stored !== counted || differences.length > 0;
+
+/**
+ * - `verified`: the replay confirms all that the file claims. The replay's mark is shown.
+ * - `unverified`: it does not, but an earlier release gave the mark. The stored mark is shown.
+ * - `contradicted`: it does not, and no earlier release explains that. The replay's mark is shown.
+ * - `claimed`: there is no replay.
+ */
+export type MarkStatus = 'verified' | 'unverified' | 'contradicted' | 'claimed';
+
+export function markStatusOf(comparison: MarkComparison): MarkStatus {
+  const { isReplayed, hasReplayFailed, isEarlierRelease, stored } = comparison;
+  const keepsStored = isEarlierRelease && stored !== undefined;
+  if (hasReplayFailed) return keepsStored ? 'unverified' : 'claimed';
+  if (!isReplayed) return 'claimed';
+  if (!needsAttention(comparison)) return 'verified';
+  return keepsStored ? 'unverified' : 'contradicted';
+}
 
 /** Whether a file has something that this release does not confirm, so that a teacher must decide. */
 export function needsAttention(comparison: MarkComparison): boolean {

@@ -1,10 +1,25 @@
 /** The sentences that explain a mark, in the terminal, the CSV file and on the page. */
 import { currentRelease } from '../../lib/release.ts';
 import { relaxedConditions } from '../exam/conditions.ts';
-import { type MarkComparison, type MarkDifference, marksDiffer } from './comparison.ts';
+import {
+  type MarkComparison,
+  type MarkDifference,
+  marksDiffer,
+  markStatusOf,
+} from './comparison.ts';
 
 /** The English sentences, which the page and the command line share. */
 export const englishMarkNotes = {
+  notVerified: 'Not verified',
+  unverified: 'Not verified: a replay cannot confirm this stored mark of an earlier release.',
+  replayFailed: 'The replay failed, or took too long.',
+  firstDifference: {
+    fails: (command: string): string => `First difference: “${command}” worked then and fails now.`,
+    succeeds: (command: string): string =>
+      `First difference: “${command}” failed then and works now.`,
+    output: (command: string): string =>
+      `First difference: “${command}” prints something else now.`,
+  },
   replayed: (stored: number, counted: number): string =>
     `Stored mark: ${stored}. Replayed mark: ${counted}.`,
   recounted: (stored: number, counted: number): string =>
@@ -73,6 +88,7 @@ export function markNotes(
 ): MarkNote[] {
   const { counted, stored = counted, isReplayed, paperVerdict = 'confirmed' } = comparison;
   const warnings = [
+    ...(markStatusOf(comparison) === 'unverified' ? [words.unverified] : []),
     ...(marksDiffer(comparison)
       ? [words[isReplayed ? 'replayed' : 'recounted'](stored, counted)]
       : []),
@@ -82,6 +98,7 @@ export function markNotes(
     ...about(comparison.conditions?.contradictedBy ?? [], words.missingConditions),
   ];
   const details = [
+    ...(comparison.hasReplayFailed ? [words.replayFailed] : []),
     ...describeDifferences(comparison, words),
     ...(warnings.length > 0 ? describeCause(comparison, words) : []),
     ...about(comparison.earlierGoals, words.earlierGoals),
@@ -122,11 +139,14 @@ function describeCause(comparison: MarkComparison, words: MarkNoteWords): string
   if (release === undefined) return [];
   const doesReplayDiffer = isReplayed && differences.length > 0;
   if (release !== currentRelease) {
+    const { firstDifference: first } = comparison;
     const history =
       isHistorySame === undefined ? 'noHistory' : isHistorySame ? 'sameHistory' : 'otherHistory';
     return [
       words.otherRelease(release, currentRelease),
-      ...(doesReplayDiffer ? [words[history]] : []),
+      ...(doesReplayDiffer
+        ? [first ? words.firstDifference[first.what](first.command) : words[history]]
+        : []),
     ];
   }
   // A teacher's own lesson gets new editions without a new release.

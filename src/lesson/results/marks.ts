@@ -1,7 +1,7 @@
 /** A learner's mark for a lesson, computed from the file that they handed in. */
 import type { SessionFile } from '../../session/session-file.ts';
 import { compareResult, type LessonReplay } from './compare-result.ts';
-import type { MarkComparison } from './comparison.ts';
+import { type MarkComparison, markStatusOf } from './comparison.ts';
 import { editionOf, stepsOfEdition } from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
@@ -26,14 +26,16 @@ export interface Mark {
   readonly guesses: ReadonlyMap<string, string>;
 }
 
-/** Without a replay, the file's own claim counts. */
+/** Without a replay, and for a mark that is not verified, the file's own claim counts. */
 export function markOf(
   session: SessionFile,
   lesson: Lesson | undefined,
   replay?: LessonReplay,
 ): Mark {
   const result = resultOf(session);
-  const reached = replay?.solved ?? [...new Set(result?.reached)];
+  const comparison = compareResult(session, lesson, replay);
+  const replayed = markStatusOf(comparison) === 'unverified' ? undefined : replay?.solved;
+  const reached = replayed ?? [...new Set(result?.reached)];
   const newest = lesson && editionOf(lesson);
   const edition = result?.edition ?? newest ?? 1;
   const steps = lesson && stepsOfEdition(lesson, edition);
@@ -42,7 +44,7 @@ export function markOf(
     steps: steps?.length,
     missing: steps?.filter((step) => !reached.includes(step)) ?? [],
     isGivenUp: reached.length === 0 && hasGivenUp(session),
-    comparison: compareResult(session, lesson, replay),
+    comparison,
     earlierEdition: edition < (newest ?? 0) ? edition : undefined,
     questions: lesson && gradeFirstAnswers(session, lesson),
     guesses: firstGuesses(session),

@@ -3,6 +3,7 @@ import { type CsvCell, formatCsv } from '../../lib/formats/csv.ts';
 import { currentRelease } from '../../lib/release.ts';
 import type { ExamMark } from '../exam/exam-mark.ts';
 import { exams } from '../exams-data.ts';
+import { type MarkStatus, markStatusOf } from './comparison.ts';
 import { englishMarkNotes, markNotes, type MarkNoteWords, shortList } from './mark-notes.ts';
 import type { Mark } from './marks.ts';
 import { SetGroups } from './set-groups.ts';
@@ -21,10 +22,9 @@ export interface ResultRow {
   readonly mark?: Mark | undefined;
   /** Set instead of `mark` for an exam. */
   readonly exam?: ExamMark | undefined;
-  readonly isVerified?: boolean;
   /** All files with this history, including this one. */
   readonly copies?: readonly string[];
-  /** The reason why the file cannot be marked. */
+  /** The reason why the file cannot be marked, or why its replay failed. */
   readonly problem?: string | undefined;
 }
 
@@ -41,6 +41,21 @@ export const withProblem = (row: ResultRow, message: string): ResultRow => ({
   exam: undefined,
   problem: oneLine(message).slice(0, 500),
 });
+
+/** Records why a row's replay failed. Only an earlier release's stored mark stays. */
+export function withFailedReplay(claim: ResultRow, message: string): ResultRow {
+  const failed = <Claim extends Mark | ExamMark>(mark: Claim | undefined): Claim | undefined =>
+    mark && { ...mark, comparison: { ...mark.comparison, hasReplayFailed: true } };
+  const unmarked = withProblem(claim, message);
+  const kept = { ...unmarked, mark: failed(claim.mark), exam: failed(claim.exam) };
+  return statusOfRow(kept) === 'unverified' ? kept : unmarked;
+}
+
+/** Returns undefined if the row has no mark. */
+export function statusOfRow({ mark, exam }: ResultRow): MarkStatus | undefined {
+  const comparison = (mark ?? exam)?.comparison;
+  return comparison && markStatusOf(comparison);
+}
 
 export const setGroupsOf = (rows: readonly ResultRow[]): SetGroups =>
   new SetGroups(rows.map(({ exam }) => exam?.setCode));
@@ -124,6 +139,7 @@ const domainColumns = (mark: ExamMark): ReadonlyMap<string, number> =>
 
 function csvCells(row: ResultRow, sets: SetGroups): CsvCell[] {
   const { mark, exam } = row;
+  const status = statusOfRow(row);
   const guesses = [...(mark?.guesses ?? [])].slice(0, 50);
   return [
     sanitize(row.name ?? ''),
@@ -131,7 +147,8 @@ function csvCells(row: ResultRow, sets: SetGroups): CsvCell[] {
     mark?.solved,
     mark?.steps,
     mark?.steps ? Math.round((100 * mark.solved) / mark.steps) : exam?.percent,
-    (mark ?? exam) && yesOrNo(row.isVerified === true),
+    // A contradicted file's row has the replay's mark.
+    status && yesOrNo(status === 'verified' || status === 'contradicted'),
     mark?.questions?.answered,
     mark?.questions?.right,
     guesses.map(([id, option]) => sanitize(`${id}: ${option}`)).join(', '),

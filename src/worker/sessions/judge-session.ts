@@ -13,6 +13,7 @@ import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
 import { CommandHistory } from '../../trace/command-history.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { World } from '../../world/index.ts';
+import { findFirstDifference } from './first-difference.ts';
 import { beginningOf, type ReplayListener, replayTask } from './replay-task.ts';
 
 /** Follows how the candidate worked, which does not change the points. */
@@ -53,11 +54,9 @@ export function judgeSession(
     return notStarted;
   const { edition } = begin;
   const listen = (): WorkLog => new WorkLog(taskInEdition(task, edition), session);
-  const {
-    engine,
-    session: played,
-    isHistorySame,
-  } = replayTask(session, task, descriptions, listen);
+  const replayed = replayTask(session, task, descriptions, listen);
+  const { engine, session: played, isHistorySame } = replayed;
+  const firstDifference = findFirstDifference(replayed);
   const log = engine.listener;
   log.tracker.handIn();
   const { points, goals } = engine.judge.judge(engine.world, played.inputs);
@@ -67,6 +66,7 @@ export function judgeSession(
     goals: goals.map((goal) => withLine(goal, log.commands)),
     ...(edition && { edition }),
     ...(isHistorySame !== undefined && { isHistorySame }),
+    ...(firstDifference && { firstDifference }),
     ...(log.missing.length > 0 && { missingConditions: log.missing }),
     ...(habits.length > 0 && { habits }),
   };

@@ -41,6 +41,8 @@ export interface Marker {
     file: string,
     bytes: Uint8Array,
   ): HandedInFile | { readonly refusal: SessionProblem; readonly message: string };
+  /** Returns the stored mark of a file that `read` has accepted. */
+  readMark(bytes: Uint8Array, lesson: Lesson): Mark;
   /** Replays a file that `read` has accepted. */
   verify(bytes: Uint8Array, lesson: Lesson): Mark;
   /** Replays a stored session, and returns the ids of the steps that it solves. */
@@ -65,9 +67,9 @@ export function createMarker(descriptions: () => Descriptions): Marker {
       return { lesson: found.lesson?.id, name, at, lines: typedLinesOf(found) };
     },
     readExam: examIn,
+    readMark: (bytes, lesson) => markOf(accepted(sessionIn(bytes)), lesson),
     verify(bytes, lesson) {
-      const session = sessionIn(bytes);
-      if (isSessionProblem(session)) throw new Error(session.detail);
+      const session = accepted(sessionIn(bytes));
       return markOf(session, lesson, replayResult(session, lesson, descriptions));
     },
     solvedSteps: (stored, lesson) => verifySolvedSteps(reopen(stored), lesson, descriptions),
@@ -77,8 +79,9 @@ export function createMarker(descriptions: () => Descriptions): Marker {
 }
 
 /** A stored session may be from an earlier release, whose world opened at another time. */
-function reopen(stored: SessionFile): SessionFile {
-  const session = readSession(stored);
+const reopen = (stored: SessionFile): SessionFile => accepted(readSession(stored));
+
+function accepted(session: SessionFile | SessionProblem): SessionFile {
   if (isSessionProblem(session)) throw new Error(session.detail);
   return session;
 }

@@ -10,6 +10,7 @@ import type { SessionFile } from '../../session/session-file.ts';
 import { mergeEntries } from '../../session/timeline-entry.ts';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
+import { findFirstDifference } from './first-difference.ts';
 import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
@@ -24,11 +25,11 @@ export function replayResult(
   const definition = worldByName(session.world);
   if (definition === undefined || !isOfLesson) return { solved: [] };
   if (parseIncidentId(lesson.id) && !isIncidentIntact(session, lesson)) return { solved: [] };
-  const {
-    engine,
-    session: played,
-    isHistorySame,
-  } = migrateSession(session, (history) => new InlineEngine({ ...history, descriptions, lesson }));
+  const migrated = migrateSession(
+    session,
+    (history) => new InlineEngine({ ...history, descriptions, lesson }),
+  );
+  const { engine, session: played, isHistorySame } = migrated;
   const last = mergeEntries(session.inputs, session.lesson?.moves).at(-1);
   engine.advance(Math.max(session.until, last?.at ?? 0), unlimited);
   const context = { lesson, descriptions, limits: () => unlimited };
@@ -57,7 +58,7 @@ export function replayResult(
         view.goals.flatMap(({ id, isMet }) => (isMet ? [] : id)),
       );
   }
-  return { solved, unmetGoals, isHistorySame };
+  return { solved, unmetGoals, isHistorySame, firstDifference: findFirstDifference(migrated) };
 }
 
 /** Returns the ids of the steps that a session's replay solves. */

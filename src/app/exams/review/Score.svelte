@@ -3,6 +3,7 @@
   import { domainsOf, type Exam } from '../../../worker/for-lessons.ts';
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import MarkNotes from '../../learning/marking/MarkNotes.svelte';
+  import { noteMessages } from '../../learning/marking/note-messages.ts';
   import { can } from '../../route/capabilities.ts';
   import { download } from '../../ui/download.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -17,7 +18,7 @@
   let { review, exam }: { review: Review; exam: Exam } = $props();
 
   const words = $derived(reviewMessages.current);
-  const { file, score, pending, unjudged, comparison } = $derived(review);
+  const { file, shownScore: score, pending, unjudged, comparison, isUnverified } = $derived(review);
   const started = $derived(exam.tasks.filter(({ id }) => file.sessions[id]).length);
   const isSet = $derived(exam.draw !== undefined);
   const isJudging = $derived(pending.length > 0);
@@ -39,6 +40,9 @@
           <b class="number">{score.points}</b>
           <span class="verdict">{words.ofPoints(score.maxPoints)}</span>
           {#if unjudged.length > 0}<span class="verdict warning">{words.incomplete}</span>{/if}
+          {#if isUnverified}<span class="verdict warning">
+              {noteMessages.current.notVerified}
+            </span>{/if}
         </p>
       {:else if score}
         <p class="result">
@@ -46,6 +50,9 @@
           {#if score.isPassed}<span class="verdict passed">{words.passed}</span>
           {:else if unjudged.length > 0}<span class="verdict warning">{words.incomplete}</span>
           {:else}<span class="verdict failed">{words.notPassed}</span>{/if}
+          {#if isUnverified}<span class="verdict warning">
+              {noteMessages.current.notVerified}
+            </span>{/if}
         </p>
         <p class="quiet">
           {words[exam.tasks.length > 0 ? 'points' : 'answers'](

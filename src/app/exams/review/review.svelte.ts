@@ -6,9 +6,11 @@ import { currentRelease } from '../../../lib/release.ts';
 import {
   type Exam,
   type ExamFile,
+  type ExamMark,
   type ExamScore,
   examMarkOf,
   type MarkComparison,
+  markStatusOf,
   releaseOfScore,
   scoreExam,
   type Task,
@@ -50,13 +52,23 @@ export class Review {
   }
 
   /** Undefined until every task has a score. */
-  get comparison(): MarkComparison | undefined {
+  get #mark(): ExamMark | undefined {
     const { file, exam } = this;
     if (exam === undefined || this.unjudged.length > 0) return undefined;
     const replays = Object.entries(file.replays ?? {}).filter(
       ([, { release }]) => release === currentRelease,
     );
-    return examMarkOf(file, exam, { ...this.scores, ...Object.fromEntries(replays) }).comparison;
+    return examMarkOf(file, exam, { ...this.scores, ...Object.fromEntries(replays) });
+  }
+
+  get comparison(): MarkComparison | undefined {
+    const mark = this.#mark;
+    return mark && { ...mark.comparison, hasReplayFailed: Object.keys(this.failures).length > 0 };
+  }
+
+  get isUnverified(): boolean {
+    const { comparison } = this;
+    return comparison !== undefined && markStatusOf(comparison) === 'unverified';
   }
 
   /** The tasks without a score, including those that failed. */
@@ -72,6 +84,11 @@ export class Review {
   /** The score so far. A task without a score counts as 0. */
   get score(): ExamScore | undefined {
     return this.exam && scoreExam(this.exam, this.scores, this.file.answers);
+  }
+
+  /** The same, but an imported mark that is not verified is shown as it was stored. */
+  get shownScore(): ExamScore | undefined {
+    return this.file.isImported && this.isUnverified ? this.#mark : this.score;
   }
 
   /** Loads the exam, and judges what has no score, also what failed before. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Says that the open session is not the learner's own, or not their best, and leads to that one. */
-  import { stepsOfEdition } from '../../../worker/for-lessons.ts';
+  import { type MarkComparison, stepsOfEdition } from '../../../worker/for-lessons.ts';
   import { can } from '../../route/capabilities.ts';
   import { continues } from '../../session/work.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -9,13 +9,21 @@
   import { world } from '../../state/world.svelte.ts';
   import { storageMessages } from '../../storage/messages.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
+  import { fetchLesson } from '../library/fetch-lesson.ts';
   import Button from '../../ui/Button.svelte';
-  import { type BestResult, bestResultOf, watchBestResults } from './best-results.ts';
+  import {
+    type BestResult,
+    bestResultOf,
+    compareIfUnverified,
+    watchBestResults,
+  } from './best-results.ts';
 
   let { id }: { id: string } = $props();
 
   /** The best result, unless the open session leads to it. */
   let best = $state.raw<BestResult | undefined>();
+  /** Set if an earlier release counted steps that the same work no longer solves. */
+  let unverified = $state.raw<MarkComparison | undefined>();
   let isConfirming = $state(false);
   const words = $derived(storageMessages.current);
   const solvedCount = $derived(
@@ -30,8 +38,14 @@
     let isCurrent = true;
     const load = async (): Promise<void> => {
       const found = await bestResultOf(lessonId);
-      const open = found && (await world.director?.export(true));
-      if (isCurrent) best = found && open && !continues(open, found.session) ? found : undefined;
+      const module = found && (await fetchLesson(lessonId));
+      const open = found && (await world.director?.exportCounted(true));
+      if (!isCurrent) return;
+      unverified = found && open && module && compareIfUnverified(found, open, module.lesson);
+      best =
+        found && open && (unverified || !continues(open.session, found.session))
+          ? found
+          : undefined;
     };
     // A save counts the open session's steps, which spares an earlier release's session a second replay.
     void saver.saveNow().then(load);
@@ -61,11 +75,15 @@
     {/if}
   </div>
 {:else if best && lesson.module && best.reached.length > solvedCount}
-  <div class="session-banner best" role="status">
+  <div class="session-banner" class:best={!unverified} role="status">
     <span>
       {words.best(best.reached.length, stepsOfEdition(lesson.module.lesson, best.edition).length)}
+      {#if unverified}
+        {@const lost = unverified.differences.flatMap((step) => (step.stored ? step.id : []))}
+        <br />{words.bestUnverified(unverified.release ?? '', lost.join(', '))}
+      {/if}
     </span>
-    <Button onclick={() => open(best)}>{words.openBest}</Button>
+    {#if !unverified}<Button onclick={() => open(best)}>{words.openBest}</Button>{/if}
   </div>
 {/if}
 

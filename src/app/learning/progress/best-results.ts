@@ -1,7 +1,12 @@
 /** Each lesson's best result: the learner's own session that solved the most steps. */
 import { currentRelease } from '../../../lib/release.ts';
-import { editionOf } from '../../../worker/for-lessons.ts';
-import type { SessionFile } from '../../../worker/protocol.ts';
+import {
+  compareResult,
+  editionOf,
+  type MarkComparison,
+  markStatusOf,
+} from '../../../worker/for-lessons.ts';
+import type { CountedSession, Lesson, ResultFile, SessionFile } from '../../../worker/protocol.ts';
 import { checkSession, isRefusal } from '../../session/check.ts';
 import { isBestKey, LESSON_KEY_PREFIX, lessonOfKey } from '../../session/session-keys.ts';
 import { sessionsOfLesson } from '../../session/session-slots.ts';
@@ -12,6 +17,7 @@ import {
   saveCount,
   type StoredSession,
 } from '../../session/store.ts';
+import { continues } from '../../session/work.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
 
@@ -40,6 +46,21 @@ export const bestResults = (): Promise<BestResult[]> =>
 
 export const bestResultOf = async (lessonId: string): Promise<BestResult | undefined> =>
   (await findResults(() => sessionsOfLesson(lessonId)))[0];
+
+/** Compares a best result with the open session, if that has replayed it and leaves it not verified. */
+export function compareIfUnverified(
+  best: BestResult,
+  { session, reached: solved }: CountedSession,
+  lesson: Lesson,
+): MarkComparison | undefined {
+  const isAtEnd = (session.at ?? session.until) >= best.session.until;
+  if (solved === undefined || !isAtEnd || !continues(session, best.session)) return undefined;
+  const { reached, edition, release } = best;
+  const result = { name: '', at: '', reached, edition, ...(release && { release }) };
+  const file: ResultFile = { ...best.session, result };
+  const comparison = compareResult(file, lesson, { solved });
+  return markStatusOf(comparison) === 'unverified' ? comparison : undefined;
+}
 
 /** Calls `listener` when any tab may have changed a best result. Returns a function that stops this. */
 export const watchBestResults = (listener: () => void): (() => void) =>

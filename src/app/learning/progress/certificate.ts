@@ -8,7 +8,7 @@ import {
   markNotes,
   marksDiffer,
   maxReplaySeconds,
-  needsAttention,
+  markStatusOf,
   solvedStepsOf,
   resultOf,
   stepsOfEdition,
@@ -62,12 +62,18 @@ export async function verifyCertificate(
   const name = result.name.slice(0, 80);
   const comparison = await compareWithReplay(session, module.lesson, replayed);
   if (!(await staysOpen(opened))) return;
-  const counts = [name || messages.current.somebody, comparison.counted, steps.length] as const;
+  const status = markStatusOf(comparison);
+  const isClaim = status === 'unverified' || status === 'claimed';
+  const count = isClaim
+    ? steps.filter((id) => result.reached.includes(id)).length
+    : comparison.counted;
+  const counts = [name || messages.current.somebody, count, steps.length] as const;
   const notes = markNotes(comparison, noteMessages.current)
     .map(({ text }) => `\n${text}`)
     .join('');
-  if (needsAttention(comparison)) {
-    return notify(messages.current.certificateFalse(...counts) + notes, 'bad');
+  if (status !== 'verified') {
+    const describe = messages.current[isClaim ? 'certificateClaim' : 'certificateFalse'];
+    return notify(describe(...counts) + notes, 'bad');
   }
   const gained = module.lesson.steps.length - steps.length;
   const run = (): void =>
@@ -88,11 +94,12 @@ async function compareWithReplay(
   solved: readonly string[],
 ): Promise<MarkComparison> {
   const shown = compareResult(session, taken, { solved });
-  // Only the worker checks an incident's setup.
-  if (!marksDiffer(shown) && !parseIncidentId(taken.id)) return shown;
+  // The page may have restored objects from the file, and only the worker checks an incident's setup.
+  const isAsSaved = (await world.director?.differences())?.length === 0;
+  if (isAsSaved && !marksDiffer(shown) && !parseIncidentId(taken.id)) return shown;
   const bytes = new TextEncoder().encode(JSON.stringify(session));
   const mark = await runTask('verify', [bytes, taken], maxReplaySeconds * 1000).catch(
     () => undefined,
   );
-  return mark?.comparison ?? shown;
+  return mark?.comparison ?? { ...shown, hasReplayFailed: true };
 }

@@ -166,6 +166,8 @@ export const messages = {
     ` The lesson has gained ${gained === 1 ? 'a step' : `${gained} steps`} since then.`,
   certificateFalse: (name: string, some: number, all: number) =>
     `Not verified: the certificate of ${name} differs from its replay, which solves ${some} of ${all} steps.`,
+  certificateClaim: (name: string, some: number, all: number) =>
+    `The certificate of ${name} claims ${some} of ${all} steps.`,
   certificateEmpty: 'This certificate contains no solved steps.',
   // Free play: what to try next
   tryCurrent: (cluster: string) =>

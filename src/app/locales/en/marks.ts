@@ -2,7 +2,7 @@
 
 export const messages = {
   about:
-    'Each file is replayed in this browser, and only the steps and tasks that its replay solves count. Nothing is uploaded.',
+    'Each file is replayed in this browser, to verify the steps and tasks that it solves. Nothing is uploaded.',
   empty: 'Drop the files that your learners handed in, their folder or their zip on this page.',
   emptyPack: 'For your own lessons, add their pack too.',
   chooseFiles: 'Choose files…',
@@ -10,8 +10,10 @@ export const messages = {
   download: 'Download CSV',
   clear: 'Clear the table',
   progress: (done: number, all: number) => `${done} of ${all} files checked`,
-  summary: (marked: number, failed: number) =>
-    `${marked} marked` + (failed > 0 ? `, ${failed} not marked` : ''),
+  summary: (marked: number, unverified: number, failed: number) =>
+    `${marked} marked` +
+    (unverified > 0 ? `, ${unverified} not verified` : '') +
+    (failed > 0 ? `, ${failed} not marked` : ''),
   notKept: 'The table is not kept when you close or reload the page.',
   name: 'Name and file',
   lesson: 'Lesson',

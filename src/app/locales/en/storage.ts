@@ -64,6 +64,8 @@ export const messages = {
   adopt: 'Yes, continue as my own',
   cancel: 'Cancel',
   best: (solved: number, steps: number) => `Your best result: ${solved} of ${steps}`,
+  bestUnverified: (release: string, steps: string) =>
+    `It is kept, but not verified: it is from release ${release}, and the replay does not solve ${steps}.`,
   openBest: 'Open it',
   handsInBest: 'This is your best result. The open session has fewer solved steps.',
   handsInOwn: 'The open session is from a link or file, so only your own work is handed in.',

@@ -148,6 +148,7 @@ export const messages: LessonMessages = {
   certificateOlder: (gained) => `此后这一课又新增了 ${gained} 步。`,
   certificateFalse: (name, some, all) =>
     `验证未通过（${name}）：证书与重放结果不符，共 ${all} 步，实际完成 ${some} 步。`,
+  certificateClaim: (name, some, all) => `证书上的记录（${name}）：共 ${all} 步，完成 ${some} 步。`,
   certificateEmpty: '这份证书里没有任何已完成的步骤。',
   tryCurrent: (cluster) =>
     `kubectl 把命令发给当前上下文指向的集群，现在是 ${cluster}。在这个集群里应用一份清单：`,

@@ -1,6 +1,14 @@
 import type { messages as english } from '../en/mark-notes.ts';
 
 export const messages: typeof english = {
+  notVerified: '未验证',
+  unverified: '未验证：这是旧版本保存的成绩，重放无法确认。',
+  replayFailed: '重放失败或超时。',
+  firstDifference: {
+    fails: (command) => `第一处差异：“${command}”当时成功，现在失败。`,
+    succeeds: (command) => `第一处差异：“${command}”当时失败，现在成功。`,
+    output: (command) => `第一处差异：“${command}”现在的输出不同。`,
+  },
   replayed: (stored, counted) => `保存的成绩：${stored}。重放的成绩：${counted}。`,
   recounted: (stored, counted) => `保存的成绩：${stored}。重新计算的成绩：${counted}。`,
   withGoals: (item, goals) => `${item}（目标：${goals}）`,

@@ -1,7 +1,7 @@
 import type { messages as english } from '../en/marks.ts';
 
 export const messages: typeof english = {
-  about: '每个文件都会在这个浏览器里重放，只有重放时确实完成的步骤和题目才计分。文件不会上传。',
+  about: '每个文件都会在这个浏览器里重放，以验证确实完成了哪些步骤和题目。文件不会上传。',
   empty: '把学生交来的文件、所在的文件夹或 zip 压缩包拖到本页。',
   emptyPack: '如果是你自己编写的课程，请把课程包也拖进来。',
   chooseFiles: '选择文件……',
@@ -9,7 +9,10 @@ export const messages: typeof english = {
   download: '下载 CSV',
   clear: '清空表格',
   progress: (done, all) => `已检查 ${done} 个文件，共 ${all} 个`,
-  summary: (marked, failed) => `${marked} 份已评分` + (failed > 0 ? `，${failed} 份未评分` : ''),
+  summary: (marked, unverified, failed) =>
+    `${marked} 份已评分` +
+    (unverified > 0 ? `，${unverified} 份未验证` : '') +
+    (failed > 0 ? `，${failed} 份未评分` : ''),
   notKept: '关闭或刷新页面后，表格不会保留。',
   name: '姓名和文件',
   lesson: '课程',

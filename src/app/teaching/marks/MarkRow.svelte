@@ -8,6 +8,7 @@
     oneLine,
     sanitize,
     type SetGroups,
+    statusOfRow,
   } from '../../../worker/for-lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
@@ -21,6 +22,7 @@
   const { row, module } = $derived(entry);
   const { mark, exam } = $derived(row);
   const comparison = $derived((mark ?? exam)?.comparison);
+  const isUnverified = $derived(statusOfRow(row) === 'unverified');
   const copies = $derived(copyNote(row, noteMessages.current));
   const otherSet = $derived(sets.noteOn(exam?.setCode, noteMessages.current));
   const title = $derived(
@@ -48,7 +50,7 @@
     {title ?? sanitize(row.lesson ?? '')}
     {#if exam?.setCode}<small class:warning={otherSet}>{words.set(exam.setCode)}</small>{/if}
   </td>
-  <td class="steps">
+  <td class="steps" class:unverified={isUnverified}>
     {#if mark}
       {@const steps = mark.steps ?? 0}
       <b>{words.count(mark.solved, steps)}</b>
@@ -59,6 +61,7 @@
       {#if exam.setCode}<small>{exam.percent}%</small>
       {:else}<small>{exam.percent}% · {exam.isPassed ? words.passed : words.notPassed}</small>{/if}
     {:else}<span class="quiet">{status}</span>{/if}
+    {#if isUnverified}<small class="warning">{noteMessages.current.notVerified}</small>{/if}
   </td>
   <td class="labelled" data-label={words.questions}>
     {#if mark?.questions?.answered}{words.count(mark.questions.right, mark.questions.answered)}{/if}
@@ -152,6 +155,9 @@
   }
   i {
     background: var(--ready);
+  }
+  .unverified i {
+    background: var(--warning);
   }
   @media (--tablet) {
     tr {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The marks page: a row for each file that learners handed in. */
   import { onMount } from 'svelte';
-  import { marksCsv, setGroupsOf } from '../../../worker/for-lessons.ts';
+  import { marksCsv, setGroupsOf, statusOfRow } from '../../../worker/for-lessons.ts';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
   import { download } from '../../ui/download.ts';
   import Button from '../../ui/Button.svelte';
@@ -20,6 +20,9 @@
   const { entries } = $derived(markBook);
   const done = $derived(entries.filter(({ state }) => state === 'done').length);
   const marked = $derived(entries.filter(({ row }) => row.mark ?? row.exam).length);
+  const unverified = $derived(
+    entries.filter(({ row }) => statusOfRow(row) === 'unverified').length,
+  );
   const hasExams = $derived(entries.some(({ exam }) => exam !== undefined));
   const headings = $derived([
     words.name,
@@ -71,7 +74,9 @@
     {:else}
       <div class="tools">
         <p role="status">
-          {isDone ? words.summary(marked, done - marked) : words.progress(done, entries.length)}
+          {isDone
+            ? words.summary(marked - unverified, unverified, done - marked)
+            : words.progress(done, entries.length)}
         </p>
         {@render choosers()}
         <Button variant="outlined" size="medium" onclick={() => markBook.clear()}>

@@ -8,7 +8,7 @@ import {
   type ResultRow,
   sanitize,
   type TaskScore,
-  withProblem,
+  withFailedReplay,
 } from '../../../worker/for-lessons.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
 import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
@@ -25,6 +25,8 @@ import { markMessages } from './messages.ts';
 export class MarkEntry {
   readonly source: ClassFile;
   row: ResultRow;
+  /** The stored mark, in case the replay fails. */
+  claim: Pick<ResultRow, 'mark' | 'exam'> = {};
   state = $state<'new' | 'read' | 'replaying' | 'done'>('new');
   module = $state.raw<LessonModule | undefined>();
   /** Set instead of `module` for the file of an exam. */
@@ -38,7 +40,7 @@ export class MarkEntry {
   }
 
   fail(message: string, explain: () => string): void {
-    this.row = withProblem(this.row, message);
+    this.row = withFailedReplay({ ...this.row, ...this.claim }, message);
     this.explain = explain;
     this.state = 'done';
   }
@@ -157,8 +159,9 @@ class MarkBook {
 async function verify(entry: MarkEntry, worker: MarkerWorker): Promise<void> {
   const { lesson } = entry.module as LessonModule;
   const bytes = await bytesIn(entry);
+  entry.claim = { mark: await worker.call((marker) => marker.readMark(bytes, lesson)) };
   const mark = await worker.call((marker) => marker.verify(bytes, lesson));
-  entry.row = { ...entry.row, mark, isVerified: true };
+  entry.row = { ...entry.row, mark };
   entry.state = 'done';
 }
 
@@ -168,15 +171,14 @@ async function verifyExam(entry: MarkEntry, worker: MarkerWorker): Promise<void>
   const file = await worker.call(async (marker) => await marker.readExam(bytes));
   if (file === undefined || 'error' in file) throw new Error('the file has changed');
   const exam = await loadExam(file.exam, file.seed, file);
+  entry.claim = { exam: examMarkOf(file, exam) };
   const scores: Record<string, TaskScore> = {};
   for (const task of exam.tasks) {
     const session = file.sessions[task.id];
     if (!markBook.entries.includes(entry)) return;
     if (session) scores[task.id] = await worker.call((marker) => marker.judge(session, task));
   }
-  // The answers to questions have no history to replay.
-  const isVerified = exam.tasks.length > 0;
-  entry.row = { ...entry.row, exam: examMarkOf(file, exam, scores), isVerified };
+  entry.row = { ...entry.row, exam: examMarkOf(file, exam, scores) };
   entry.state = 'done';
 }
 
