@@ -14,6 +14,7 @@ import {
   holdClock,
   inClusterView,
   readyPods,
+  run,
 } from './page.ts';
 import { restoreStorage } from './restore-storage.ts';
 
@@ -208,31 +209,32 @@ test.describe('stored by 63f09cf5', () => {
   });
 });
 
+async function downloadJson(page: Page, button: Locator) {
+  const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
+  return JSON.parse(readFileSync(await download.path(), 'utf8'));
+}
+
+/** Expects that the open catalogue has a finished lesson, and exports everything that a progress file has. */
+async function expectExport(page: Page, lesson: string, file) {
+  await expect(catalogueEntry(page, 'finished', lesson)).toBeVisible();
+  const exported = await downloadJson(page, page.getByRole('button', { name: 'Export progress' }));
+  const { steps, finished, incidents, packs, exams, runningExams, sessions } = file;
+  expect(exported).toMatchObject({ steps, finished, incidents, packs, exams });
+  expect(exported.runningExams).toHaveLength(runningExams.length);
+  for (const [key, { reached, session }] of Object.entries(sessions))
+    expect(exported.sessions[key], key).toMatchObject({
+      reached,
+      session: { inputs: expect.arrayContaining(session.inputs) },
+    });
+  return exported;
+}
+
 test.describe('stored by 1.0.0', () => {
   const formats = 'b20d641b/formats';
   const readJson = (file: string) => JSON.parse(read(formats, file));
 
-  async function downloadJson(page: Page, button: Locator) {
-    const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
-    return JSON.parse(readFileSync(await download.path(), 'utf8'));
-  }
-
-  /** Expects that the open catalogue exports everything that a progress file has. */
-  async function expectProgress(page: Page, file: string): Promise<void> {
-    await expect(catalogueEntry(page, 'finished', 'no-outage')).toBeVisible();
-    const exported = await downloadJson(
-      page,
-      page.getByRole('button', { name: 'Export progress' }),
-    );
-    const { steps, finished, incidents, packs, exams, runningExams, sessions } = readJson(file);
-    expect(exported).toMatchObject({ steps, finished, incidents, packs, exams });
-    expect(exported.runningExams).toHaveLength(runningExams.length);
-    for (const [key, { reached, session }] of Object.entries(sessions))
-      expect(exported.sessions[key], key).toMatchObject({
-        reached,
-        session: { inputs: expect.arrayContaining(session.inputs) },
-      });
-  }
+  const expectProgress = (page: Page, file: string) =>
+    expectExport(page, 'no-outage', readJson(file));
 
   for (const file of ['progress.json', 'progress-in-exam.json']) {
     test(`${file} brings its lessons, incidents, pack and exam`, async ({ page }) => {
@@ -309,6 +311,124 @@ test.describe('stored by 1.0.0', () => {
     expect((await downloadOriginal(page)).branches).toMatchObject([
       { inputs: branch.inputs, record: branch.record },
     ]);
+  });
+});
+
+test.describe('stored by 1.1.0', () => {
+  const formats = '681b9d90/formats';
+  const readJson = (file: string) => JSON.parse(read(formats, file));
+
+  async function expectProgress(page: Page): Promise<void> {
+    const file = readJson('progress.json');
+    const { name, addedDrills, path, history } = file;
+    expect(await expectExport(page, 'scale-web', file)).toMatchObject({
+      name,
+      addedDrills,
+      path,
+      history,
+    });
+  }
+
+  test('a progress file brings its set, incident, pack, added drills and path', async ({
+    page,
+  }) => {
+    await page.goto('./#lessons');
+    await holdClock(page);
+    await page.getByLabel('Import progress').setInputFiles(join(all, formats, 'progress.json'));
+    await expect(page.locator('.notice')).toContainText('was added to yours.');
+    await expectProgress(page);
+  });
+
+  test('browser storage has the same work, and opens its lesson and its set', async ({ page }) => {
+    const errors = collectErrors(page);
+    await restoreStorage(page, readJson('browser-stores.json'));
+    await page.goto('./#lessons');
+    await holdClock(page);
+    await expectProgress(page);
+
+    await page.goto('./#lesson=scale-web');
+    await expect.poll(() => consoleText(page)).toContain('deployment.apps/web scaled');
+    await expect(readyPods(page, 'web-')).toHaveCount(3);
+
+    await page.goto('./#exam=cka-practice-15');
+    await page.locator('[aria-labelledby=exam-results] a').first().click();
+    await expect(page.locator('.exam-review .result')).toHaveText(/^\s*6\s*of 13 points\s*$/);
+    expect(errors).toEqual([]);
+  });
+
+  /** Returns a value in which the learner's command fails, as it might after a correction. */
+  const withFailingCommand = (value) =>
+    JSON.parse(JSON.stringify(value).replaceAll('"text":"kubectl scale', '"text":"kubectl resize'));
+
+  test("the learner's own mark stays if its replay fails, and is called not verified", async ({
+    page,
+  }) => {
+    const storage = withFailingCommand(readJson('browser-stores.json'));
+    // Nothing can be restored.
+    for (const { session } of storage.databases.kubarium.stores.sessions.values)
+      delete session.record?.end;
+    await restoreStorage(page, storage);
+    await page.goto('./#lesson=scale-web');
+    await holdClock(page);
+    await expect(page.locator('.session-banner')).toContainText(
+      /1 of 1.*not verified.*release 1\.1\.0.*one-more/s,
+    );
+    await run(page, 'kubectl get pods');
+    await page.goto('./#lessons');
+    const { steps, sessions } = await downloadJson(
+      page,
+      page.getByRole('button', { name: 'Export progress' }),
+    );
+    expect(steps['scale-web']).toEqual(['one-more']);
+    expect(sessions['lesson/scale-web/best']).toMatchObject({
+      reached: ['one-more'],
+      release: '1.1.0+681b9d9',
+    });
+  });
+
+  test('a teacher sees such marks as not verified, also if the file has objects to restore', async ({
+    page,
+  }) => {
+    const { session } = readJson('progress.json').sessions['lesson/scale-web'];
+    const { result } = readJson('scale-web.result.json');
+    const set = readJson('practice-set.exam.json');
+    set.scores['prepare-runtime-and-packages'].points += 1;
+    set.total.points += 1;
+    const files = {
+      'a.json': withFailingCommand({ ...session, until: session.until + 60_000, result }),
+      'b.json': set,
+      'pack.json': readJson('pack.json'),
+    };
+    await page.goto('./#marks');
+    await holdClock(page);
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: 'Choose files' }).click();
+    await (
+      await chooser
+    ).setFiles(
+      Object.entries(files).map(([name, json]) => ({
+        name,
+        mimeType: 'application/json',
+        buffer: Buffer.from(JSON.stringify(json)),
+      })),
+    );
+    const rows = page.locator('.marks tbody tr');
+    await expect(rows).toHaveText([
+      /1 of 1\s*Not verified.*Replayed mark: 0.*one-more.*1\.1\.0.*kubectl resize.* fails now/s,
+      /7 of 13.*Not verified.*Replayed mark: 6/s,
+    ]);
+    await expect(page.locator('.marks [role=status]')).toHaveText('0 marked, 2 not verified');
+
+    const review = page.frameLocator('.review iframe');
+    await rows.first().click();
+    await expect(review.locator('.notice')).toContainText(
+      /claims 1 of 1 steps.*Not verified.*Replayed mark: 0/s,
+    );
+    await page.getByRole('button', { name: 'Back to the table' }).click();
+    await rows.last().click();
+    await expect(review.locator('.exam-review .result')).toContainText(
+      /7\s*of 13 points\s*Not verified/,
+    );
   });
 });
 
