@@ -34,7 +34,7 @@ export function otherReleasesOf(builtIn: ImageDefinition): ImageDefinition[] {
       ...builtIn,
       repository,
       tags,
-      since: 'addonReleases',
+      yieldsToStandIn: true,
     }));
   });
 }

@@ -2,7 +2,7 @@ import type { Coroutine } from '../kernel/index.ts';
 import { Inbox } from './inbox.ts';
 import type { Process } from './process.ts';
 import { sleep, take } from './program.ts';
-import { hasCorrection } from '../lib/corrections.ts';
+import { startedWith } from '../lib/corrections.ts';
 import { showNote } from './not-simulated.ts';
 
 /** Does `ms` of work on one CPU. In a container, a limit or a busy machine makes that take longer. */
@@ -23,7 +23,7 @@ export function* whileBusy<Result>(process: Process, wait: Coroutine<Result>): C
 
 /** Keeps one CPU busy as `yes` does, until the process exits or passes `false`. */
 export function stayBusy(process: Process, isBusy = true): void {
-  if (hasCorrection(process.machine.revision, 'resourceModel'))
+  if (startedWith(process.machine, 'resourceModel'))
     process.cgroup?.cpu.keepBusy(process, isBusy ? 1 : 0);
 }
 

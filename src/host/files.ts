@@ -89,7 +89,7 @@ export class Files {
   use: TreeUse;
   /** The user whose permissions this view checks. Undefined means root. */
   private readonly user: Identity | undefined = undefined;
-  private frozen: FileError | undefined = undefined;
+  private isFrozen = false;
   private deniesWrite: ((path: string) => boolean) | undefined = undefined;
   protected readonly upper = new FileLayer<FileEntry | 'removed'>();
   private readonly lower: ReadonlyMap<string, string>;
@@ -129,8 +129,8 @@ export class Files {
   }
 
   /** Makes the tree read-only. Trees mounted into it are not affected. */
-  freeze(error: FileError = 'EROFS'): void {
-    this.frozen = error;
+  freeze(): void {
+    this.isFrozen = true;
   }
 
   /** Refuses changes to some paths, also in mounted trees. A directory's path ends with a slash. */
@@ -144,7 +144,7 @@ export class Files {
     // Unlike `resolveParents`, this also follows the links in mounted trees.
     let at = '/';
     for (const name of path.split('/')) at = normalizePath(`${this.follow(at)}/${name}`);
-    if (this.mountOf(at)?.isReadOnly ?? this.frozen !== undefined) return false;
+    if (this.mountOf(at)?.isReadOnly ?? this.isFrozen) return false;
     return this.deniesWrite((isDirectory ?? this.entry(at)?.type === 'directory') ? `${at}/` : at);
   }
 
@@ -361,7 +361,7 @@ export class Files {
 
   /** Returns an error if the entry's mode or a read-only file system forbids writing. */
   writeError(entry: FileEntry): FileError | undefined {
-    if (this.frozen !== undefined && !isProvided(entry)) return this.frozen;
+    if (this.isFrozen && !isProvided(entry)) return 'EROFS';
     const isDenied = this.user !== undefined && !isAllowed(entry, this.user, writeBit);
     return isDenied ? 'EACCES' : undefined;
   }
@@ -393,7 +393,7 @@ export class Files {
     if (entry.type === 'link')
       return this.stat(at)?.type === 'link' ? 'ELOOP' : this.setAttributes(this.follow(at), to);
     if (!mayChange(this.user ?? rootIdentity, entry.owner ?? 0, 'mode' in to)) return 'EPERM';
-    if (this.frozen !== undefined) return this.frozen;
+    if (this.isFrozen) return 'EROFS';
     this.beforeWrite(at);
     this.upper.set(at, { ...entry, ...to });
     this.changed(at);

@@ -10,7 +10,7 @@ import {
   runtimeOf,
 } from './runtime/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { hasCorrection } from '../lib/corrections.ts';
+import { startedWith } from '../lib/corrections.ts';
 
 /** The disk's write speed. */
 export const bytesPerMs = 500_000;
@@ -37,7 +37,7 @@ const mountAt = (process: Process, path: string): MountInfo | undefined =>
 function stepBytes(process: Process, path: string): number {
   const isCharged =
     mountAt(process, path)?.memoryBytes !== undefined &&
-    hasCorrection(process.machine.revision, 'resourceModel');
+    startedWith(process.machine, 'resourceModel');
   const untilKill =
     isCharged && process.cgroup ? Math.floor(process.cgroup.memory.freeBytes) + 1 : Infinity;
   return Math.min(1_000 * bytesPerMs, freeBytesAt(process, path), untilKill);

@@ -1,5 +1,5 @@
 /** The CPU time that a program needs before its first instruction. */
-import { hasCorrection } from '../lib/corrections.ts';
+import { type Started, startedWith } from '../lib/corrections.ts';
 import type { Cgroup } from './cgroup.ts';
 
 /**
@@ -26,9 +26,9 @@ interface LaunchedProgram {
 export function takeLaunchMs(
   { name, onSigterm, startMs = 0 }: LaunchedProgram,
   cgroup: Cgroup | undefined,
-  revision: number,
+  machine: Started,
 ): number {
-  if (!hasCorrection(revision, 'resourceModel')) return startMs;
+  if (!startedWith(machine, 'resourceModel')) return startMs;
   const work = onSigterm === undefined ? clientCosts.get(name) : 'server';
   if (work === undefined) return startMs;
   return startMs + (cgroup?.cpu.takeLaunchMs(work) ?? (work === 'server' ? 0 : work));

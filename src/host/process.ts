@@ -267,7 +267,7 @@ export class Process {
   /** Starts the program in a new event. Use `machine.spawn` or `exec`. */
   start(setUpMs = 0): void {
     const { cgroup } = this;
-    const workMs = takeLaunchMs(this.program, cgroup, this.machine.revision);
+    const workMs = takeLaunchMs(this.program, cgroup, this.machine);
     const beginAfter = (ms: number): void =>
       void this.site.after(ms, this.address, { type: 'begin' } satisfies ProcessEvent);
     if (cgroup === undefined || workMs === 0) beginAfter(setUpMs + workMs);
@@ -371,12 +371,7 @@ export class Process {
       return this.reportSignal();
     // A server installs its handler for SIGTERM even if it starts with that signal ignored.
     if (isIgnored && signal !== 'SIGTERM') return;
-    const code = exitCodeOnSignal(signal, {
-      program: this.program,
-      isInit: this.isInit,
-      hasStarted: (this.daemon ?? this.runner) !== undefined,
-      revision: this.machine.revision,
-    });
+    const code = exitCodeOnSignal(signal, this);
     if (code !== undefined) return this.end(code);
     // An init has no default signal actions. That is why `sleep` in a Pod uses up its grace period.
     if (this.isInit || isIgnored) return;

@@ -1,4 +1,3 @@
-import type { Correction } from '../lib/corrections.ts';
 import type { CoroutineRequest, Coroutine } from '../kernel/index.ts';
 import type { Source } from './inbox.ts';
 import type { Process } from './process.ts';
@@ -70,10 +69,6 @@ export interface Program {
   readonly options?: OptionSpec;
   /** Applies unless a handler takes the signal. Every server of an image must state it. */
   readonly onSigterm?: SigtermAction;
-  /** Replaces `onSigterm` in histories without the correction `sigtermActions`. */
-  readonly earlierOnSigterm?: SigtermAction;
-  /** The correction that added it to its image. The containers of an earlier history lack it. */
-  readonly since?: Correction;
   readonly main?: (process: Process) => Coroutine<number>;
   readonly start?: (process: Process) => Daemon;
   /**

@@ -7,7 +7,6 @@ import { parseSystemSuffix } from './system-suffix.ts';
 import { localZonePath, zoneFiles } from '../host/local-time.ts';
 import { packageSourcesOf } from './package-sources.ts';
 import { type CpuCosts, defaultCpuCosts } from '../host/runtime/image.ts';
-import type { Correction } from '../lib/corrections.ts';
 
 /** The programs that all images share. The caller provides them; they are defined elsewhere. */
 export interface ImagePrograms {
@@ -66,8 +65,8 @@ export interface TagDefinition {
   readonly osRelease?: FileTable;
   /** The release of the userland's kubectl. The default is the world's. */
   readonly kubectlRelease?: string;
-  /** The correction that added it. An earlier history cannot pull it. */
-  readonly since?: Correction;
+  /** Whether a stand-in of its name replaces it. Set it on a new image, for which sessions may have one. */
+  readonly yieldsToStandIn?: boolean;
   readonly startMs?: number;
   readonly memoryBytes?: number;
   /** The costs that differ from `defaultCpuCosts`. See `cpuCosts`. */
@@ -234,9 +233,9 @@ class TaggedImage implements Image {
     return this.common.missingTags;
   }
 
-  get since(): Correction | undefined {
+  get yieldsToStandIn(): boolean | undefined {
     // A registry reads this field of every image, which must not build the described tags.
-    return this.common.since ?? this.own.since;
+    return this.common.yieldsToStandIn ?? this.own.yieldsToStandIn;
   }
 
   get startMs(): number {

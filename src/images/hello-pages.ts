@@ -154,7 +154,7 @@ const coloured = (defaultColor: string): Program => ({
     serveHttp(process, 8080, (request) => {
       const path = pathOf(request);
       if (path === '/color') return httpResponse(200, name, html);
-      return path !== '/' && hasCorrection(process.machine.revision, 'samplePages')
+      return path !== '/' && hasCorrection(process.machine, 'missingPages')
         ? missingPage(process, 'kodekloud/webapp-color', path)
         : httpResponse(200, page, html);
     });
@@ -203,7 +203,7 @@ const helloProgram = (version: string): Program => ({
       const path = pathOf(request);
       if (
         normalizePath(path) === normalizePath(`/${prefix}`) ||
-        !hasCorrection(process.machine.revision, 'samplePages')
+        !hasCorrection(process.machine, 'missingPages')
       )
         return httpResponse(200, page, headers);
       return /\.(css|png)$/.test(path)

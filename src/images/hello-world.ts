@@ -13,7 +13,7 @@ const helloPage: Program = {
     serveHttp(process, Number(process.env['PORT'] ?? '8000'), (request, { remote }) => {
       const path = `/www${normalizePath(pathOf(request))}`;
       const read = (file: string): string | undefined => process.files.read(normalizePath(file));
-      const page = hasCorrection(process.machine.revision, 'samplePages')
+      const page = hasCorrection(process.machine, 'missingPages')
         ? (read(`${path}/index.html`) ?? read(path))
         : (read('/www/index.html') ?? '');
       const status = page === undefined ? 404 : 200;

@@ -35,7 +35,7 @@ import { mariadb, mysqlImage } from './databases/mysql.ts';
 import { alpineCurl, curlImage, heyImage, netshoot } from './net-tools.ts';
 import { gettingStarted, nginx, nginxSlim, secureNginx, unprivilegedNginx } from './nginx.ts';
 import { courseTools } from './course-tools.ts';
-import { nodeImages } from './node/image.ts';
+import { nodeImage } from './node/image.ts';
 import { courseServers } from './nodejs-course.ts';
 import { pause } from './pause.ts';
 import { perl } from './perl.ts';
@@ -133,7 +133,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   ...courseServers,
   ...podinfoImages,
   ...courseTools,
-  ...nodeImages,
+  nodeImage,
   nginxHello,
   unprivilegedNginxHello,
   webappColor,
@@ -182,7 +182,7 @@ function buildImages(shared: ImagePrograms): Record<'first' | 'later', Image[]> 
     ...sampleDefinitions(imageDefinitions),
     ...courseImages.map((one) => ({
       ...definitionOf(one, imageDefinitions),
-      since: 'courseImages' as const,
+      yieldsToStandIn: true,
     })),
   ];
   const definitions = [...current, ...underOldName(current)];

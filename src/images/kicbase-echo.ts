@@ -9,7 +9,6 @@ import { canonicalHeaderName, serveHttp } from './http-server.ts';
 const program: Program = {
   name: 'echo-server',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 2, signals: ['SIGTERM'] },
   start: (process) => {
     reportNotSimulated(process, echoServerVariables, Object.entries(process.env));
     const port = process.env['PORT'] || '8080';

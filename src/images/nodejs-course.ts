@@ -3,7 +3,6 @@ import { type Connection, Inbox, type Process, type Program, take } from '../hos
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { hasCorrection } from '../lib/corrections.ts';
 import { sendTo } from './described/calls.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, sendResponse, serveHttp } from './http-server.ts';
@@ -73,8 +72,7 @@ const readConfig: Handler = function* ({ files }) {
 };
 
 const callAmbassador: Handler = function* (process, earlier, request) {
-  if (pathOf(request) !== '/test' || !hasCorrection(process.machine.revision, 'samplePages'))
-    return yield* hello(process, earlier, request);
+  if (pathOf(request) !== '/test') return yield* hello(process, earlier, request);
   const response = yield* sendTo(process, 'http://localhost:8081/test', request);
   return typeof response === 'string' ? plain(500, `Error: ${response}\n`) : response;
 };

@@ -7,7 +7,6 @@ import {
   httpResponse,
 } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
-import { hasCorrection } from '../lib/corrections.ts';
 import { reportNotSimulated } from '../host/not-simulated.ts';
 import { TaskGroup } from '../host/task-group.ts';
 import type { Coroutine } from '../kernel/index.ts';
@@ -104,9 +103,7 @@ const podinfoServer = (version: string): Program => ({
     const state = { isDisabled: false };
     const tasks = new TaskGroup(process);
     function* serveOther(request: HttpRequest, connection: Connection): Coroutine {
-      const page = hasCorrection(process.machine.revision, 'samplePages')
-        ? yield* testPage(process, request, state)
-        : undefined;
+      const page = yield* testPage(process, request, state);
       if (process.isRunning)
         sendResponse(connection, request, page ?? missingPage(process, 'podinfo', pathOf(request)));
     }
@@ -128,8 +125,7 @@ const podinfoServer = (version: string): Program => ({
       signal: (signal) => {
         if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
         isStopping = true;
-        if (hasCorrection(process.machine.revision, 'sigtermActions')) process.after(drainMs, {});
-        else process.end(0);
+        process.after(drainMs, {});
         return true;
       },
       receive: () => process.end(0),
@@ -140,7 +136,6 @@ const podinfoServer = (version: string): Program => ({
 /** The client that the probes of podinfo's own manifests run. */
 const podcli: Program = {
   name: 'podcli',
-  since: 'samplePages',
   *main(process) {
     const [, scheme, address] =
       /^check (http|tcp) (?:http:\/\/)?([^\s-]\S*)$/.exec(process.args.slice(1).join(' ')) ?? [];

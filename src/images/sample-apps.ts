@@ -22,7 +22,6 @@ const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const helloApp = (version: string): Program => ({
   name: 'hello-app',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 2, signals: ['SIGTERM'] },
   start: (process) => {
     const port = Number(process.env['PORT'] ?? '8080');
     const log = (text: string) => process.printError(`${slashTime(process.site.clock)} ${text}\n`);
@@ -139,7 +138,6 @@ export const updatedBootcamp = bootcampImage('docker.io/jocatalin/kubernetes-boo
 const httpEchoProgram: Program = {
   name: 'http-echo',
   onSigterm: { exitCode: 2 },
-  earlierOnSigterm: { exitCode: 0 },
   start: (process) => {
     const options = readGoFlags(process, httpEchoFlags);
     if (options === undefined) return {};
@@ -182,11 +180,9 @@ export const httpEcho = defineImage({
   tags: { '0.2.3': {}, '1.0': {}, '1.0.0': {}, latest: {} },
 });
 
-const nginxExit: SigtermAction = { exitCode: 0, signals: ['SIGTERM', 'SIGQUIT'] };
-
 const echoServer: Program = {
   name: 'nginx',
-  onSigterm: nginxExit,
+  onSigterm: { exitCode: 0, signals: ['SIGTERM', 'SIGQUIT'] },
   start: (process) => {
     process.print(
       'Generating self-signed cert\nGenerating a 2048 bit RSA private key\n' +
@@ -259,7 +255,7 @@ function echoPage(process: Process, request: HttpRequest, client: string): strin
 /** The later images start nginx from a shell script, which is PID 1 and passes on no signal. */
 const scriptedEchoServer: TagDefinition = {
   programs: {
-    '/usr/sbin/nginx': { ...echoServer, onSigterm: 'default', earlierOnSigterm: nginxExit },
+    '/usr/sbin/nginx': { ...echoServer, onSigterm: 'default' },
   },
 };
 
@@ -281,9 +277,9 @@ const hpaExample: Program = {
   onSigterm: 'handler',
   start: (process) => {
     const html = { 'Content-Type': 'text/html' };
-    const checksPath = hasCorrection(process.machine.revision, 'samplePages');
     return startDebianApache(process, '2.4.10 (Debian) PHP/5.6.14', (request) =>
-      checksPath && !/^\/+($|index\.php(\/|$))/.test(pathOf(request))
+      hasCorrection(process.machine, 'missingPages') &&
+      !/^\/+($|index\.php(\/|$))/.test(pathOf(request))
         ? httpResponse(404, '404 Not Found\n', html)
         : httpResponse(200, 'OK!', html),
     );
@@ -313,7 +309,6 @@ const listener = (
 ): Program => ({
   name,
   onSigterm,
-  earlierOnSigterm: 'default',
   start: (process) => {
     listenOrExit(process, addressOf(process), () => ({ received }));
     return {};

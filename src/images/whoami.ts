@@ -2,7 +2,6 @@
 import { type Connection, executable, type Process, type Program } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
-import { hasCorrection } from '../lib/corrections.ts';
 import { missingPage } from './described/missing-page.ts';
 import { defineImage } from './define-image.ts';
 import {
@@ -24,7 +23,6 @@ const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const whoami: Program = {
   name: 'whoami',
   onSigterm: 'go',
-  earlierOnSigterm: 'default',
   start: (process) => {
     const options = readGoFlags(process, whoamiFlags);
     if (options === undefined) return {};
@@ -37,10 +35,8 @@ const whoami: Program = {
     serveHttp(process, `:${port}`, (request, connection) => {
       const path = pathOf(request);
       if (path === '/bench') return httpResponse(200, '1', { 'Content-Type': 'text/plain' });
-      if (path === '/api' && hasCorrection(process.machine.revision, 'samplePages'))
-        return describeAsJson(process, name, request, connection);
-      if (/^\/(api|data|echo)$/.test(path))
-        return missingPage(process, 'traefik/whoami', path, 501);
+      if (path === '/api') return describeAsJson(process, name, request, connection);
+      if (/^\/(data|echo)$/.test(path)) return missingPage(process, 'traefik/whoami', path, 501);
       if (path === '/health') {
         if (request.method !== 'POST') return httpResponse(healthStatus, '');
         if (!/^\s*[1-5]\d\d\s*$/.test(request.body)) return httpResponse(400, '');

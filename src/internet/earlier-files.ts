@@ -17,7 +17,7 @@ const files = data as readonly EarlierFile[];
 /** Returns what a built-in URL had in a revision, or undefined if that is what it has now. */
 export function earlierFile(url: string, revision: number): string | undefined {
   const file = files.find(
-    (each) => !hasCorrection(revision, each.before) && new RegExp(`${each.url}$`).test(url),
+    (each) => !hasCorrection({ revision }, each.before) && new RegExp(`${each.url}$`).test(url),
   );
   return file?.base64 === undefined ? file?.text : decodeBase64(file.base64);
 }

@@ -19,7 +19,7 @@ import { programAddons } from '../programs/index.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
 import { downloadedFile } from './downloads.ts';
 import { originalUrl } from '../lib/web/mirror-urls.ts';
-import { currentRevision, hasCorrection } from '../lib/corrections.ts';
+import { currentRevision } from '../lib/corrections.ts';
 import { earlierFile } from './earlier-files.ts';
 import { withComments } from './example-comments.ts';
 
@@ -116,5 +116,5 @@ function builtInFile(
   if (path?.endsWith('.json'))
     return objects.map((object) => `${JSON.stringify(object, null, 2)}\n`).join('');
   const yaml = objects.map((object) => yamlText(object)).join('---\n');
-  return hasCorrection(revision, 'exampleComments') ? withComments(path ?? '', yaml) : yaml;
+  return withComments(path ?? '', yaml);
 }

@@ -11,7 +11,6 @@ import { unsimulatedProgram } from '../host/unsimulated.ts';
 import { standInScopeOf } from '../host/runtime/stand-in/scope.ts';
 import { replaceCommand } from '../host/runtime/stand-in/commands.ts';
 import { findExecutable } from '../host/runtime/executables.ts';
-import { hasCorrection } from '../lib/corrections.ts';
 
 export interface FoundProgram {
   readonly program: Program;
@@ -36,11 +35,10 @@ function placesOf({ programs }: SearchContext, path: string): readonly string[] 
 }
 
 /** Whether a path is that of dash on an Ubuntu machine, where it is the same program as `sh`. */
-const isMachineDash = ({ programs, files, machine }: SearchContext, path: string): boolean =>
+const isMachineDash = ({ programs, files }: SearchContext, path: string): boolean =>
   (path === '/usr/bin/dash' || path === '/bin/dash') &&
   programs === undefined &&
-  files.stat('/etc/debian_version') !== undefined &&
-  hasCorrection(machine.revision, 'commandNames');
+  files.stat('/etc/debian_version') !== undefined;
 
 /** Looks a command up in PATH, as execvp does. Returns an error message on failure. */
 export function findProgram(
@@ -73,7 +71,7 @@ export function findProgram(
         ? 'cannot execute: required file not found'
         : 'not found';
     }
-    if (isNodeScript(process, entry.text)) return findNodeFor(process, path, at);
+    if (isNodeScript(entry.text)) return findNodeFor(process, path, at);
     if (program === undefined)
       return { program: unsimulatedProgram(programName ?? name), path: at };
     return {
@@ -85,9 +83,8 @@ export function findProgram(
   return name.includes('/') ? 'No such file or directory' : 'not found';
 }
 
-const isNodeScript = ({ machine }: SearchContext, text: string): boolean =>
-  /^#![ \t]*(\/usr\/bin\/env[ \t]+|\S*\/)node\s/.test(text) &&
-  hasCorrection(machine.revision, 'nodeRunsCode');
+const isNodeScript = (text: string): boolean =>
+  /^#![ \t]*(\/usr\/bin\/env[ \t]+|\S*\/)node\s/.test(text);
 
 function findNodeFor(process: SearchContext, path: string, script: string): FoundProgram | string {
   const { programs = {}, machine, files, cwd } = process;
@@ -121,10 +118,8 @@ export function argvFor(
     : [...interpreter, name.includes('/') ? name : path, ...rest];
 }
 
-function interpreterOf({ programs, machine }: SearchContext, text: string): readonly string[] {
-  const script = hasCorrection(machine.revision, 'commandNames')
-    ? text.replace(/^(#!.*?)\bd?ash\b/, '$1sh')
-    : text;
+function interpreterOf({ programs }: SearchContext, text: string): readonly string[] {
+  const script = text.replace(/^(#!.*?)\bd?ash\b/, '$1sh');
   const [, name, option] = /^#![^\n]*?\b(bash|sh)\b(?:[ \t]+(-\w+))?/.exec(script) ?? [];
   return [
     name ?? (programs === undefined ? 'bash' : 'sh'),

@@ -7,7 +7,6 @@ import type { Coroutine } from '../kernel/index.ts';
 import { waitForForeground } from './children.ts';
 import type { Interpreter } from './interpreter.ts';
 import { type Job, isRunning, lastProcess } from './job-table.ts';
-import { hasCorrection } from '../lib/corrections.ts';
 
 /** Sends a signal to a job's process group. */
 export function signalJob({ processes }: Job, signal: Signal): void {
@@ -16,11 +15,9 @@ export function signalJob({ processes }: Job, signal: Signal): void {
 
 // oxlint-disable-next-line require-yield -- builtins are coroutines, though most never wait
 export function* jobs(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const { state, streams, process } = shell;
+  const { state, streams } = shell;
   const table = state.jobs.all.length > 0 ? state.jobs : (state.parentJobs ?? state.jobs);
-  const specs = hasCorrection(process.machine.revision, 'jobsInSubshells')
-    ? args.slice(1).filter((word) => !word.startsWith('-'))
-    : [];
+  const specs = args.slice(1).filter((word) => !word.startsWith('-'));
   const named = specs.map((word) => table.find(word.replace(/^%?/, '%')) ?? word);
   const options = args
     .slice(1)

@@ -11,8 +11,7 @@ import type { Files, Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 import { leftOutNote } from '../host/left-out-packages.ts';
 import { packagesWith } from './commands/packages/other-programs.ts';
-import { formatNote } from '../lib/notes/format.ts';
-import { isOffered, toolPackages } from './commands/packages/archive.ts';
+import { toolPackages } from './commands/packages/archive.ts';
 import { installedPackages } from './commands/packages/machine/database.ts';
 
 const cluster = 'A cluster is already running. Try kubectl get nodes.';
@@ -115,15 +114,13 @@ const alternatives: Readonly<Record<string, string>> = {
  * Returns an alternative to a missing program, or a note that it is not simulated, if there is one.
  */
 export function adviceForMissing(
-  { container, files, machine }: Pick<Process, 'container' | 'files' | 'machine'>,
+  { container, files }: Pick<Process, 'container' | 'files'>,
   name: string,
 ): string | undefined {
   if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulatedMessage(name);
   const isContainer = container !== undefined;
   if (!isContainer && alternatives[name] === apacheTools && files.stat('/etc/redhat-release'))
     return 'Install it with: sudo dnf install httpd-tools';
-  if (!isContainer && alternatives[name] === nodeJs && !isOffered({ machine }, 'nodejs'))
-    return formatNote('nodeCode');
   if (!isContainer && Object.hasOwn(alternatives, name)) return alternatives[name];
   if (!isContainer && multiplexerAdvice(name)) return multiplexerAdvice(name);
   return isUnsimulated(files, name, isContainer) || (!isContainer && isPreinstalled(files, name))

@@ -5,7 +5,7 @@
 import { countRegExpSteps } from '../kernel/regexp/linear.ts';
 import { type Process, sleep } from '../host/index.ts';
 import { compute, whileBusy } from '../host/compute.ts';
-import { hasCorrection } from '../lib/corrections.ts';
+import { startedWith } from '../lib/corrections.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
 /** The steps that take no time. Hand-written scripts stay below this. */
@@ -23,7 +23,7 @@ interface Meter {
 const meters = new WeakMap<object, Meter>();
 
 const sharesCpus = ({ cgroup, machine }: Process): boolean =>
-  cgroup !== undefined && hasCorrection(machine.revision, 'resourceModel');
+  cgroup !== undefined && startedWith(machine, 'resourceModel');
 
 /** Returns the meter of a process's container, or of its machine. */
 function meterOf(process: Process): Meter {

@@ -22,8 +22,8 @@ const initialState: MachineState = { isOn: false, isCableCut: false };
 export class ClusterState {
   /** The time of the last applied entry. */
   now: Ms = 0;
-  /** The revision of the history: see `hasCorrection`. Set it before the first entry. */
-  revision: number;
+  /** The first revision of the history: see `startedWith`. Set it before the first entry. */
+  startRevision: number;
   /** The version of an object that the last write replaced. */
   replaced: ApiObject | undefined;
   /** All objects, by uid. */
@@ -45,7 +45,7 @@ export class ClusterState {
   /** @param whole the state of all clusters, whose machines this one shares. */
   constructor(whole?: ClusterState) {
     this.now = whole?.now ?? 0;
-    this.revision = whole?.revision ?? currentRevision;
+    this.startRevision = whole?.startRevision ?? currentRevision;
     this.hardware = whole?.hardware ?? new Map();
     this.facts = whole?.facts ?? new Map();
   }

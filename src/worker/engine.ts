@@ -94,7 +94,7 @@ export class HistoryRecorder {
 
   constructor({ definition, epoch, lesson, book }: EngineOptions) {
     this.observer = new Observer(definition, epoch);
-    this.observer.cluster.revision = revisionOf(book);
+    this.observer.cluster.startRevision = revisionOf(book);
     this.setLesson(lesson);
   }
 

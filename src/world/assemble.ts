@@ -91,7 +91,7 @@ import { microdnf } from '../shell/commands/packages/microdnf.ts';
 import { packagedNginxVersions } from '../shell/commands/packages/nginx.ts';
 import { Visitors } from './visitors/visitors.ts';
 import { originalUrl } from '../lib/web/mirror-urls.ts';
-import { hasCorrection, revisionOf } from '../lib/corrections.ts';
+import { revisionOf } from '../lib/corrections.ts';
 import { apacheBench } from '../images/apache/benchmark.ts';
 import { stressNg } from '../images/stress/stress-ng.ts';
 import { stress } from '../images/stress/stress.ts';
@@ -211,7 +211,6 @@ export function assemble(
       ...buildAllReleases(controlPlaneImages(releases, servers, tools)),
     ],
     (reference) => standInImage(reference, imagePrograms),
-    revisionOf(shard.plan.book),
   );
   const images = [...imagesOf(pause, imagePrograms), ...components];
   const programs = new Map([...byNameOnNodes, ...named(tools)]);
@@ -233,12 +232,6 @@ interface Installable {
   readonly servers: { readonly etcd: Program; readonly apiserver: Program };
   /** The programs on servers. etcd's tools among them are bound to this world's data. */
   readonly programs: Machine['programs'];
-}
-
-/** Removes programs that an earlier history lacks. */
-function uninstall(machine: Machine, programs: readonly Program[]): void {
-  machine.programs = new Map([...machine.programs].filter(([, one]) => !programs.includes(one)));
-  for (const { name } of programs) machine.files.remove(`/usr/bin/${name}`);
 }
 
 function install(
@@ -276,7 +269,6 @@ function install(
   machine.fleet = definition.fleet;
   machine.reach = (host) => reachFrom(machine, host);
   machine.programs = description.role === 'workstation' ? byNameOnLaptop : store.programs;
-  if (!hasCorrection(machine.revision, 'nodeRunsCode')) uninstall(machine, packagedNodeCommands);
   const stack = installNetwork(machine, fabric);
   const isMinikube = definition.setup === 'minikube';
   const server = {

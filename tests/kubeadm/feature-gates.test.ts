@@ -31,7 +31,7 @@ test('a difference that is named after a gate starts when that gate is turned on
 });
 
 test.each([
-  ['kubelet', '1.37', 'EmptyDirVolumeMode=true', 'runs', 'unrecognized'],
+  ['kubelet', '1.37', 'EmptyDirVolumeMode=true', 'runs', 'runs'],
   ['kubelet', '1.36', 'EmptyDirVolumeMode=true', 'unrecognized', 'unrecognized'],
   ['kubelet', '1.34', 'UserNamespacesPodSecurityStandards=true', 'runs', 'runs'],
   ['kubelet', '1.35', 'UserNamespacesPodSecurityStandards=true', 'unrecognized', 'runs'],

@@ -1,45 +1,29 @@
 /**
- * A built-in URL gives a session the file that its release had. `built-in-files.tsv` has a digest of
- * each file in each release, or `-`. `REWRITE=1` writes only the column of the newest release.
+ * Sessions store a built-in URL, not its content, so each URL in `built-in-files.txt` must keep
+ * existing. Its content may change: see "Corrections" in src/session/README.md.
  */
-import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import '../../src/world/index.ts';
+import earlierFiles from '../../src/internet/earlier-files.json' with { type: 'json' };
 import { webPage } from '../../src/internet/web.ts';
-import { currentRevision, revisions } from '../../src/lib/corrections.ts';
-import { isRewriting } from '../rewriting.ts';
+import { corrections, revisions } from '../../src/lib/corrections.ts';
 
-const path = new URL('built-in-files.tsv', import.meta.url);
-const [header, ...rows] = readFileSync(path, 'utf8')
+const urls = readFileSync(new URL('built-in-files.txt', import.meta.url), 'utf8')
   .trimEnd()
-  .split('\n')
-  .map((line) => line.split('\t'));
+  .split('\n');
 
-function digestOf(url, revision) {
-  const text = webPage(url, undefined, undefined, revision);
-  return text === undefined
-    ? '-'
-    : createHash('sha1').update(JSON.stringify(text)).digest('hex').slice(0, 8);
-}
+const contentOf = (url: string, revision: number) => webPage(url, undefined, undefined, revision);
 
-if (isRewriting()) {
-  const releases = Object.keys(revisions);
-  header[releases.length] = releases.at(-1);
-  for (const row of rows) row[releases.length] = digestOf(row[0], currentRevision);
-  writeFileSync(path, [header, ...rows].map((row) => `${row.join('\t')}\n`).join(''));
-}
+test.each(Object.entries(revisions))('a session of %s finds every built-in URL', (_, revision) => {
+  expect(urls.filter((url) => !contentOf(url, revision))).toEqual([]);
+});
 
-test.each(Object.entries(revisions))(
-  'a session of %s gets the files of that release',
-  (release, revision) => {
-    const column = header.indexOf(release);
-    const changed = rows.filter(
-      (row) => row[column] !== '-' && row[column] !== digestOf(row[0], revision),
-    );
-    expect(
-      changed.map(([url]) => url),
-      'see "When a history hash changes" in docs/contributing.md',
-    ).toEqual([]);
-  },
-);
+test('each earlier file replaces a built-in one until its correction', () => {
+  const unused = earlierFiles.filter(({ before, url: pattern }) => {
+    const revision = revisions[corrections[before]];
+    const url = urls.find((each) => new RegExp(`${pattern}$`).test(each));
+    return url === undefined || contentOf(url, revision - 1) === contentOf(url, revision);
+  });
+  expect(unused.map(({ url }) => url)).toEqual([]);
+});

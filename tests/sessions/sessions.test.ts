@@ -10,13 +10,21 @@
 import { describe, expect, test } from 'vitest';
 import { comparable, openInLaterRelease, readRecorded, releases, sessionsOf } from './recorded.ts';
 
+/** The objects that a replay now creates differently, and that the migration restores from the record. */
+const reverted: Readonly<Record<string, readonly string[]>> = {
+  // Its built-in manifest has gained a teardown script.
+  'cd656bc/addons': ['ConfigMap local-path-storage/local-path-config'],
+};
+
 describe.each(releases)('sessions of %s', (release) => {
   test.each(sessionsOf(release))(
     '%s opens with a changed hash, and has its recorded exit codes, objects and files',
     (name) => {
       const { session, outcome, play } = readRecorded(release, name);
       const opened = openInLaterRelease(session);
-      expect(opened.differences).toEqual([]);
+      expect(opened.differences).toEqual(
+        (reverted[`${release}/${name}`] ?? []).map((object) => ({ what: 'reverted', object })),
+      );
       expect(comparable(play(opened.session), session)).toEqual(comparable(outcome, session));
     },
   );

@@ -158,7 +158,6 @@ it.each([
     'This simulated Python runs small scripts only: it does not know the module numpy.',
     '没有 numpy 模块',
   ],
-  [noteTexts.nodeCode, '不运行代码'],
   ['find: -ls is not simulated in Kubarium', 'find: -ls：Kubarium 没有模拟'],
   ["awk: exceeds Kubarium's limit of 32,000,000 characters in one value", '32,000,000 个字符'],
 ])('translates the quoted message %s', (message, chinese) => {

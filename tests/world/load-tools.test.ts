@@ -1,6 +1,5 @@
 /** The tools with which tutorials use up CPU and memory. */
 import { beforeAll, expect, test } from 'vitest';
-import { revisions } from '../../src/lib/corrections.ts';
 import { ConsoleWorld } from '../parity/worlds.ts';
 
 let cluster: ConsoleWorld;
@@ -8,7 +7,7 @@ beforeAll(() => {
   cluster = new ConsoleWorld();
 });
 
-const outputOf = (script: string, on = cluster): string => on.script(`exec 2>&1; ${script}`).stdout;
+const outputOf = (script: string): string => cluster.script(`exec 2>&1; ${script}`).stdout;
 
 test.each([
   ['polinux/stress stress -c2 -t30s', 2],
@@ -67,11 +66,4 @@ test('ab keeps several requests open, and sends at most 100 a second', () => {
     expect(rate).toBeLessThanOrEqual(100);
   }
   expect(outputOf('kubectl exec ab -- ab -n 9 -c 3 http://localhost:1/')).toContain('refused');
-});
-
-test('a history of 1.0.0 keeps its options and packages', () => {
-  const earlier = new ConsoleWorld();
-  for (const machine of earlier.world.machines.values()) machine.revision = revisions['1.0.0'];
-  expect(outputOf('docker run polinux/stress stress -c2 --x -t 1', earlier)).toContain('0 cpu');
-  expect(outputOf('docker run alpine apk add stress-ng', earlier)).toContain('left out');
 });

@@ -6,7 +6,7 @@ import { ConsoleWorld } from '../parity/worlds.ts';
 function cluster(revision?: number) {
   const console = new ConsoleWorld('three-nodes@1.37');
   if (revision !== undefined)
-    for (const machine of console.world.machines.values()) machine.revision = revision;
+    for (const machine of console.world.machines.values()) machine.startRevision = revision;
   const run = (script: string) => console.script(script).stdout.trim();
   run(
     'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
@@ -212,7 +212,7 @@ describe('memory', () => {
   });
 });
 
-test('a history of 1.0.0 keeps its rules', () => {
+test('a history of 1.0.0 keeps its rules, also on the current revision', () => {
   const { run, pod, top, restarts } = cluster(revisions['1.0.0']);
   pod('hog', hog());
   pod('tomcat', { image: 'tomcat', resources: limits('10m') });

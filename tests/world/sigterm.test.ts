@@ -3,11 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { addons } from '../../src/addons/index.ts';
 import { imageDefinitions, imagesOf } from '../../src/images/index.ts';
 import { sampleDefinitions } from '../../src/images/samples/index.ts';
-import { currentRevision, revisions } from '../../src/lib/corrections.ts';
 import { ConsoleWorld } from '../parity/worlds.ts';
 
-/** An outcome, the subjects that have it, and the outcome in histories of 1.0.0 if it differs. */
-type Row = readonly [outcome: string, subjects: readonly string[], earlier?: string];
+/** An outcome, and the subjects that have it. */
+type Row = readonly [outcome: string, subjects: readonly string[]];
 
 const [clean, go, terminated, killed] = [
   '0 after 0s',
@@ -15,7 +14,6 @@ const [clean, go, terminated, killed] = [
   '143 after 0s',
   '137 after 10s',
 ];
-const lacking = 'no such image';
 const words = (text: string): string[] => text.split(/\s+/);
 const gke = 'us-docker.pkg.dev/google-samples/containers/gke';
 const samples = 'gcr.io/google-samples';
@@ -49,24 +47,16 @@ const servers: readonly Row[] = [
       'alexeiled/stress-ng --cpu 1',
     ],
   ],
-  [
-    clean,
-    words('mongo memcached rabbitmq registry.k8s.io/etcd:3.5.1-0 dgkanatsios/simpleapp'),
-    killed,
-  ],
-  [clean, ['envoyproxy/envoy:v1.31-latest'], lacking],
-  ['0 after 3s', words('stefanprodan/podinfo ghcr.io/stefanprodan/podinfo'), clean],
+  [clean, words('mongo memcached rabbitmq registry.k8s.io/etcd:3.5.1-0 dgkanatsios/simpleapp')],
+  [clean, ['envoyproxy/envoy:v1.31-latest']],
+  ['0 after 3s', words('stefanprodan/podinfo ghcr.io/stefanprodan/podinfo')],
   [
     go,
     words(`${samples}/hello-app:1.0 ${gke}/hello-app:1.0 guangzhengli/hellok8s:v1 registry
       kicbase/echo-server gcr.io/kuar-demo/kuard-amd64:blue registry.k8s.io/liveness ${agnhost}`),
   ],
-  [
-    go,
-    words(`traefik/whoami ${samples}/hello-go-gke:1.0 registry.k8s.io/goproxy:0.1 vish/stress`),
-    killed,
-  ],
-  [go, ['hashicorp/http-echo -text=hi'], clean],
+  [go, words(`traefik/whoami ${samples}/hello-go-gke:1.0 registry.k8s.io/goproxy:0.1 vish/stress`)],
+  [go, ['hashicorp/http-echo -text=hi']],
   [terminated, words(`tomcat cassandra ${samples}/cassandra:v14`)],
   [
     killed,
@@ -76,21 +66,17 @@ const servers: readonly Row[] = [
       docker.io/jocatalin/kubernetes-bootcamp:v2 kubarium/slow-start registry.k8s.io/serve_hostname`),
   ],
   [killed, ['python python -m http.server', 'busybox httpd -f']],
-  [killed, ['registry.k8s.io/echoserver:1.10'], clean],
-  [killed, [`node node -e 'setInterval(Date, 1000)'`], lacking],
-  [
-    clean,
-    [`node node -e 'setInterval(Date, 1000); process.on("SIGTERM", () => process.exit())'`],
-    lacking,
-  ],
+  [killed, ['registry.k8s.io/echoserver:1.10']],
+  [killed, [`node node -e 'setInterval(Date, 1000)'`]],
+  [clean, [`node node -e 'setInterval(Date, 1000); process.on("SIGTERM", () => process.exit())'`]],
   // Servers that are not PID 1, or that replace a shell.
   [terminated, [asChild('python', 'python -m http.server')]],
-  [terminated, [asChild(agnhost, '/agnhost liveness')], go],
+  [terminated, [asChild(agnhost, '/agnhost liveness')]],
   [killed, ['memcached sh -c "memcached; echo stopped"']],
-  [clean, ['memcached sh -c "echo starting; exec memcached"'], killed],
+  [clean, ['memcached sh -c "echo starting; exec memcached"']],
   // Other stop signals, and an image that is built on a server's.
-  [go, ['--stop-signal INT kicbase/echo-server', 'built-whoami'], killed],
-  ['130 after 0s', ['--stop-signal INT tomcat'], terminated],
+  [go, ['--stop-signal INT kicbase/echo-server', 'built-whoami']],
+  ['130 after 0s', ['--stop-signal INT tomcat']],
 ];
 
 /** The subjects are the names of programs. */
@@ -105,7 +91,6 @@ const addonPrograms: readonly Row[] = [
     words(
       'dashboard metrics-sidecar storage-provisioner kube-controllers ip-masq-agent cluster-proportional-autoscaler',
     ),
-    clean,
   ],
 ];
 
@@ -139,17 +124,12 @@ sleep 40`;
 const describeExit = (code: number | undefined, ms: number): string =>
   `${code} after ${Math.floor(ms / 1000)}s`;
 
-describe.each([currentRevision, revisions['1.0.0']])('in revision %i', (revision) => {
-  const casesOf = (rows: readonly Row[]) =>
-    rows.flatMap(([outcome, subjects, earlier = outcome]) =>
-      subjects.map(
-        (subject) => [subject, revision === currentRevision ? outcome : earlier] as const,
-      ),
-    );
+const casesOf = (rows: readonly Row[]) =>
+  rows.flatMap(([outcome, subjects]) => subjects.map((subject) => [subject, outcome] as const));
 
+describe('in a cluster', () => {
   function prepare(script: string): ConsoleWorld {
     const cluster = new ConsoleWorld();
-    for (const machine of cluster.world.machines.values()) machine.revision = revision;
     const { code, stderr } = cluster.script(script);
     expect(code, stderr).toBe(0);
     return cluster;
@@ -159,7 +139,6 @@ describe.each([currentRevision, revisions['1.0.0']])('in revision %i', (revision
     const cluster = prepare(`mkdir app; cd app
       printf 'FROM traefik/whoami\\nSTOPSIGNAL SIGQUIT\\n' > Dockerfile; docker build -t built-whoami .`);
     for (const [args, outcome] of casesOf(servers)) {
-      if (outcome === lacking) continue;
       const { stdout, stderr } = cluster.script(
         `docker run -d --name server ${args} >/dev/null; sleep 25; docker inspect -f {{.State.Status}} server`,
       );

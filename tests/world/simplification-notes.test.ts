@@ -228,14 +228,6 @@ const simplifications: readonly Row[] = [
   ['etcdCopy', whileStopped('etcd', 'rm -r /var/lib/etcd; mv /root/copy /var/lib/etcd')],
 ];
 
-const earlierNode: readonly Row[] = [
-  ['none', 'node -v; echo $?', 'Start a new session to use node and npm.\n127'],
-  ['none', 'docker run -q node:22-alpine node -p 1; echo $?', 'node and npm.\n1'],
-  ['none', 'docker run -q node:20.11-alpine3.19 npm -v; echo $?', 'node and npm.\n127'],
-  ['none', 'docker run node:22-alpine app.js', 'executable file not found'],
-  ['packageLeftOut', 'docker run -q alpine apk add nodejs', 'is left out'],
-];
-
 const limits: readonly Row[] = [
   [
     'none',
@@ -361,25 +353,6 @@ const upgrade: readonly Row[] = [
   ],
 ];
 
-const earlierLimit: readonly Row[] = [
-  ['none', 'kubectl run web --image=nginx; sleep 15'],
-  ['earlierCpu', `${pod('limited', 'resources: {limits: {cpu: 100m}}')}sleep 15`],
-];
-const earlierLoad: readonly Row[] = [
-  ['earlierCpu', 'docker run polinux/stress stress --cpu 1 -t 2'],
-  [
-    'none',
-    `docker run -d --name db -e MONGO_INITDB_ROOT_USERNAME=a mongo:5; sleep 3
-    for s in 'db.runCommand({ping: 1})' 'db.a.find()'; do docker exec db mongosh --eval "$s" &> /dev/null; echo -n "$?,"; done`,
-    '0,1,',
-  ],
-  [
-    'none',
-    'docker run -d -p 81:8080 gcr.io/kuar-demo/kuard-amd64:blue; sleep 2; curl -s localhost:81/healthz',
-    'KUAR Demo',
-  ],
-];
-
 function boot(
   name: string,
   revision: number,
@@ -407,11 +380,8 @@ describe.each<[title: string, world: string, rows: readonly Row[], revision?: nu
   ['limits', 'three-nodes@latest', limits],
   ['stand-ins', 'three-nodes', standIns],
   ['stand-ins in 1.0.0', 'three-nodes', [['none', standInJob, 'Completed']], revisions['1.0.0']],
-  ['Node.js in 1.0.0', 'three-nodes', earlierNode, revisions['1.0.0']],
   ['machines', 'bare-rocky', onRocky],
   ['upgrade', 'three-nodes@1.36', upgrade],
-  ['a limit in 1.0.0', 'three-nodes', earlierLimit, revisions['1.1.0'] - 1],
-  ['load in 1.0.0', 'three-nodes', earlierLoad, revisions['1.1.0'] - 1],
 ])('%s', (_, world, rows, revision = currentRevision) => {
   let booted: ReturnType<typeof boot> | undefined;
   it.each(rows.map(([note, script, text = '']) => ({ note, script, text })))(

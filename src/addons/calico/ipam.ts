@@ -6,7 +6,6 @@ import { fnv1a, fnvOffsetBasis } from '../../kernel/fnv.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ControlLoop } from '../control-loop.ts';
 import { type IPAMBlock, type IPPool, blockAffinities, ipamBlocks } from './resources.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 
 export const defaultPoolName = 'default-ipv4-ippool';
 
@@ -51,18 +50,13 @@ export function findFreeBlock(
 }
 
 /** Claims a block for a node. Its name is its range, so only one node can succeed. */
-export function* claimBlock(
-  loop: ControlLoop,
-  block: Cidr,
-  node: string,
-  revision: number,
-): Coroutine {
+export function* claimBlock(loop: ControlLoop, block: Cidr, node: string): Coroutine {
   const cidr = cidrText(block);
   const name = cidr.replaceAll(/[./]/g, '-');
   // The real definition requires these fields.
   const required = { allocations: [], attributes: [], unallocated: [], strictAffinity: false };
   // That of v3.15 also requires this one.
-  const state = hasCorrection(revision, 'addonReleases') && { deleted: false };
+  const state = { deleted: false };
   const spec = { cidr, affinity: `host:${node}`, ...required, ...state };
   const created = yield* loop.create(ipamBlocks, { metadata: { name }, spec }, [
     'Pods need addresses',

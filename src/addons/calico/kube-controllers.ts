@@ -12,7 +12,6 @@ const statusFile = '/status/status.json';
 export const kubeControllers: Program = {
   name: 'kube-controllers',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 0 },
   *main(process) {
     const loop = ControlLoop.connect(process, (message) => log(process, 'ERROR', message));
     if (loop === undefined) return 1;

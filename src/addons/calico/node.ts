@@ -255,8 +255,7 @@ class NodeAgent {
     const [free] = pools.flatMap(
       (pool) => findFreeBlock(pool, this.name, this.takenRanges()) ?? [],
     );
-    if (free !== undefined)
-      yield* claimBlock(this.loop, free, this.name, this.process.machine.revision);
+    if (free !== undefined) yield* claimBlock(this.loop, free, this.name);
   }
 
   /** Returns the claimed blocks, and the ranges of the machines and of another plugin's Pods. */

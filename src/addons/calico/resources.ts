@@ -92,7 +92,7 @@ export const operatorDefinitions = (installationSchema?: JsonObject): JsonObject
 
 /** Returns them for a manifest. As the real one, Installation's does not fit into the last-applied annotation. */
 export function publishedDefinitions(revision: number): JsonObject[] {
-  if (!hasCorrection(revision, 'largeCalicoDefinition')) return operatorDefinitions();
+  if (!hasCorrection({ revision }, 'largeCalicoDefinition')) return operatorDefinitions();
   const line =
     'This text stands for the real schema, which is too large for kubectl apply. Use kubectl create, or --server-side.\n';
   const description = line.repeat(Math.ceil(annotationsSizeLimit / line.length));

@@ -31,7 +31,6 @@ import type { ServerSettings } from './visit.ts';
 export const dashboard: Program = {
   name: 'dashboard',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 0 },
   start: startDashboard,
 };
 export const headlamp: Program = {

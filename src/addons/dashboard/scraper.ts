@@ -17,7 +17,6 @@ import { log, startClient } from './start-up.ts';
 export const metricsScraper: Program = {
   name: 'metrics-sidecar',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 0 },
   start,
 };
 

@@ -60,7 +60,6 @@ const provisionedKinds = ['ServiceAccount', 'Service', 'Deployment'] as const;
 export const fabricController = (version: string): Program => ({
   name: 'gateway',
   onSigterm: { exitCode: 0 },
-  earlierOnSigterm: { exitCode: 0, signals: ['SIGTERM'] },
   start: (process) => {
     const flags = readFlags(process.args);
     if (typeof flags === 'string') return fail(process, flags);

@@ -2,17 +2,14 @@
 import { keyOf } from '../../api/object.ts';
 import type { EndpointSlice } from '../../api/types.gen.ts';
 import type { InformerFactory } from '../../k8s/client/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import { isAtLeast } from './releases.ts';
 
 export type EndpointKind = 'EndpointSlice' | 'Endpoints';
 export type EndpointGroup = Pick<EndpointSlice, 'endpoints' | 'ports'>;
 
 /** Returns the kind that a release watches. The roles of the earlier manifests allow no other. */
-export const endpointKindOf = (version: string, revision: number): EndpointKind =>
-  isAtLeast(version, 'v1.4.0') || !hasCorrection(revision, 'addonReleases')
-    ? 'EndpointSlice'
-    : 'Endpoints';
+export const endpointKindOf = (version: string): EndpointKind =>
+  isAtLeast(version, 'v1.4.0') ? 'EndpointSlice' : 'Endpoints';
 
 /** Returns the endpoints by their Service's key. */
 export function readEndpoints(

@@ -6,7 +6,7 @@ import { assert } from '../../kernel/assert.ts';
 import type { Choices } from '../../kernel/choices.ts';
 import { admissionManifest } from './admission-manifest.ts';
 import { type IngressRelease, ingressReleases } from './releases.ts';
-import { currentRevision, hasCorrection } from '../../lib/corrections.ts';
+import { currentRevision, hasCorrection, revisions } from '../../lib/corrections.ts';
 
 const name = 'ingress-nginx';
 const controllerName = `${name}-controller`;
@@ -25,7 +25,8 @@ export function ingressNginxManifest(
   const [, branch = '', version = latest, provider = ''] = urlPattern.exec(url) ?? [];
   const release = ingressReleases.find(({ controller }) => controller === version);
   if (branch === '' || release === undefined) return undefined;
-  if (!hasCorrection(revision, 'ingressWebhook')) return manifest(release, provider, false);
+  if (!hasCorrection({ revision }, 'ingressWebhook')) return manifest(release, provider, false);
+  if (revision > revisions['1.1.0']) return manifest(release, provider, true);
   // Releases up to 1.0.0 saved such a session with their own revision, so only its Services show its age.
   const wasCreated = (service: string) =>
     choices?.isRecorded(`address Service ${name}/${service}`) === true;

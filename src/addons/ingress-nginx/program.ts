@@ -121,7 +121,7 @@ class IngressNginx {
       recorder: new EventRecorder(client, { component }),
       warn: (location, message) => klog(process, 'W', location, message),
     };
-    this.endpointKind = endpointKindOf(release.controller, process.machine.revision);
+    this.endpointKind = endpointKindOf(release.controller);
     this.store = new IngressStore(this.parts);
     this.status = new IngressStatusWriter(client, informers, flags);
     this.nginx = nginxProgram(release.nginx, false, this.lua);

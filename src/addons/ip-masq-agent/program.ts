@@ -25,7 +25,6 @@ const privateRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16'];
 export const masqAgent: Program = {
   name: 'ip-masq-agent',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 0 },
   *main(process) {
     const flags = readGoFlags(process, masqAgentFlags);
     if (flags === undefined) return 2;

@@ -23,7 +23,7 @@ import { serveMetricsApi } from './api.ts';
 import { metricsServerFlags } from './flags.ts';
 import { MetricsStorage } from './samples.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 
 const kubeletPort = 10_250;
 const defaultPort = 10_250;
@@ -121,7 +121,7 @@ class MetricsServer {
     const resolutionMs = parseGoDuration(flags.get('metric-resolution') ?? '') ?? 0;
     this.resolutionMs = resolutionMs > 0 ? resolutionMs : defaultResolutionMs;
     const { process } = client;
-    this.samples = new MetricsStorage(hasCorrection(process.machine.revision, 'resourceModel'));
+    this.samples = new MetricsStorage(startedWith(process.machine, 'resourceModel'));
     this.address = process.site.register(this);
     process.onExit(() => process.site.unregister(this.address));
   }

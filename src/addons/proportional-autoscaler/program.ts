@@ -25,7 +25,6 @@ const because: Reason = ['replicas follow the size of the cluster'];
 export const proportionalAutoscaler: Program = {
   name: 'cluster-proportional-autoscaler',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 0 },
   *main(process) {
     const flags = readGoFlags(process, autoscalerFlags);
     if (flags === undefined) return 2;

@@ -25,7 +25,6 @@ const provisionedBy = 'pv.kubernetes.io/provisioned-by';
 export const storageProvisioner = (variant: ProvisionerVariant): Program => ({
   name: 'storage-provisioner',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 0 },
   start(process) {
     const config = inClusterConfig(process);
     if (typeof config === 'string') {

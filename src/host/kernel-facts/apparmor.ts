@@ -1,5 +1,4 @@
 /** The AppArmor profiles loaded in the kernel. */
-import { hasCorrection } from '../../lib/corrections.ts';
 import type { Files } from '../files.ts';
 import type { Machine } from '../machine.ts';
 import { deniesWrite } from './apparmor-rules.ts';
@@ -69,12 +68,6 @@ export const profileTexts = (files: Files): Record<string, string> =>
   );
 
 /** Confines a container's files. A profile that is replaced later applies at once. */
-export function applyProfile(
-  { files, revision }: Pick<Machine, 'files' | 'revision'>,
-  name: string,
-  root: Files,
-): void {
-  if (hasCorrection(revision, 'appArmorPaths'))
-    root.confine((path) => deniesWrite(profileText(files, name), path));
-  else if (/\bdeny\s+\/\*\*\s+\w*w\w*,/.test(profileText(files, name))) root.freeze('EACCES');
+export function applyProfile({ files }: Pick<Machine, 'files'>, name: string, root: Files): void {
+  root.confine((path) => deniesWrite(profileText(files, name), path));
 }

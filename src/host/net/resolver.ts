@@ -12,7 +12,6 @@ import { isIp } from './address.ts';
 import { type DnsAnswer, isDnsAnswer, type RecordType } from './dns.ts';
 import { noteHollowHost } from './hollow-notes.ts';
 import { readHosts } from './hosts-file.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 
 export interface ResolverConfig {
   readonly servers: readonly string[];
@@ -81,7 +80,7 @@ export function* resolveAll(
   if (isIp(name)) return [name];
   // The C library reads 127.1 as 127.0.0.1.
   const padded = name.replace(/^\d+(?=\.\d+$)/, '$&.0').replace(/^\d+\.\d+(?=\.\d+$)/, '$&.0');
-  if (isIp(padded) && hasCorrection(process.machine.revision, 'commandNames')) return [padded];
+  if (isIp(padded)) return [padded];
   const known = addressInHosts(process, name);
   if (known !== undefined) return [known];
   const config = resolverConfig(process);

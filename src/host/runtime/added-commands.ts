@@ -1,9 +1,7 @@
 /** The commands and paths that base images have since the correction `commandNames`. */
-import { currentRevision, hasCorrection } from '../../lib/corrections.ts';
 import type { Machine } from '../machine.ts';
 import type { Programs } from './executables.ts';
 import type { Image } from './image.ts';
-import type { Program } from '../program.ts';
 
 /** The paths, by a program that identifies the system. The first that an image has counts. */
 const pathsBySystem: Readonly<Record<string, string>> = {
@@ -20,18 +18,9 @@ const procpsPaths = ['/usr/bin/pgrep', '/usr/bin/pkill', '/usr/bin/uptime', '/us
 
 const cache = new WeakMap<Programs, Programs>();
 
-/** Returns those of an image's programs that a history of this revision has. */
-function programsAt(programs: Programs, revision: number): Programs {
-  if (revision >= currentRevision) return programs;
-  const isKnown = ({ since }: Program): boolean => !since || hasCorrection(revision, since);
-  if (Object.values(programs).every(isKnown)) return programs;
-  return Object.fromEntries(Object.entries(programs).filter(([, program]) => isKnown(program)));
-}
-
 /** Returns the programs of an image's containers, by path. */
 export function containerPrograms(image: Image, machine: Machine): Programs {
-  const programs = programsAt(image.programs, machine.revision);
-  if (!hasCorrection(machine.revision, 'commandNames')) return programs;
+  const { programs } = image;
   const known = cache.get(programs);
   if (known !== undefined) return known;
   const [, paths] = Object.entries(pathsBySystem).find(([sign]) => sign in programs) ?? [];

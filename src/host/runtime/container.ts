@@ -23,7 +23,7 @@ import { type StandInScope, setStandInScope } from './stand-in/scope.ts';
 import { capabilitiesOf } from './capabilities.ts';
 import type { RuntimeRecords, SandboxRecord } from './namespaces.ts';
 import type { Tty } from '../terminal.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 import type { Cgroup, ContainerCpu } from '../cgroup.ts';
 import { EarlierCpu } from './resources/earlier-cpu.ts';
 import { ContainerMemory } from './resources/memory.ts';
@@ -104,8 +104,8 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     this.config = config;
     this.image = image;
     this.created = created;
-    const { site, revision } = port.machine;
-    const isCorrected = hasCorrection(revision, 'resourceModel');
+    const { site } = port.machine;
+    const isCorrected = startedWith(port.machine, 'resourceModel');
     this.cpu = isCorrected ? new SharedCpu(this, port.machine) : new EarlierCpu(this, site);
     this.requests = new RequestQueue(
       this.cpu,
@@ -320,7 +320,7 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     setStandInScope(this.process, standIn);
     this.process.onExit(this.onExit);
     this.actor.send({ type: 'started' });
-    noteResourceLimits(this.port.machine, this, sandbox.config.namespace);
+    noteResourceLimits(this.port.machine, this);
     this.enforceMemory('start');
     if (standIn?.run.plan.runsCommands && this.process.isRunning)
       standIn.run.followOptions(this.process);

@@ -1,7 +1,6 @@
 import type { FileTable } from '../files.ts';
 import type { Program, Signal } from '../program.ts';
 import type { BuiltImage } from './image-data.ts';
-import type { Correction } from '../../lib/corrections.ts';
 
 /** The CPU that an image's server needs. Times are in ms on one CPU. */
 export interface CpuCosts {
@@ -59,8 +58,8 @@ export interface Image {
   /** The memory usage when idle. */
   readonly memoryBytes: number;
   readonly cpu: CpuCosts;
-  /** The correction that added it. An earlier history cannot pull it. */
-  readonly since?: Correction | undefined;
+  /** Whether a stand-in of its name replaces it. Set it on a new image, for which sessions may have one. */
+  readonly yieldsToStandIn?: boolean | undefined;
   /** The tags of its repository that are known not to exist. */
   readonly missingTags?: readonly string[] | undefined;
   /** For a stand-in, the full name of the image that it replaces. */

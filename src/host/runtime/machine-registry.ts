@@ -37,7 +37,7 @@ export class MachineRegistry extends ImageRegistry {
         return this.build(description as object, version) ?? 'not-found';
     }
     const found = builtIn.find(location, version);
-    if (typeof found === 'string' || found.since === undefined) return found;
+    if (typeof found === 'string' || !found.yieldsToStandIn) return found;
     const hasStandIn = [location, found.repository].some((name) =>
       standInNamed(machine, `${name}:${found.tag}`),
     );

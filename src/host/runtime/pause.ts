@@ -1,11 +1,10 @@
 import type { Program } from '../program.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 
 /** The pause program. It holds the sandbox's namespaces and sleeps until it is terminated. */
 export const pause: Program = {
   name: 'pause',
   start: (process) => {
-    if (process.args.includes('-v') && hasCorrection(process.machine.revision, 'upgradeRunsJob')) {
+    if (process.args.includes('-v')) {
       process.print('pause.c v3.10\n');
       process.after(0, {});
       return { receive: () => process.end(0) };

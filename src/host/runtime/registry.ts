@@ -2,7 +2,6 @@
 import { type Image, referenceOf } from './image.ts';
 import { officialImages, originsOf, isKnownRegistry, isLikelyTag } from './known-images.ts';
 import type { ImageReference } from './reference.ts';
-import { currentRevision, hasCorrection } from '../../lib/corrections.ts';
 import { addonOfImage, isPossibleRelease } from './addon-releases.ts';
 
 /**
@@ -15,30 +14,16 @@ export class ImageRegistry {
   /** Builds the stand-in image for a reference, whether or not the learner has asked for one. */
   readonly makeStandIn: ((reference: ImageReference) => Image) | undefined;
   private readonly listImages: () => readonly Image[];
-  private readonly revision: number;
   private index: ReadonlyMap<string, Image> | undefined;
 
   /** @param listImages called at the first pull, so that a cluster boots without loading them. */
-  constructor(
-    listImages: () => readonly Image[],
-    makeStandIn?: ImageRegistry['makeStandIn'],
-    revision = currentRevision,
-  ) {
-    this.revision = revision;
+  constructor(listImages: () => readonly Image[], makeStandIn?: ImageRegistry['makeStandIn']) {
     this.makeStandIn = makeStandIn;
     this.listImages = listImages;
   }
 
   private get byReference(): ReadonlyMap<string, Image> {
-    return (this.index ??= new Map(
-      this.listImages()
-        .filter((image) => this.has(image))
-        .map((image) => [referenceOf(image), image]),
-    ));
-  }
-
-  private has({ since }: Image): boolean {
-    return since === undefined || hasCorrection(this.revision, since);
+    return (this.index ??= new Map(this.listImages().map((image) => [referenceOf(image), image])));
   }
 
   /** All images, each once, in the order given. */
@@ -66,8 +51,7 @@ export class ImageRegistry {
     const tagged = this.images.filter(({ repository }) => origins.includes(repository));
     const [first] = tagged;
     if (first !== undefined) {
-      const isAddon =
-        hasCorrection(this.revision, 'addonReleases') && addonOfImage(location) !== undefined;
+      const isAddon = addonOfImage(location) !== undefined;
       if (digest !== undefined)
         return (
           tagged.find((image) => image.digest === digest) ??
@@ -77,7 +61,7 @@ export class ImageRegistry {
       if (first.missingTags?.includes(tag)) return 'not-found';
       const tags = tagged.map((image) => image.tag);
       const derived = first.deriveTag?.(tag, tagged);
-      if (derived !== undefined && this.has(derived)) return derived;
+      if (derived !== undefined) return derived;
       if (isAddon && !isPossibleRelease(tag)) return 'not-found';
       return isLikelyTag(first.repository, tag, tags) ? 'lacking' : 'not-found';
     }

@@ -12,7 +12,7 @@ import type { ContainerdConfig, RegistryConfig, RuntimeHandler } from './contain
 import { binaryProblem, taskProblem } from './containerd/oci-runtime.ts';
 import { needsRequests, startRegistryPull } from './containerd/registry-pull.ts';
 import { containerdRelease, defaultSandboxImage } from './containerd/releases.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 import { Container, type ContainerPort } from './container.ts';
 import type { Credentials } from './distribution/credentials.ts';
 import { type ExecOptions, startExec } from './exec.ts';
@@ -386,7 +386,7 @@ export class ContainerRuntime {
   }
 
   private readonly memoryGrown: ContainerPort['memoryGrown'] = ({ config, sandbox }, cause) => {
-    const isCorrected = hasCorrection(this.machine.revision, 'resourceModel');
+    const isCorrected = startedWith(this.machine, 'resourceModel');
     if (cause === 'start' && !isCorrected) return;
     const enforce = (containers: readonly Container[], limitBytes: number): void =>
       freeMemory(containers, limitBytes, isCorrected ? tmpfsBytes(containers) : 0);

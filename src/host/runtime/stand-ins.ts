@@ -161,7 +161,7 @@ export function dropRemovedStandIns(machine: Machine, store: ImageStore): void {
   function isOutdated(key: string, name: string, image: Image): boolean {
     if (key === descriptionPrefix + image.repository) return true;
     if (image.standInFor === undefined)
-      return image.since !== undefined && key === standInPrefix + name;
+      return image.yieldsToStandIn === true && key === standInPrefix + name;
     const isAffected =
       name === image.standInFor
         ? isStandInKeyFor(key, name) || key === localImagePrefix + name

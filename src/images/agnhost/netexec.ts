@@ -10,7 +10,6 @@ import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/ne
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { goHeadersOf, pathOf, queryOf, sendResponse, serveHttp } from '../http-server.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import { missingPage } from '../described/missing-page.ts';
 import { parseOptions } from '../options.ts';
 import { agnhostFlags } from '../settings.ts';
@@ -36,6 +35,8 @@ type Handler = (context: RequestContext) => HttpResponse | undefined;
 const queryParameter = ({ request }: RequestContext, name: string): string =>
   queryOf(request, name) ?? '';
 
+const missing: Handler = ({ process, request }) => missingPage(process, 'agnhost', pathOf(request));
+
 const handlers: Readonly<Record<string, Handler>> = {
   '/clientip': ({ connection: { remote } }) => text(`${remote.ip}:${remote.port}`),
   '/header': header,
@@ -55,12 +56,6 @@ const handlers: Readonly<Record<string, Handler>> = {
     return httpResponse(status, '', { Location: location });
   },
   '/shell': (context) => respondLater(context, shell(context)),
-};
-
-const missing: Handler = ({ process, request }) => missingPage(process, 'agnhost', pathOf(request));
-
-/** The paths that the root handler answers in histories without the correction `samplePages`. */
-const laterHandlers: Readonly<Record<string, Handler>> = {
   '/serverport': ({ connection }) => text(String(connection.local.port)),
   '/envvar': missing,
   '/upload': missing,
@@ -80,14 +75,10 @@ export function netexec(process: Process): Daemon {
   const port = Number(flagValue(process, 'http-port', '8080'));
   const delayMs = 1000 * Number(flagValue(process, 'delay-shutdown', '0'));
   const override = flagValue(process, 'http-override', '');
-  const pages = {
-    ...handlers,
-    ...(hasCorrection(process.machine.revision, 'samplePages') && laterHandlers),
-  };
   let isShuttingDown = false;
   const isListening = serveHttp(process, port, (asked, connection) => {
     const request = override === '' ? asked : { ...asked, method: 'GET', path: override };
-    const page = pages[pathOf(request)];
+    const page = handlers[pathOf(request)];
     log(process, `GET ${page === undefined ? '/' : request.path}`);
     return (page ?? root)({ process, request, connection, isEnding: isShuttingDown });
   });

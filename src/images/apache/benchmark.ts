@@ -11,7 +11,7 @@ import { resolve } from '../../host/net/resolver.ts';
 import { TaskGroup } from '../../host/task-group.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 import { catchStartError, StartError } from '../entry-point.ts';
 import { ownLetters, parseOptions, type ParsedOptions, refuseOption } from '../options.ts';
 import { benchmarkFlags } from './settings.ts';
@@ -50,7 +50,7 @@ function* run(process: Process): Coroutine<number> {
   if (concurrency > requests)
     throw fail('Cannot use concurrency level greater than total number of requests');
   process.print(`${banner}Benchmarking ${host} (be patient)\n`);
-  const clients = hasCorrection(process.machine.revision, 'resourceModel') ? concurrency : 1;
+  const clients = startedWith(process.machine, 'resourceModel') ? concurrency : 1;
   const report = yield* benchmark(process, options, { host, port, path, requests, clients });
   process.print('\n');
   for (const [label, value] of report) process.print(`${`${label}:`.padEnd(24)}${value}\n`);

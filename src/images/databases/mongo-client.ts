@@ -4,7 +4,6 @@ import { exchange } from '../../host/net/exchange.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import { refuseNotSimulated } from '../../host/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { decodeForm } from '../../lib/web/html-form.ts';
@@ -33,15 +32,6 @@ export function reportMongoError(process: Process, problem: unknown): number {
   else if (problem instanceof MongoError) process.printError(`${problem.message}\n`);
   else throw problem;
   return 1;
-}
-
-export const storesData = ({ machine }: Process): boolean =>
-  hasCorrection(machine.revision, 'mongoData');
-
-/** Refuses to go on in a history in which MongoDB only responds to a ping. */
-export function requireData(process: Process): void {
-  if (!storesData(process))
-    throw new UnsupportedError("in a session of an earlier release, MongoDB's data");
 }
 
 function unescape(text: string): string {
@@ -82,7 +72,6 @@ export class MongoClient {
     this.timeoutMs = Number(parameters.get('serverselectiontimeoutms')) || 2000;
     const user = name === undefined ? words.value('u') : unescape(name);
     const password = secret === undefined ? words.value('p') : unescape(secret);
-    if (query !== '' || user !== undefined) requireData(process);
     if (user === undefined) return;
     if (password === undefined) throw new UnsupportedError('pass -p PASSWORD: the password prompt');
     const source =
@@ -96,7 +85,6 @@ export class MongoClient {
   /** Sends a command on a new connection. Throws a `MongoError` if it fails. */
   *send(command: string, fields: Partial<MongoRequest> = {}): Coroutine<Json> {
     const { process, host, port, db, login, timeoutMs } = this;
-    if (command !== 'ping') requireData(process);
     const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
     if (ip === undefined) throw new MongoError(`MongoNetworkError: getaddrinfo ENOTFOUND ${host}`);
     const request = `${JSON.stringify({ command, db, login, ...fields })}\n`;
@@ -116,7 +104,6 @@ export class MongoClient {
 
   /** Inserts documents, and returns their IDs. */
   *insert(target: Partial<MongoRequest>, given: readonly JsonObject[]): Coroutine<Json[]> {
-    requireData(this.process);
     const documents = given.map((one) => ({ _id: this.newObjectId(), ...one }));
     yield* this.send('insert', { ...target, documents });
     return documents.map((one) => one['_id']);

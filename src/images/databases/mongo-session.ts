@@ -2,7 +2,7 @@
 import { formatMicroTime, parseTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { isList, isObject, type Json } from '../../lib/json.ts';
-import { type MongoClient, MongoError, replicaSets, requireData } from './mongo-client.ts';
+import { type MongoClient, MongoError, replicaSets } from './mongo-client.ts';
 import { callCollection, Cursor, Namespace, requireDocument } from './mongo-collection.ts';
 import { formatValue, stringify } from './mongo-format.ts';
 import { type Expression, type Statement, type Step, UnsupportedError } from './mongo-script.ts';
@@ -106,7 +106,6 @@ export class MongoSession {
       this.exitCode = typeof first === 'number' ? first & 255 : 0;
       return undefined;
     }
-    requireData(process);
     const written = expressions === undefined ? name : `${name}()`;
     switch (written) {
       case 'process.env':

@@ -27,7 +27,7 @@ import { listenOnHosts, serverPrograms } from '../server-programs.ts';
 import { mongodFlags } from '../settings.ts';
 import { withAccount } from '../user-lands.ts';
 import { initFolder, keepOpen, runInitScripts } from './init-scripts.ts';
-import { storesData } from './mongo-client.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { MongoServer, replication } from './mongo-server.ts';
 import { statusPageConnection } from './mongo-status-page.ts';
 
@@ -101,9 +101,7 @@ function startInitScripts(process: Process, server: MongoServer, done: () => voi
 }
 
 function startMongod(process: Process, words: readonly string[], version: string): void {
-  const httpFlags = words.filter(
-    (word) => /^--(rest|httpinterface)$/.test(word) && storesData(process),
-  );
+  const httpFlags = words.filter((word) => /^--(rest|httpinterface)$/.test(word));
   if (httpFlags.length > 0 && version >= '3.6')
     throw new StartError(`Error parsing command line: unrecognised option '${httpFlags[0]}'`, 2);
   const otherWords = words.filter((word) => !httpFlags.includes(word));
@@ -113,11 +111,10 @@ function startMongod(process: Process, words: readonly string[], version: string
     requireOwner(process, 'mongodb', ['/data/configdb', '/data/db']);
     switchUser(process, 'mongodb');
   }
-  const initializes = isEntryPoint(process) && storesData(process);
+  const initializes = isEntryPoint(process);
   const [user, password] = initializes ? readRootLogin(process) : [];
   // Without the entry point, which adds --bind_ip_all, the server listens on localhost since 3.6.
-  const isOpen =
-    isEntryPoint(process) || options.has('bind_ip_all') || (version < '3.6' && storesData(process));
+  const isOpen = isEntryPoint(process) || options.has('bind_ip_all') || version < '3.6';
   const hosts = options.value('bind_ip') ?? (isOpen ? anyAddress : 'localhost');
   const port = Number(options.value('port') ?? defaultPort);
   const folder = options.value('dbpath') ?? '/data/db';
@@ -144,11 +141,12 @@ function startMongod(process: Process, words: readonly string[], version: string
     }
     process.print(`Listening on ${hosts}\nWaiting for connections on port ${port}\n`);
   };
-  if (initializes && server.isNew && process.files.list(initFolder)?.length) {
+  const runsScripts = initializes && hasCorrection(process.machine, 'mongoInitScripts');
+  if (runsScripts && server.isNew && process.files.list(initFolder)?.length) {
     lockDataFolder(process, folder);
     startInitScripts(process, server, open);
   } else open();
-  if (server.isNew && storesData(process)) server.initialize(user, password);
+  if (server.isNew) server.initialize(user, password);
 }
 
 const release = (version: string): TagDefinition => ({
@@ -162,7 +160,7 @@ const releaseOfTag = tagsMatching(/^([34]\.[0246]|[5-8]\.0|8\.[23])(\.[12]?\d)?$
 const oldReleaseOfTag = tagsMatching(/^(2\.6|3\.[1357]|4\.1)(\.1?\d)?$/, (version) => ({
   ...release(version),
   memoryBytes: 35 * MB,
-  since: 'mongoData',
+  yieldsToStandIn: true,
 }));
 const aliases = new Map(
   Object.entries({ 3: '3.6', 4: '4.4', 5: '5.0', 6: '6.0', 7: '7.0', 8: '8.3', latest: '8.3' }),

@@ -6,19 +6,12 @@
  * `db.stats()` has only the numbers of collections and documents.
  */
 import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
-import { programWithOptions, refuseNotSimulated } from '../../host/options.ts';
+import { programWithOptions } from '../../host/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { checkLimit } from '../../kernel/limits.ts';
 import type { OptionSpec, ParsedArgs } from '../../lib/flags/getopt.ts';
 import { readAllInput } from '../standard-input.ts';
-import {
-  connectionOptions,
-  MongoClient,
-  MongoError,
-  reportMongoError,
-  requireData,
-  storesData,
-} from './mongo-client.ts';
+import { connectionOptions, MongoClient, MongoError, reportMongoError } from './mongo-client.ts';
 import {
   IncompleteScriptError,
   ScriptParser,
@@ -67,7 +60,7 @@ function* runInput(process: Process, session: MongoSession, text: string): Corou
       reportMongoError(process, problem);
       if (!(problem instanceof UnsupportedError)) continue;
       // The later statements may depend on the one that was left out.
-      if (process.tty === undefined && storesData(process)) session.exitCode = 1;
+      if (process.tty === undefined) session.exitCode = 1;
       break;
     }
   }
@@ -96,16 +89,14 @@ function* runShell(process: Process, words: ParsedArgs): Coroutine<number> {
   const files = [...operands, ...words.values('f')];
   const client = new MongoClient(process, words, address);
   const session = new MongoSession(client);
-  if (files.length > 0) requireData(process);
   const isScript = words.has('eval') || files.length > 0;
   if (!isScript && !words.has('quiet'))
     process.print(
       `${session.isLegacy ? 'connecting to: ' : 'Connecting to:\t\t'}mongodb://${client.host}:${client.port}/\n`,
     );
-  if (!isScript || storesData(process)) yield* client.send('ping');
+  yield* client.send('ping');
   if (!isScript) return yield* runPrompt(process, session);
   const script = words.values('eval').join('\n');
-  if (!script.includes('ping')) requireData(process);
   const result = yield* runScript(session, script);
   if (result !== '') process.print(`${result}\n`);
   for (const file of files) yield* runScript(session, yield* readFile(process, file));
@@ -139,8 +130,6 @@ function* runImport(process: Process, words: ParsedArgs): Coroutine<number> {
 
 const clientProgram = (name: string, options: OptionSpec, run: typeof runShell): Program =>
   programWithOptions(name, options, function* (process, words) {
-    if (name !== 'mongosh' && !storesData(process))
-      return refuseNotSimulated(process, 'in a session of an earlier release, this program', 127);
     try {
       return yield* run(process, words);
     } catch (problem) {

@@ -29,7 +29,6 @@ import { compute } from '../../host/compute.ts';
 export const mysqlProgram = (flavor: MysqlFlavor): Program => ({
   name: flavor.name === 'MariaDB' ? 'mariadbd' : 'mysqld',
   onSigterm: 'handler',
-  earlierOnSigterm: { exitCode: 0 },
   becomes: otherCommand('mysqld', 'mariadbd'),
   main: (process) => catchStartError(process, run(process, flavor)),
 });

@@ -2,7 +2,6 @@
 import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import { findAccount } from '../entry-point.ts';
 import { parseOptions, type ParsedOptions, refuseOption } from '../options.ts';
 import { readAllInput } from '../standard-input.ts';
@@ -191,8 +190,7 @@ interface PsqlSession {
 function* run(process: Process, session: PsqlSession, text: string): Coroutine<boolean> {
   if (text.trim().startsWith('\\'))
     return yield* runBackslashCommand(process, session, text.trim());
-  const endsLast = hasCorrection(process.machine.revision, 'psqlLastStatement');
-  const several = splitStatements(endsLast ? `${text};` : text);
+  const several = splitStatements(`${text};`);
   for (const one of several.whole.length > 1 ? several.whole.map((each) => `${each};`) : [text]) {
     const answer = yield* session.line.send({ type: 'sql', text: one });
     if (answer?.type === 'sql-refused') {

@@ -3,7 +3,6 @@ import { errnoMessage } from '../../host/errno.ts';
 import type { Process, Program } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import {
   catchStartError,
   creationError,
@@ -43,17 +42,6 @@ export const postgresProgram = (build: string): Program => ({
   onSigterm: 'handler',
   becomes: otherCommand('postgres'),
   main: (process) => catchStartError(process, run(process, build)),
-});
-
-/** The entry point under its second path, /docker-entrypoint.sh, which old images have. */
-export const rootEntryPoint = (build: string): Program => ({
-  ...postgresProgram(build),
-  *main(process: Process) {
-    if (hasCorrection(process.machine.revision, 'postgresRootEntryPoint'))
-      return yield* catchStartError(process, run(process, build));
-    process.printError('/docker-entrypoint.sh: No such file or directory\n');
-    return 127;
-  },
 });
 
 function* run(process: Process, build: string): Coroutine<number> {

@@ -38,7 +38,7 @@ export function findBaseDefinition(
     common.tags[wanted] ?? common.laterTags?.()[wanted] ?? common.unlistedTag?.(wanted);
   const { plainTag, ...system } = parseSystemSuffix(repository, tag);
   const own = findTag(tag) ?? findTag(plainTag);
-  const { digest: _digest, since: _since, ...fields } = { ...common, ...own, ...system };
+  const { digest: _digest, yieldsToStandIn: _yields, ...fields } = { ...common, ...own, ...system };
   return own && { ...fields, files: { ...bundledPrograms(repository, tag), ...fields.files } };
 }
 

@@ -83,7 +83,7 @@ function release(minor: number): TagDefinition {
 export const envoy = defineImage({
   ...ubuntu.tags['22.04'],
   repository: 'envoyproxy/envoy',
-  since: 'courseImages',
+  yieldsToStandIn: true,
   userLand: 'ubuntu',
   sizeBytes: 60 * MB,
   memoryBytes: 16 * MB,

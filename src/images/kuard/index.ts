@@ -9,7 +9,7 @@ import { noteLimit } from '../../host/limit-notes.ts';
 import { type HttpRequest, httpResponse } from '../../host/net/http.ts';
 import { refuseNotSimulated } from '../../host/options.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
-import { type SettingsDeclaration, settingType } from '../../lib/settings.ts';
+import { settingType } from '../../lib/settings.ts';
 import { decodeForm } from '../../lib/web/html-form.ts';
 import { defineImage } from '../define-image.ts';
 import { escapeHtml, pathOf, sendResponse, serveHttp } from '../http-server.ts';
@@ -30,19 +30,6 @@ const colours: Readonly<Record<string, string>> = {
 };
 
 type Router = (request: HttpRequest) => Reply;
-
-/** The flags in histories without the correction `kuardFeatures`. */
-const earlierFlags: SettingsDeclaration = {
-  ...kuardFlags,
-  simulated: 'text address',
-  notSimulated: `bool debug keygen-enable keygen-exit-on-complete
-text debug-sitedata-dir tls-* keygen-* liveness-* readiness-*`,
-};
-
-const earlierRouter =
-  (heading: string): Router =>
-  (request) =>
-    httpResponse(200, /^\/(healthy|ready)$/.test(pathOf(request)) ? 'ok' : heading);
 
 /** Returns the features by the path of their page. */
 function startFeatures(process: Process, options: ParsedOptions): ReadonlyMap<string, Feature> {
@@ -99,7 +86,9 @@ const router =
     const owner = [...features.values()].find(({ base }) => `${path}/`.startsWith(`${base}/`));
     return (
       owner?.api(`${method} ${path.slice(owner.base.length)}`.trim(), request) ??
-      plainText(404, '404 page not found\n')
+      (hasCorrection(process.machine, 'missingPages')
+        ? plainText(404, '404 page not found\n')
+        : html(top()))
     );
   };
 
@@ -121,19 +110,15 @@ function readFlags(process: Process): ParsedOptions | undefined {
 const kuard = (tag: string): Program => ({
   name: 'kuard',
   onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 2, signals: ['SIGTERM'] },
   start: (process) => {
     log(process, `Starting kuard version: v0.10.0-${tag}`);
-    const hasFeatures = hasCorrection(process.machine.revision, 'kuardFeatures');
-    const options = hasFeatures ? readFlags(process) : readGoFlags(process, earlierFlags);
+    const options = readFlags(process);
     if (options === undefined) return {};
     const look = `background: ${colours[tag] ?? '#333'}; color: #fff; font-family: sans-serif`;
     const heading =
       `<!doctype html>\n<title>KUAR Demo</title>\n<body style="${look}">\n` +
       `<h1>${tag}: ${escapeHtml(process.env['HOSTNAME'] ?? 'localhost')}</h1>\n`;
-    const route = hasFeatures
-      ? router(process, heading, startFeatures(process, options))
-      : earlierRouter(heading);
+    const route = router(process, heading, startFeatures(process, options));
     if (process.files.stat('/tls/kuard.crt') !== undefined)
       refuseNotSimulated(process, 'the certificate is mounted at /tls, but HTTPS');
     const address = options.value('address') ?? ':8080';

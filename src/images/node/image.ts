@@ -1,8 +1,6 @@
 /** The official `node` images. */
-import type { Program } from '../../host/index.ts';
-import { formatNote } from '../../lib/notes/format.ts';
 import { cpuCosts } from '../cpu-costs.ts';
-import { defineImage, type ImageDefinition, type TagDefinition } from '../define-image.ts';
+import { defineImage, type TagDefinition } from '../define-image.ts';
 import { aliasTags, tagsMatching } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
 import { entryPoint, ltsVersion, nodeCommands } from './commands.ts';
@@ -46,59 +44,30 @@ const codeNames = {
   krypton: laterVersions[24],
 };
 
-function imageWith(
-  commandsOf: (version: string) => readonly Program[],
-  moreVersions: Readonly<Record<string, string>> = {},
-): ImageDefinition {
-  const release = (version: string, ending: string): TagDefinition => ({
-    ...variants[ending],
-    env: { NODE_VERSION: version },
-    programs: Object.fromEntries(
-      commandsOf(version).map((program) => [`/usr/local/bin/${program.name}`, program]),
-    ),
-  });
-  const endings = Object.keys(variants);
-  return defineImage({
-    repository: 'node',
-    command: ['node'],
-    files: { ...withAccount('node', 1000, '/home/node'), '/home/node/': '' },
-    owners: { '/home/node': 1000 },
-    sizeBytes: 390 * MB,
-    layers: 8,
-    userLand: 'debian',
-    memoryBytes: 30 * MB,
-    tags: aliasTags({ ...firstVersions, ...moreVersions }, release, endings),
-    laterTags: () => aliasTags(laterVersions, release, endings),
-    unlistedTag: tagsMatching(/^([4-9]|1\d|2[0-6])(\.[12]?\d(\.\d)?)?(-slim|-alpine)?$/, release),
-  });
-}
+const release = (version: string, ending: string): TagDefinition => ({
+  ...variants[ending],
+  env: { NODE_VERSION: version },
+  programs: Object.fromEntries(
+    [...nodeCommands(version), entryPoint].map((one) => [`/usr/local/bin/${one.name}`, one]),
+  ),
+});
 
-/** The commands without the correction `nodeRunsCode`. They run no JavaScript. */
-const earlierCommands = (version: string): readonly Program[] =>
-  ['node', 'nodejs', 'npm'].map((name) => ({
-    name,
-    *main(process) {
-      const [, first] = process.args;
-      const isNode = name !== 'npm';
-      if (isNode && (first === '-v' || first === '--version')) {
-        process.print(`v${version}\n`);
-        return 0;
-      }
-      if (isNode && first === undefined && process.tty === undefined) return 0;
-      process.printError(`${formatNote('nodeCode')}\n`);
-      return isNode ? 1 : 127;
-    },
-  }));
+const endings = Object.keys(variants);
 
-/** A registry serves the last one that its history has. */
-export const nodeImages: readonly ImageDefinition[] = [
-  imageWith(earlierCommands),
-  {
-    ...imageWith((version) => [...nodeCommands(version), entryPoint], codeNames),
-    since: 'nodeRunsCode',
-    entrypoint: [entryPoint.name],
-    // Each Node.js process counts its own memory, and the CPU time of its requests.
-    memoryBytes: MB,
-    cpu: { ...cpuCosts.nodeJs, requestMs: 0 },
-  },
-];
+export const nodeImage = defineImage({
+  repository: 'node',
+  yieldsToStandIn: true,
+  entrypoint: [entryPoint.name],
+  command: ['node'],
+  files: { ...withAccount('node', 1000, '/home/node'), '/home/node/': '' },
+  owners: { '/home/node': 1000 },
+  sizeBytes: 390 * MB,
+  layers: 8,
+  userLand: 'debian',
+  // Each Node.js process counts its own memory, and the CPU time of its requests.
+  memoryBytes: MB,
+  cpu: { ...cpuCosts.nodeJs, requestMs: 0 },
+  tags: aliasTags({ ...firstVersions, ...codeNames }, release, endings),
+  laterTags: () => aliasTags(laterVersions, release, endings),
+  unlistedTag: tagsMatching(/^([4-9]|1\d|2[0-6])(\.[12]?\d(\.\d)?)?(-slim|-alpine)?$/, release),
+});

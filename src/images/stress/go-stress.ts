@@ -1,6 +1,5 @@
 import { type Program, sleep } from '../../host/index.ts';
 import { klogHeader } from '../../k8s/client/klog.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import { readGoFlags } from '../options.ts';
 import { goStressFlags } from '../settings.ts';
 import { foreverMs, rampUpMs, sizeUnits } from './load.ts';
@@ -9,13 +8,10 @@ import { foreverMs, rampUpMs, sizeUnits } from './load.ts';
 export const goStress: Program = {
   name: 'stress',
   onSigterm: 'go',
-  earlierOnSigterm: 'default',
   *main(process) {
-    const args = hasCorrection(process.machine.revision, 'resourceModel')
-      ? readGoFlags(process, goStressFlags)
-          ?.given.toReversed()
-          .flatMap(([name, text]) => [`-${name}`, text])
-      : process.args;
+    const args = readGoFlags(process, goStressFlags)
+      ?.given.toReversed()
+      .flatMap(([name, text]) => [`-${name}`, text]);
     if (args === undefined) return 2;
     const value = (name: string, fallback: string) =>
       args.includes(name) ? (args[args.indexOf(name) + 1] ?? fallback) : fallback;

@@ -24,7 +24,7 @@ export const stressImages: readonly ImageDefinition[] = [
   }),
   defineImage({
     repository: 'progrium/stress',
-    since: 'resourceModel',
+    yieldsToStandIn: true,
     entrypoint: ['/usr/bin/stress', '--verbose'],
     sizeBytes: 90 * MB,
     userLand: 'debian-slim',
@@ -33,7 +33,7 @@ export const stressImages: readonly ImageDefinition[] = [
   }),
   defineImage({
     repository: 'polinux/stress-ng',
-    since: 'resourceModel',
+    yieldsToStandIn: true,
     entrypoint: ['/usr/bin/stress-ng'],
     sizeBytes: 5 * MB,
     userLand: 'alpine',
@@ -42,7 +42,7 @@ export const stressImages: readonly ImageDefinition[] = [
   }),
   defineImage({
     repository: 'alexeiled/stress-ng',
-    since: 'resourceModel',
+    yieldsToStandIn: true,
     entrypoint: ['/stress-ng'],
     sizeBytes: 3 * MB,
     programs: { '/stress-ng': stressNg },

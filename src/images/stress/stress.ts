@@ -7,7 +7,7 @@
 import type { Process, Program } from '../../host/index.ts';
 import { noteOption, readOptions } from '../../host/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 import type { OptionSpec } from '../../lib/flags/getopt.ts';
 import { catchStartError, StartError } from '../entry-point.ts';
 import { applyLoad, sizeUnits, timeUnits } from './load.ts';
@@ -39,24 +39,8 @@ function parseNumber(word = '0', units = sizeUnits): number {
   return Number(digits) * (units[suffix.toUpperCase()] ?? 1);
 }
 
-/** Returns the arguments that count in histories without the correction `resourceModel`. */
-function earlierArgs(args: readonly string[]): string[] {
-  const pick = (name: RegExp): string[] => {
-    const at = args.findIndex((word) => name.test(word));
-    return at < 0 ? [] : [args[at] ?? '', args[at + 1] ?? ''];
-  };
-  const [, timeout = ''] = pick(/^(-t|--timeout)$/);
-  return [
-    ...[/^(-m|--vm)$/, /^(-c|--cpu)$/, /^--vm-bytes$/].flatMap(pick),
-    '--vm-hang=0',
-    `--timeout=${/^\d+[smh]?$/.test(timeout) ? timeout : 1e6}`,
-  ];
-}
-
 function* run(process: Process): Coroutine<number> {
-  const isCorrected = hasCorrection(process.machine.revision, 'resourceModel');
-  const args = isCorrected ? process.args.slice(1) : earlierArgs(process.args);
-  const words = readOptions(process, options, args);
+  const words = readOptions(process, options, process.args.slice(1));
   if (typeof words === 'number') return words;
   const { has, value, operands } = words;
   if (operands[0] !== undefined) throw new StartError(unknown(operands[0]));
@@ -67,7 +51,7 @@ function* run(process: Process): Coroutine<number> {
   const [cpu = 0, io = 0, vm = 0, hdd = 0] = [...'cimd'].map((name) => parseNumber(value(name)));
   const bytes = vm * parseNumber(value('vm-bytes') ?? '256M');
   const seconds = has('t') ? parseNumber(value('t'), timeUnits) : Infinity;
-  if (isCorrected && cpu + io + vm + hdd <= 0) {
+  if (cpu + io + vm + hdd <= 0) {
     readOptions(process, options, ['--help']);
     return 0;
   }
@@ -76,7 +60,8 @@ function* run(process: Process): Coroutine<number> {
     if (!has('q')) process.print(`stress: info: [1] ${text}\n`);
   };
   log(`dispatching hogs: ${cpu} cpu, ${io} io, ${vm} vm, ${hdd} hdd`);
-  yield* applyLoad(process, { threads: cpu + io + (has('vm-hang') ? 0 : vm), bytes, seconds });
+  const isVmBusy = !has('vm-hang') && startedWith(process.machine, 'resourceModel');
+  yield* applyLoad(process, { threads: cpu + io + (isVmBusy ? vm : 0), bytes, seconds });
   log(`successful run completed in ${seconds}s`);
   return 0;
 }

@@ -71,7 +71,7 @@ export function readAuditPolicy(process: Process, path: string): Policy | string
     kind: 'Policy',
     apiVersion: /^audit\.k8s\.io\/v1$/,
     scheme: 'pkg/audit/scheme.go:30',
-    ...(hasCorrection(process.machine.revision, 'auditAndEncryptionChecks') && { shape }),
+    ...(hasCorrection(process.machine, 'auditAndEncryptionChecks') && { shape }),
   });
   if (typeof file === 'string') return `${before}failed decoding: ${file}: from file ${path}`;
   const policy = file as Policy;
@@ -108,8 +108,7 @@ function ruleProblem(rule: Rule, path: string): string | undefined {
 
 /** Creates the log file, which only its owner may read. Returns an error message if it is not writable. */
 export function ensureLogFile({ files, machine }: Process, path: string): string | undefined {
-  if (path === '-' || !hasCorrection(machine.revision, 'auditAndEncryptionChecks'))
-    return undefined;
+  if (path === '-' || !hasCorrection(machine, 'auditAndEncryptionChecks')) return undefined;
   files.makeDirectory(path.slice(0, path.lastIndexOf('/') + 1));
   const error = files.stat(path) ? files.append(path, '') : files.write(path, '', 0o600);
   return error && `ensureLogFile: open ${path}: ${errnoMessage(error).toLowerCase()}`;

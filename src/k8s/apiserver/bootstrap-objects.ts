@@ -7,11 +7,7 @@ import { defaultRoles } from './default-roles.ts';
 const namespaces = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
 /** Returns the objects that the server creates if they are missing, but does not update. */
-export function bootstrapObjects(
-  options: ServerOptions,
-  release: string,
-  revision: number,
-): readonly JsonObject[] {
+export function bootstrapObjects(options: ServerOptions, release: string): readonly JsonObject[] {
   const isRbac = options.authorizationModes.includes('RBAC');
   return [
     ...namespaces.map((name): JsonObject => ({
@@ -22,7 +18,7 @@ export function bootstrapObjects(
     serviceCidr(options),
     kubernetesService(options),
     ...priorityClasses,
-    ...(isRbac ? defaultRoles(release, revision) : []),
+    ...(isRbac ? defaultRoles(release) : []),
   ];
 }
 

@@ -33,8 +33,9 @@ import { createObject } from './creation.ts';
 import { deleteObject } from './deletion.ts';
 import { readEntry } from './storage.ts';
 import { updateObject } from './updating.ts';
-import { withAddedRules } from './default-roles.ts';
 import { isAddedDefault } from './uid.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
+import { trustBundleRole, withAddedRules } from './default-roles.ts';
 
 /** The interval at which the objects are reconciled. */
 const resyncMs = 60_000;
@@ -69,11 +70,7 @@ export class Bootstrap {
 
   constructor(server: Server) {
     this.server = server;
-    this.fixedObjects = bootstrapObjects(
-      server.options,
-      server.release,
-      server.process.machine.revision,
-    );
+    this.fixedObjects = bootstrapObjects(server.options, server.release);
     this.addedObjects = new Set(this.fixedObjects.filter(isAddedDefault));
     this.flowObjects = flowObjects(server.release);
     this.address = server.site.register(this);
@@ -125,8 +122,12 @@ export class Bootstrap {
   }
 
   private *run(): Coroutine {
-    for (const object of this.fixedObjects)
-      if (!this.addedObjects.has(object)) yield* this.ensure(object, false);
+    for (const object of this.fixedObjects) {
+      if (this.addedObjects.has(object)) continue;
+      const { name } = object['metadata'] as JsonObject;
+      if (name !== trustBundleRole || hasCorrection(this.server.process.machine, 'trustBundleRole'))
+        yield* this.ensure(object, false);
+    }
     if (!this.isDone) yield* this.upgradeRoles();
     for (const object of systemConfigMaps(this.server.process)) yield* this.ensure(object, false);
     yield* this.syncEndpoints();
@@ -142,11 +143,7 @@ export class Bootstrap {
   private *upgradeRoles(): Coroutine {
     const roles = this.server.registry.named('clusterroles.rbac.authorization.k8s.io');
     for (const { object } of roles?.cache.range(roles.prefix, roles.prefixEnd) ?? []) {
-      const wanted = withAddedRules(
-        object as ClusterRole,
-        this.server.release,
-        this.server.process.machine.revision,
-      );
+      const wanted = withAddedRules(object as ClusterRole, this.server.release);
       if (wanted !== object) yield* this.ensure(wanted as unknown as JsonObject, true);
     }
   }

@@ -10,7 +10,6 @@ import type { ClusterRole, PolicyRule } from '../../api/types.gen.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { type Difference, releaseHas } from '../../lib/kubernetes/differences.ts';
 import oldest from './bootstrap-roles.json' with { type: 'json' };
-import { hasCorrection } from '../../lib/corrections.ts';
 
 const rule = (verbs: string, groups: string, resources: string): PolicyRule => ({
   verbs: verbs.split(' ').sort(),
@@ -100,12 +99,14 @@ const additions: Additions = {
   },
 };
 
+export const trustBundleRole = 'system:cluster-trust-bundle-discovery';
+
 const claimBinding = rule('patch update', devices, 'resourceclaims/binding');
 const readTaintRules = rule(read, devices, 'devicetaintrules');
 const readTrustBundles = rule(read, certificates, 'clustertrustbundles');
 
-/** The additions that need the correction `newerDefaultRoles`. */
-const correctedAdditions: Additions = {
+/** These follow `additions`, also in a role that both extend. */
+const moreAdditions: Additions = {
   eventsGroupRoles: {
     'system:aggregate-to-edit': [
       rule('create delete deletecollection patch update', 'events.k8s.io', 'events'),
@@ -119,7 +120,7 @@ const correctedAdditions: Additions = {
     'system:monitoring': [{ verbs: ['get'], nonResourceURLs: ['/flagz', '/statusz'] }],
   },
   podCertificateRoles: {
-    'system:cluster-trust-bundle-discovery': [readTrustBundles],
+    [trustBundleRole]: [readTrustBundles],
     'system:controller:device-taint-eviction-controller': [
       rule('patch update', devices, 'devicetaintrules/status'),
       readTaintRules,
@@ -132,22 +133,19 @@ const correctedAdditions: Additions = {
   },
 };
 
-const additionsUpTo = (release: string, revision: number) =>
-  [
-    ...Object.entries(additions),
-    ...(hasCorrection(revision, 'newerDefaultRoles') ? Object.entries(correctedAdditions) : []),
-  ].flatMap(([difference, added]) =>
+const additionsUpTo = (release: string) =>
+  [...Object.entries(additions), ...Object.entries(moreAdditions)].flatMap(([difference, added]) =>
     releaseHas(release, difference as Difference) ? [added] : [],
   );
 
 const autoUpdate = 'rbac.authorization.kubernetes.io/autoupdate';
 
 /** Returns a ClusterRole with the added rules that it lacks, or the same object. */
-export function withAddedRules(role: ClusterRole, release: string, revision: number): ClusterRole {
+export function withAddedRules(role: ClusterRole, release: string): ClusterRole {
   const { name, annotations } = role.metadata;
   if (!name.startsWith('system:') || annotations?.[autoUpdate] === 'false') return role;
   const rules = role.rules ?? [];
-  const missing = additionsUpTo(release, revision)
+  const missing = additionsUpTo(release)
     .flatMap((added) => added[name] ?? [])
     .filter((added) => !rules.some((own) => isDeepEqual(own, added)));
   return missing.length === 0 ? role : { ...role, rules: [...rules, ...missing] };
@@ -176,11 +174,11 @@ function newRoleObjects(name: string): JsonObject[] {
   ];
 }
 
-export function defaultRoles(release: string, revision: number): readonly JsonObject[] {
-  const names = new Set(additionsUpTo(release, revision).flatMap((added) => Object.keys(added)));
+export function defaultRoles(release: string): readonly JsonObject[] {
+  const names = new Set(additionsUpTo(release).flatMap((added) => Object.keys(added)));
   for (const { metadata } of oldest) names.delete(metadata.name);
   const all = [...oldest, ...[...names].flatMap(newRoleObjects)] as unknown as ClusterRole[];
   return all.map((object) =>
-    object.kind === 'ClusterRole' ? withAddedRules(object, release, revision) : object,
+    object.kind === 'ClusterRole' ? withAddedRules(object, release) : object,
   ) as unknown as JsonObject[];
 }

@@ -2,7 +2,6 @@
  * The path of every authenticated request: impersonation, authorization, then its handler. Follows
  * the handler chain of apiserver pkg/server/config.go (DefaultBuildHandlerChain).
  */
-import { hasCorrection } from '../../lib/corrections.ts';
 import { tracePanic } from '../../host/panic-record.ts';
 import {
   internalError,
@@ -78,11 +77,7 @@ function handlerOf(context: RequestContext): RequestHandler {
   // Only proxies accept HEAD.
   const isHead = context.request.method === 'HEAD';
   if (isHead && route.subresource !== 'proxy') return failWith(methodNotAllowed());
-  if (
-    /[a-z]/.test(context.request.method) &&
-    hasCorrection(context.server.process.machine.revision, 'nodeRunsCode')
-  )
-    return failWith(methodNotAllowed());
+  if (/[a-z]/.test(context.request.method)) return failWith(methodNotAllowed());
   const virtual = virtualKinds[`${route.plural}.${route.group}`];
   if (virtual !== undefined) return virtual;
   const { resource, verb, subresource } = route;

@@ -70,7 +70,7 @@ export function readEncryption(process: Process, path: string): Encryption | str
     kind: 'EncryptionConfiguration',
     apiVersion: /^(apiserver\.config\.k8s\.io\/)?v1$/,
     scheme: 'pkg/server/options/encryptionconfig/config.go:119',
-    ...(hasCorrection(process.machine.revision, 'auditAndEncryptionChecks') && { shape }),
+    ...(hasCorrection(process.machine, 'auditAndEncryptionChecks') && { shape }),
   });
   if (typeof file === 'string') return `${undecodable}: ${file}`;
   const resources = (file['resources'] ?? []) as readonly ResourceConfiguration[];

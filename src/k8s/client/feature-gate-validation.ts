@@ -4,7 +4,7 @@ import { showNote } from '../../host/not-simulated.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
-import { gateDependencies, gatesMissingEarlier } from '../../lib/kubernetes/feature-gate-table.ts';
+import { gateDependencies } from '../../lib/kubernetes/feature-gate-table.ts';
 import { gatesAt, minorsWithGate } from '../../lib/kubernetes/feature-gates.ts';
 import { baseRelease, minorNumberOf, minors } from '../../lib/kubernetes/releases.ts';
 import { editDistance } from '../../lib/suggestions.ts';
@@ -16,7 +16,7 @@ import { formatNote } from '../../lib/notes/format.ts';
 export function gatesProblem(process: Process, list: string): string | undefined {
   if (list === '') return undefined;
   const release = releaseOf(process);
-  const isCurrent = hasCorrection(process.machine.revision, 'versionedGates');
+  const isCurrent = hasCorrection(process.machine, 'versionedGates');
   const names: string[] = [];
   for (const [name = '', value] of splitGates(list)) {
     if (value === undefined) return `missing bool value for ${name}`;
@@ -38,7 +38,6 @@ export function gatesProblem(process: Process, list: string): string | undefined
 
 /** Whether an older session accepts a gate. In those, no release removes one. */
 const wasAcceptedEarlier = (name: string, release: string): boolean =>
-  !gatesMissingEarlier.includes(name) &&
   minorsWithGate(name).some((minor) => minorNumberOf(minor) <= minorNumberOf(release));
 
 /** Checks the prefix `kube:`. Only the control plane accepts it, and only if all names have it. */
@@ -69,7 +68,6 @@ function dependencyProblem(list: string, release: string): string | undefined {
 function describeUnknownGate(name: string, release: string): string {
   if (name.includes(':')) return formatNote('prefixedGate', { name });
   const gates = gatesAt(release);
-  if (gates.has(name)) return formatNote('earlierGate', { name });
   const having = minorsWithGate(name);
   const [first] = having;
   if (first !== undefined) {

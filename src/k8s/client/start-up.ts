@@ -17,7 +17,6 @@ import { releaseOf } from './release.ts';
 import { reportFeatureGates } from './feature-gates.ts';
 import { commonFlagProblem } from './flag-validation.ts';
 import { explainGateError, gatesProblem } from './feature-gate-validation.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 
 /** Returns a daemon that only exits with this code. */
 export function exitingDaemon(process: Process, code = 1): Daemon {
@@ -49,10 +48,7 @@ export function parseStartupFlags(
   if (typeof flags !== 'string') {
     const gates = flags.get('feature-gates') ?? '';
     // kube-proxy's configuration file replaces this flag.
-    const isReplaced =
-      name === 'kube-proxy' &&
-      flags.has('config') &&
-      hasCorrection(process.machine.revision, 'versionedGates');
+    const isReplaced = name === 'kube-proxy' && flags.has('config');
     const problem = gatesProblem(process, isReplaced ? '' : gates) ?? commonFlagProblem(flags);
     if (problem !== undefined) return commandFailed(process, problem);
     if (flags.get('version') === undefined) {

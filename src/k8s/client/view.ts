@@ -4,15 +4,12 @@ import type { InformerFactory } from './informer.ts';
 import type { KindName, ObjectsByKind } from './resources.ts';
 import { type IndexFunction, type Lister, Store } from './store.ts';
 import { baseRelease } from '../../lib/kubernetes/releases.ts';
-import { currentRevision } from '../../lib/corrections.ts';
 
 export interface ReconcileView {
   /** Simulated milliseconds since 1970-01-01 UTC. */
   readonly nowMs: number;
   /** The release of the component that reconciles. */
   readonly release: string;
-  /** The revision of the history, for `hasCorrection`. */
-  readonly historyRevision: number;
   /** A kind's cache. */
   of<K extends KindName>(kind: K): Lister<ObjectsByKind[K]>;
   get<K extends KindName>(kind: K, key: string): ObjectsByKind[K] | undefined;
@@ -23,7 +20,6 @@ export interface ReconcileView {
 abstract class BaseView implements ReconcileView {
   abstract readonly nowMs: number;
   abstract readonly release: string;
-  abstract readonly historyRevision: number;
   abstract of<K extends KindName>(kind: K): Lister<ObjectsByKind[K]>;
 
   get<K extends KindName>(kind: K, key: string): ObjectsByKind[K] | undefined {
@@ -38,18 +34,11 @@ abstract class BaseView implements ReconcileView {
 /** A view of live caches. Only kinds that are watched are in it. */
 export class CacheView extends BaseView {
   readonly release: string;
-  readonly historyRevision: number;
   private readonly factory: InformerFactory;
   private readonly clock: () => number;
 
-  constructor(
-    factory: InformerFactory,
-    clock: () => number,
-    release: string,
-    historyRevision: number,
-  ) {
+  constructor(factory: InformerFactory, clock: () => number, release: string) {
     super();
-    this.historyRevision = historyRevision;
     this.release = release;
     this.factory = factory;
     this.clock = clock;
@@ -68,7 +57,6 @@ export class CacheView extends BaseView {
 export class FixedView extends BaseView {
   readonly nowMs: number;
   readonly release: string;
-  readonly historyRevision: number = currentRevision;
   private readonly stores = new Map<string, Store<ApiObject>>();
 
   constructor(objects: readonly ApiObject[], nowMs = 0, release = baseRelease) {

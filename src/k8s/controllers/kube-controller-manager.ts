@@ -92,7 +92,7 @@ function signingKeyProblem(
     'failed to start kubernetes.io/kubelet-serving certificate controller: error reading CA cert file';
   if (problem !== undefined) return `${failure} "${certificate}": ${problem}`;
   const count = decodeCertificates(files.read(certificate) ?? '').length;
-  return count > 1 && hasCorrection(machine.revision, 'signerRefusesBundle')
+  return count > 1 && hasCorrection(machine, 'signerRefusesBundle')
     ? `${failure} "csr-controller::${certificate}::${key}": expected 1 certificate, found ${count}`
     : undefined;
 }

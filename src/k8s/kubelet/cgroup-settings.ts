@@ -2,7 +2,7 @@
 import { allContainersOf, amountOf, podLimits, podRequests } from '../../api/kinds/pod/queries.ts';
 import type { Container, Pod, PodSpec } from '../../api/types.gen.ts';
 import type { ContainerConfig } from '../../host/runtime/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { type Started, startedWith } from '../../lib/corrections.ts';
 
 type Resource = 'cpu' | 'memory';
 
@@ -29,20 +29,18 @@ export function containerSettings(
  * Returns the limit that the containers, the sandbox and the volumes in memory share. A Pod has one if
  * it states one, or if all its containers do.
  */
-export function podMemoryLimit(pod: Pod, revision: number): number | undefined {
+export function podMemoryLimit(pod: Pod, machine: Started): number | undefined {
   const isLimited = allContainersOf(pod.spec).every(
     (one) => limitOf(one, 'memory') ?? limitOf(pod.spec, 'memory'),
   );
-  return isLimited && hasCorrection(revision, 'resourceModel')
-    ? podLimits(pod)['memory']
-    : undefined;
+  return isLimited && startedWith(machine, 'resourceModel') ? podLimits(pod)['memory'] : undefined;
 }
 
 export const podSettings = (
   pod: Pod,
-  revision: number,
+  machine: Started,
 ): Pick<ContainerConfig, 'podMemoryLimitBytes' | 'podCpuLimitMillis' | 'podCpuRequestMillis'> => ({
-  podMemoryLimitBytes: podMemoryLimit(pod, revision) ?? limitOf(pod.spec, 'memory'),
+  podMemoryLimitBytes: podMemoryLimit(pod, machine) ?? limitOf(pod.spec, 'memory'),
   podCpuLimitMillis: limitOf(pod.spec, 'cpu'),
   podCpuRequestMillis: podRequests(pod)['cpu'] ?? 0,
 });

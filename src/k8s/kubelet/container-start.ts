@@ -181,7 +181,7 @@ function* configure(
         kubelet.disk,
       ),
       oomScoreAdjust,
-      ...podSettings(pod, kubelet.machine.revision),
+      ...podSettings(pod, kubelet.machine),
       ...cpuSetConfig(kubelet, pod.metadata.uid, spec.name),
       ...swapConfig(kubelet, pod, spec),
       ...(secretNames && standInConfig(kubelet, pod, spec, secretNames)),

@@ -88,8 +88,7 @@ export function standInConfig(
     standIn: {
       // A downloaded controller's scripts and probes wait for work that its stand-in never does.
       runsCommands:
-        hasCorrection(machine.revision, 'standInCommands') &&
-        !isStandInController(machine, spec.image),
+        hasCorrection(machine, 'standInCommands') && !isStandInController(machine, spec.image),
       hasEntrypoint:
         (spec.command?.[0] ?? runtime.findImage(spec.image ?? '')?.entrypoint[0]) !== undefined,
       foreignPorts: hostNetwork ? 'all' : [...theirs, ...others.flatMap(probedPorts)],

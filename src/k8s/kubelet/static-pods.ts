@@ -12,7 +12,6 @@ import type { Machine } from '../../host/index.ts';
 import type { KubeletConfig } from './config.ts';
 import { readYaml } from '../client/read-yaml.ts';
 import { jsonAsYaml } from '../../lib/yaml/json-input.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import { referencesOf } from '../../api/kinds/pod/referenced-resources.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
@@ -31,10 +30,8 @@ type StaticPodConfig = Pick<KubeletConfig, 'nodeName' | 'version' | 'values'>;
 /** Returns the error for a static Pod that refers to an API object. */
 export function referenceProblem(
   { spec }: Pod,
-  machine: Machine,
   { version, values }: StaticPodConfig,
 ): string | undefined {
-  if (!hasCorrection(machine.revision, 'staticPodReferences')) return undefined;
   const references = referencesOf(spec);
   const gate = 'PreventStaticPodAPIReferences';
   if (values?.get(`featureGates.${gate}`) ?? releaseHas(version, gate))
@@ -71,7 +68,7 @@ export function readStaticPods(
     const found = readManifest(text, machine, config.nodeName);
     if (typeof found === 'string') problems.set(file, found);
     else {
-      const problem = referenceProblem(found, machine, config);
+      const problem = referenceProblem(found, config);
       if (problem === undefined) pods.set(file, found);
       else refused.set(file, problem);
     }
@@ -88,7 +85,7 @@ export function readManifest(
 ): Pod | string {
   let read: unknown;
   try {
-    read = readYaml(jsonAsYaml(text, machine.revision));
+    read = readYaml(jsonAsYaml(text));
   } catch (problem) {
     return (problem as YamlError).message;
   }

@@ -47,7 +47,7 @@ export function* syncContainers(kubelet: SyncContext, work: PodSyncState): Corou
         purgeInitContainers(kubelet.runtime, pod);
         break;
       case 'apply limits':
-        applyLimits(pod, view, kubelet.machine.revision);
+        applyLimits(pod, view, kubelet);
         break;
       case 'read pull Secrets':
         if (pod.spec.imagePullSecrets?.length)
@@ -61,11 +61,11 @@ export function* syncContainers(kubelet: SyncContext, work: PodSyncState): Corou
 }
 
 /** Resizes the running containers in place. */
-function applyLimits(pod: Pod, view: PodView, revision: number): void {
+function applyLimits(pod: Pod, view: PodView, { machine }: SyncContext): void {
   for (const spec of allContainersOf(pod.spec)) {
     const run = view.find(spec.name);
     if (run?.state === 'running')
-      run.resize({ ...containerSettings(spec, pod.spec), ...podSettings(pod, revision) });
+      run.resize({ ...containerSettings(spec, pod.spec), ...podSettings(pod, machine) });
   }
 }
 
@@ -109,7 +109,7 @@ function* createSandbox(
     isHostNetwork: spec?.hostNetwork ?? false,
     ...(spec?.hostUsers === false ? { firstHostId: allocateHostIds(pod, kubelet.runtime) } : {}),
     qosClass: qosOf(pod),
-    memoryLimitBytes: podMemoryLimit(pod, kubelet.machine.revision),
+    memoryLimitBytes: podMemoryLimit(pod, kubelet.machine),
     labels: metadata.labels ?? {},
     hostPorts: spec?.hostNetwork ? [] : hostPorts,
     ...(runtimeClass === undefined ? {} : { runtimeHandler: runtimeClass.handler }),

@@ -116,8 +116,11 @@ export class PodDisk {
         return { files: this.files, path, isReadOnly: false, hugePageBytes };
       }
       if (emptyDir.medium !== 'Memory') return { files: this.files, path, isReadOnly: false };
-      const { description, revision } = this.machine;
-      const most = Math.min(description.memoryBytes, podMemoryLimit(pod, revision) ?? Infinity);
+      const { machine } = this;
+      const most = Math.min(
+        machine.description.memoryBytes,
+        podMemoryLimit(pod, machine) ?? Infinity,
+      );
       const memoryBytes = Math.min(most, sizeLimitOf(emptyDir.sizeLimit));
       return { files: this.files, path, isReadOnly: false, memoryBytes };
     }

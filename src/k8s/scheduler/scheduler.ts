@@ -96,12 +96,7 @@ export class Scheduler {
     this.address = site.register(this);
     this.process.onExit(() => site.unregister(this.address));
     this.informers = new InformerFactory(client.with({ qps: 50, burst: 100 }));
-    this.view = new CacheView(
-      this.informers,
-      () => site.clock,
-      releaseOf(client.process),
-      client.process.machine.revision,
-    );
+    this.view = new CacheView(this.informers, () => site.clock, releaseOf(client.process));
     const events = client.with({});
     for (const component of profiles?.keys() ?? [defaultSchedulerName])
       this.recorders.set(

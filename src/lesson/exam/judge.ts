@@ -14,7 +14,7 @@ import { valuesOf } from '../goals/finding/finding-values.ts';
 import { RecoveryTracker } from './recovery.ts';
 import type { GoalScore, Moment, TaskScore } from './score.ts';
 import { RequestJudge } from './request-judge.ts';
-import { hasCorrection, revisionOf } from '../../lib/corrections.ts';
+import { revisionOf, startedWith } from '../../lib/corrections.ts';
 import type { Relapse } from '../review/review.ts';
 import { probeThresholdMs, replacePods } from '../review/trials.ts';
 
@@ -136,7 +136,8 @@ export class TaskJudge {
     const hasWorked = inputs.some((timed) => timed.at >= this.begunAt && isWork(timed));
     // A challenge's learner sees the goals, and has already waited for the back-offs.
     const isChallenge = this.task.module.lesson.kind !== 'task';
-    const mustLast = isChallenge || hasCorrection(revisionOf(world.plan.book), 'lastingRepairs');
+    const mustLast =
+      isChallenge || startedWith({ startRevision: revisionOf(world.plan.book) }, 'lastingRepairs');
     world.runUntil(handedInAt + this.task.settleMs);
     if (mustLast && hasWorked) this.outlastProbes(world, handedInAt);
     const moments =

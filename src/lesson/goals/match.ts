@@ -53,7 +53,7 @@ export function differencesOf(
 }
 
 const comparisonFor = (cluster: ClusterState | undefined): TextComparison =>
-  cluster ? meaningAt(cluster.revision) : isSameImageOrQuantity;
+  cluster ? meaningAt(cluster.startRevision) : isSameImageOrQuantity;
 
 /** Returns an object as it is written and, if that matters, with its variables resolved. */
 const readingsOf = (part: PartialObject, object: ApiObject, cluster?: ClusterState): Json[] => [

@@ -3,7 +3,7 @@ import { type CronField, parseCron } from '../../api/cron.ts';
 import { compareQuantities, parseQuantity, quantityProblem } from '../../api/quantity.ts';
 import { normalizePath } from '../../host/file-paths.ts';
 import { normalizeReference } from '../../host/runtime/reference.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 
 /** Compares two values of the field `key`, which is inside the field `parent`. */
 export type TextComparison = (a: string, b: string, key: string, parent: string) => boolean;
@@ -40,9 +40,9 @@ const isSameMeaning: TextComparison = (a, b, key, parent) => {
   return isSameFileOrSchedule(a, b, key, parent);
 };
 
-/** Returns the comparison by meaning for a history's revision. */
-export const meaningAt = (revision: number): TextComparison =>
-  hasCorrection(revision, 'moreSpellings') ? isSameMeaning : isSameFileOrSchedule;
+/** Returns the comparison by meaning for a history's first revision. */
+export const meaningAt = (startRevision: number): TextComparison =>
+  startedWith({ startRevision }, 'moreSpellings') ? isSameMeaning : isSameFileOrSchedule;
 
 /** Returns the path that the kubelet requests for a probe or a hook. */
 export const urlPath = (path: string): string => (path.startsWith('/') ? path : `/${path}`);

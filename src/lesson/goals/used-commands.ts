@@ -4,7 +4,7 @@ import { type EndedProgram, recordOf } from '../../trace/records.ts';
 import { isReadOnlyLine } from './read-only-commands.ts';
 import { startsReadOnly } from './earlier-command-rules.ts';
 import { changeOf } from '../../trace/command-history.ts';
-import { currentRevision, hasCorrection } from '../../lib/corrections.ts';
+import { currentRevision, startedWith } from '../../lib/corrections.ts';
 import { watchRecordOf } from '../../trace/watch-records.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 
@@ -34,8 +34,8 @@ export class UsedCommands {
   private readonly changing = new Set<number>();
   private readonly readsEffects: boolean;
 
-  constructor(revision: number = currentRevision) {
-    this.readsEffects = hasCorrection(revision, 'commandEffects');
+  constructor(startRevision: number = currentRevision) {
+    this.readsEffects = startedWith({ startRevision }, 'commandEffects');
   }
 
   /** Adds a line that has not run yet. */

@@ -1,6 +1,6 @@
 /** The current values of the variables that a lesson's expressions can read. */
 import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import type { WatchedMachine } from '../../trace/watch-records.ts';
 import { buildValue } from './build-value.ts';
@@ -94,7 +94,7 @@ export class Variables {
     this.typed = [];
     this.builds = [];
     this.history = new StepHistory();
-    if (hasCorrection(this.cluster.revision, 'namesFollowSteps')) this.change(historyKind);
+    if (startedWith(this.cluster, 'namesFollowSteps')) this.change(historyKind);
     const context = this.functionContext(copy);
     return (name) => {
       if (name === functionContextKey) return context;

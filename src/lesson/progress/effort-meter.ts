@@ -10,7 +10,7 @@ import { recordOf } from '../../trace/records.ts';
 import type { StepCost } from '../lesson.ts';
 import { changeOf, CommandHistory } from '../../trace/command-history.ts';
 import { EarlierActionCount } from '../goals/earlier-command-rules.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 
 export class EffortMeter {
   /** The number of actions that changed the cluster or a machine, including the running command. */
@@ -26,7 +26,7 @@ export class EffortMeter {
 
   constructor(begunAt: Ms, cluster: ClusterState) {
     this.unreadySince = begunAt;
-    if (!hasCorrection(cluster.revision, 'commandEffects')) this.earlier = new EarlierActionCount();
+    if (!startedWith(cluster, 'commandEffects')) this.earlier = new EarlierActionCount();
     for (const kind of Object.keys(readiness)) {
       for (const object of cluster.of(kind).values()) this.updateReadiness(object, false);
     }

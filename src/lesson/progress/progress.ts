@@ -311,7 +311,7 @@ export class Progress {
       parts: this.compiled.parts,
       isLegacy: edition === undefined,
       effort: new EffortMeter(at, cluster),
-      commands: new UsedCommands(cluster.revision),
+      commands: new UsedCommands(cluster.startRevision),
       calls: this.compiled.kinds.has(callKind) ? new RequestLog(cluster) : undefined,
     };
     this.stepLookUp = context.lookUp;

@@ -4,7 +4,7 @@ import { isLearnerUser } from '../../lib/learner-user.ts';
 import { recordOf } from '../../trace/records.ts';
 import { outdatesRequests } from '../goals/earlier-command-rules.ts';
 import { changeOf, commandReportOf } from '../../trace/command-history.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
+import { startedWith } from '../../lib/corrections.ts';
 
 /** The time that a change gets to take effect before the requests are sent. */
 export const requestDelayMs: Ms = 1_000;
@@ -31,8 +31,8 @@ export class RequestSchedule {
   private readonly changing = new Set<number>();
   private readonly readsEffects: boolean;
 
-  constructor(revision: number) {
-    this.readsEffects = hasCorrection(revision, 'commandEffects');
+  constructor(startRevision: number) {
+    this.readsEffects = startedWith({ startRevision }, 'commandEffects');
   }
 
   /** When the next round is due; Infinity if only a change can cause one. */

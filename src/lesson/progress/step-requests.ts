@@ -31,7 +31,7 @@ export class StepRequests {
   ) {
     this.active = active;
     this.state = state;
-    this.schedule = new RequestSchedule(state.revision);
+    this.schedule = new RequestSchedule(state.startRevision);
     const later = new Set<string>();
     for (const progress of all) {
       const { id, needs, about } = progress.goal;

@@ -243,21 +243,3 @@ export const gateDependencies: Readonly<Record<string, readonly string[]>> = {
   WorkloadAwarePreemption: ['GangScheduling'],
   WorkloadWithJob: ['GenericWorkload'],
 };
-
-/** The gates that sessions without the correction `versionedGates` do not know. */
-export const gatesMissingEarlier: readonly string[] = `
-  AllowServiceExternalIPs CRIListStreaming CloudControllerManagerWatchBasedRoutesReconciliation
-  ControllerManagerReleaseLeaderElectionLockOnExit DRADerivedAttributes DRAFractionalCapacityRange
-  DRANodeAllocatableResources DRAOptionalNodeOperations DRAPartitionableDevicesType
-  DeclarativeValidationBeta EmptyDirVolumeMode EvictionRequestAPI GRPCContainerProbeTLS
-  H2CContainerProbe HPAGeneration ImageVolumeWithDigest InOrderInformersBatchProcess
-  InPlacePodVerticalScalingSchedulerPreemption KubeProxyNFTablesLocalhostNodePorts
-  KubeletPodResourcesListUseActivePods MutablePVNodeAffinity NodeControllerLeaseCircuitBreaker
-  NodeLifecycleConditions OpportunisticBatching PodLevelResourcesFixDefaulting
-  PodLevelResourcesFixKubeletQOSClass PodsAPI ProbeHostPodSecurityStandards
-  ResourceHealthStatusMessage ShardedListAndWatch StaleControllerConsistencyHPA
-  StaleControllerConsistencyReplicaSet StaleControllerConsistencyStatefulSet
-  StatefulSetRecreateStrategy StructuredAuthenticationConfigurationJWKSMetrics
-  UnlockWhileProcessingFIFO VolumeBindMountOptions WorkloadWithJob`
-  .split(/\s+/)
-  .slice(1);

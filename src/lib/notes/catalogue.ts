@@ -83,8 +83,6 @@ export const simplificationNotes = {
     'agnhost has only its most used commands here, and "{command}" is not one of them.',
   loadLoop:
     "one loop of wget or curl sends about 100 requests a second here, and a real one several times as many. If an autoscaler stays below its target, start more loops, or lower the Pods' CPU request.",
-  earlierCpu:
-    "this session keeps the CPU rules of Kubarium 1.0.0: a node's CPUs never run out, most requests cost no CPU, and a limit slows only kubarium/shop. Start a new cluster to get the current rules.",
   typicalMemory:
     "a container of {image} uses {size} here, whatever its command, so it was OOMKilled. A real one needs less if it does not run the image's main program. Raise the memory limit, or use busybox.",
   machineLoad:
@@ -188,7 +186,6 @@ const noteParts = {
   downloadedProgram: 'Downloaded programs cannot run here; help lists the built-in ones.',
   offeredDownload: 'The sandbox offers to download it, and kubarium run does so with --online.',
   prefixedGate: '{name} has a prefix, which only the control plane accepts',
-  earlierGate: '{name} is unknown in sessions of an earlier Kubarium. Start a new one',
   laterGate: '{name} needs Kubernetes {first} or later, and this program is {release}',
   removedGate: '{name} was removed in Kubernetes {release}. Delete the setting',
   unknownGate:
@@ -218,8 +215,6 @@ const limitMessages = {
   pythonUsage: 'This simulated Python runs small scripts (-c, or a file) and `-m http.server`.',
   nodeMissingPackage:
     'Kubarium has no copy of the npm package {name}. Only express can be installed.',
-  nodeCode:
-    'This simulated Node.js runs no code in a session from Kubarium 1.0.0 or earlier. Start a new session to use node and npm.',
   npmPackage:
     'npm cannot install {names} here. The simulated registry has only express and its dependencies.',
   npmLeftOut:

@@ -2,7 +2,6 @@
  * Lets the YAML parser stand in for the readers that try JSON first. go-yaml refuses some valid JSON:
  * `\/`, surrogate escapes, some control characters and tabs, long keys, and values in a row.
  */
-import { currentRevision, hasCorrection } from '../corrections.ts';
 import { findJsonError } from '../go/json-syntax.ts';
 
 /** YAML needs a `?` before a key that is longer than this, or has its colon on another line. */
@@ -11,11 +10,9 @@ const maxSimpleKey = 1_000;
 /**
  * Rewrites each JSON value at the start of a text as a YAML document with the same meaning and lines.
  * The rest of the text stays as it is.
- * @param revision that of the history.
  * @param opener the character by which the reader recognizes JSON.
  */
-export function jsonAsYaml(text: string, revision = currentRevision, opener = '{'): string {
-  if (!hasCorrection(revision, 'fileFormats')) return text;
+export function jsonAsYaml(text: string, opener = '{'): string {
   let yaml = '';
   let rest = text.replace(/^\ufeff/, '');
   while (rest.trimStart().startsWith(opener)) {

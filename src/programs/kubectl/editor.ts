@@ -105,7 +105,7 @@ class DraftEditor {
   }
 
   private *submit({ offered, saved }: Draft): Coroutine<Outcome> {
-    const text = jsonAsYaml(saved, this.options.context.process.machine.revision);
+    const text = jsonAsYaml(saved);
     const problem = validateEdited(text);
     if (problem !== undefined) {
       const cause = `<nil>: Invalid value: "The edited file failed validation": ${problem}`;

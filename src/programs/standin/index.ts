@@ -271,7 +271,7 @@ function create(
       status = failWith(process, refusal);
     } else if (
       typeof found !== 'string' &&
-      found.since === undefined &&
+      !found.yieldsToStandIn &&
       options.replacesImage !== true
     ) {
       const advice = 'To use one in Pods anyway, add --replace.';
@@ -285,7 +285,7 @@ function create(
       const isTypo = before === undefined && (found === 'denied' || found === 'not-found');
       const warning = isTypo ? ' (the registry has no such image: check the name)' : '';
       process.print(`stand-in for ${displayName(name)} ${verb}${warning}\n`);
-      if (typeof found !== 'string' && found.since !== undefined)
+      if (typeof found !== 'string' && found.yieldsToStandIn)
         notes.add(`Kubarium has ${familiarName(name)} itself. To use that, remove the stand-in.`);
       if (reference && isWildcard(target) && classifyImage(machine, reference) === 'available') {
         const image = familiarName(fullNameOf(reference));

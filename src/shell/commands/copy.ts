@@ -21,7 +21,6 @@ import { isOnLaptop } from '../../host/laptop-files.ts';
 import { ownershipOf } from './accounts.ts';
 import { unsimulatedFileNote } from '../../host/unsimulated-files.ts';
 import { showNote } from '../../host/not-simulated.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 
 /**
  * A source and its destination: `from` and `to` as typed, `source` and `target` as absolute paths.
@@ -178,13 +177,12 @@ function rename(process: Process, { source, target }: CopyPaths): string | undef
   if (error !== undefined) return error;
   if (files.entry(target)?.type === 'link') files.remove(target);
   clearForRename(process, target);
-  const keepsWriter = hasCorrection(process.machine.revision, 'renameKeepsWriter');
   const move = (): string | undefined =>
     copyTree(process, source, target, {
       keepsLinks: true,
       preserves: true,
       isUnchecked,
-      keepsWriter,
+      keepsWriter: true,
     }) ?? (isUnchecked ? process.machine.files : files).remove(source);
   return process.cgroup === undefined ? move() : process.cgroup.memory.atOnce(move);
 }

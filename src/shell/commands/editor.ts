@@ -6,7 +6,6 @@
 import { type EditorState, type EditRequest, openEditors } from '../../host/editing.ts';
 import { type Process, type Program, select } from '../../host/index.ts';
 import type { Coroutine, TraceRecord } from '../../kernel/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import { nanoOptions } from '../../lib/terminal/nano-options.ts';
 import { command, type CommandOptions, failWith, type ParsedArgs } from '../command.ts';
 import { EditorFile, readFile } from './editor-file.ts';
@@ -107,8 +106,7 @@ function* runExCommand(process: Process, line: string, text: string): Coroutine<
     process.print(text);
     return text;
   }
-  const typed = line.replace(/^%/, '');
-  const script = hasCorrection(process.machine.revision, 'exGlobal') ? globalAsSed(typed) : typed;
+  const script = globalAsSed(line.replace(/^%/, ''));
   const edited = yield* applySedScript(process, text, script);
   if (edited === undefined) process.print(`E492: Not an editor command: ${line}\n`);
   return edited ?? text;

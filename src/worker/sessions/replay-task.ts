@@ -33,7 +33,7 @@ export function replayTask<Listener extends ReplayListener>(
   const { at: begunAt = 0, edition } = beginningOf(session) ?? {};
   const replayed = migrateSession(session, (history) => {
     const judge = new TaskJudge(task, edition);
-    judge.cluster.revision = revisionOf(history.book);
+    judge.cluster.startRevision = revisionOf(history.book);
     const listener = listen();
     let hasBegun = false;
     const beginOnce = (): void => {

@@ -72,8 +72,6 @@ export const messages: typeof english = {
     agnhostCommand: '这里的 agnhost 只有最常用的子命令，不包括 "{command}"。',
     loadLoop:
       '在这里，一个 wget 或 curl 循环每秒约发送 100 个请求，真实环境中是它的数倍。如果 HPA 的指标一直低于目标值，请多启动几个循环，或调低 Pod 的 CPU 请求。',
-    earlierCpu:
-      '此会话沿用 Kubarium 1.0.0 的 CPU 规则：节点的 CPU 不会耗尽，多数请求不消耗 CPU，CPU 限制只会拖慢 kubarium/shop。要使用现行规则，请新建集群。',
     typicalMemory:
       '在这里，{image} 的容器无论运行什么命令都占用 {size} 内存，因此被 OOMKilled。真实的容器不运行镜像的主程序时，所需内存更少。请调高内存限制，或改用 busybox。',
     machineLoad:
@@ -158,7 +156,6 @@ export const messages: typeof english = {
     downloadedProgram: '下载的程序无法在这里运行；help 会列出内置程序。',
     offeredDownload: '沙箱会询问是否下载它；使用 kubarium run 时请加上 --online。',
     prefixedGate: '{name} 带有前缀，只有控制平面接受这种写法',
-    earlierGate: '{name} 在旧版 Kubarium 的会话中无法识别。请新建会话',
     laterGate: '{name} 需要 Kubernetes {first} 或更高版本，而该程序的版本是 {release}',
     removedGate: '{name} 已在 Kubernetes {release} 中移除。请删除这项配置',
     unknownGate: '{name} 拼写有误、属于其他程序，或已在 Kubernetes {release} 及更早的版本中移除',
@@ -180,8 +177,6 @@ export const messages: typeof english = {
     pythonFeature: '这里模拟的 Python 只能运行简单脚本，不支持 {what}。',
     pythonUsage: '这里模拟的 Python 只能运行简单脚本（-c 或文件）和 `-m http.server`。',
     nodeMissingPackage: 'Kubarium 中没有 npm 包 {name}，只能安装 express。',
-    nodeCode:
-      '在 Kubarium 1.0.0 及更早版本的会话中，模拟的 Node.js 不运行代码。要使用 node 和 npm，请新建会话。',
     npmPackage: '这里的 npm 无法安装 {names}。模拟的软件源只有 express 及其依赖。',
     npmLeftOut: '这里的 npm 跳过了 {names}。模拟的软件源只有 express 及其依赖。',
     npmVersion:

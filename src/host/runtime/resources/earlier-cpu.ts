@@ -3,13 +3,12 @@
  * decisions depend on these rules: a machine's CPUs never run out, only two images and visitors'
  * requests cause work, and a limit slows only the shop.
  *
- * Simplified (CPU and memory; note earlierCpu): A session of 1.0.0 or earlier keeps its rules: CPUs
+ * Simplified (CPU and memory): A session of 1.0.0 or earlier keeps its rules: CPUs
  * never run out, and a limit slows only `kubarium/shop`.
  */
 import type { Site } from '../../../kernel/index.ts';
 import type { ContainerCpu, CpuRates, CpuStatistics, ResourceOwner } from '../../cgroup.ts';
 import type { ResourceConsumer } from './consumer.ts';
-import { showNote } from '../../not-simulated.ts';
 
 const perlIdleMillis = 900;
 const visitorRequestMs = 0.5;
@@ -94,7 +93,6 @@ export class EarlierCpu implements ContainerCpu {
 
   keepBusy(owner: ResourceOwner, threads: number): void {
     if (!(threads >= 0)) return;
-    if (threads > 0) showNote({ site: this.site }, 'earlierCpu');
     this.workMs += this.loadMs;
     const millis = this.load.millis + 1000 * (threads - (this.loads.get(owner) ?? 0));
     this.load = { since: this.site.clock, millis };

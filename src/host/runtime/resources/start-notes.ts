@@ -1,5 +1,4 @@
 /** Tells the user when a starting container's limits will not act as on Linux. */
-import { hasCorrection } from '../../../lib/corrections.ts';
 import type { Machine } from '../../machine.ts';
 import { showNote } from '../../not-simulated.ts';
 import type { ResourceConsumer } from './consumer.ts';
@@ -7,7 +6,6 @@ import type { ResourceConsumer } from './consumer.ts';
 const Mi = 2 ** 20;
 /** Below this limit, a real container may fail with any command. */
 const minLimitBytes = 6 * Mi;
-const addOnNamespace = /^kube-|-system$/;
 
 /** Returns `python` for `/usr/bin/python3`. */
 const programOf = (word: string): string =>
@@ -30,19 +28,9 @@ function runsOtherProgram({ config, image }: ResourceConsumer): boolean {
   );
 }
 
-export function noteResourceLimits(
-  machine: Machine,
-  container: ResourceConsumer,
-  namespace: string,
-): void {
-  const { cpuLimitMillis, memoryLimitBytes = Infinity, swapLimitBytes = 0 } = container.config;
+export function noteResourceLimits(machine: Machine, container: ResourceConsumer): void {
+  const { memoryLimitBytes = Infinity, swapLimitBytes = 0 } = container.config;
   const { memoryBytes, repository } = container.image;
-  if (
-    cpuLimitMillis &&
-    !hasCorrection(machine.revision, 'resourceModel') &&
-    !addOnNamespace.test(namespace)
-  )
-    showNote(machine, 'earlierCpu');
   const isKilled = memoryBytes > memoryLimitBytes + swapLimitBytes;
   if (isKilled && memoryLimitBytes >= minLimitBytes && runsOtherProgram(container))
     showNote(machine, 'typicalMemory', {

@@ -18,7 +18,6 @@ import {
   templateHashLabel,
 } from './rollout.ts';
 import type { SizePlan } from './sizes.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
 
 type Annotations = Readonly<Record<string, string>>;
 type SetWrite = ApiWrite & { readonly body: ReplicaSet };
@@ -65,13 +64,13 @@ export const withAnnotations = <T extends ApiObject>(object: T, annotations: Ann
 export function planSetWrites(
   rollout: Rollout,
   plan: SizePlan,
-  { release, historyRevision }: ReconcileView,
+  { release }: ReconcileView,
 ): SetChanges {
   const { deployment, sets, newSet, oldSets } = rollout;
   // A second update of a ReplicaSet would conflict, so it builds on the first and takes its place.
   const updates = new Map<ReplicaSet, SetWrite>();
   const latest = (set: ReplicaSet): ReplicaSet => updates.get(set)?.body ?? set;
-  const refresh = newSet && refreshWrite(rollout, newSet, historyRevision);
+  const refresh = newSet && refreshWrite(rollout, newSet);
   if (refresh) updates.set(newSet, refresh);
   for (const [set, size] of plan.assignments) {
     const write = sizeWrite(rollout, latest(set), size);
@@ -101,11 +100,7 @@ const updateWrite = (
 });
 
 /** Copies the Deployment's settings to the new ReplicaSet, and makes it the highest revision. */
-function refreshWrite(
-  rollout: Rollout,
-  set: ReplicaSet,
-  historyRevision: number,
-): SetWrite | undefined {
+function refreshWrite(rollout: Rollout, set: ReplicaSet): SetWrite | undefined {
   const annotations = {
     ...inheritedAnnotations(rollout.deployment),
     ...revisionAnnotations(set, nextRevision(rollout)),
@@ -115,12 +110,10 @@ function refreshWrite(
     return undefined;
   const revision = annotations[annotationKeys.revision] ?? revisionText(set);
   const because: Reason = ['{} is revision {}', set.metadata.name, revision];
-  const isReset =
-    set.spec.minReadySeconds && hasCorrection(historyRevision, 'minReadySecondsReset');
   return updateWrite(
     set,
     annotations,
-    minReadySeconds || isReset ? { minReadySeconds } : {},
+    minReadySeconds || set.spec.minReadySeconds ? { minReadySeconds } : {},
     because,
   );
 }

@@ -34,9 +34,9 @@ export interface FieldChange {
 export function fieldChanges(
   before: ApiObject,
   after: ApiObject,
-  revision: number = currentRevision,
+  startRevision: number = currentRevision,
 ): FieldChange[] {
-  const isSameMeaning = meaningAt(revision);
+  const isSameMeaning = meaningAt(startRevision);
   const compare = (
     a: Json | undefined,
     b: Json | undefined,
@@ -76,8 +76,11 @@ export function fieldChanges(
   return compare(before as unknown as Json, after as unknown as Json, '', '', '');
 }
 
-export const changedFields = (before: ApiObject, after: ApiObject, revision?: number): string[] =>
-  fieldChanges(before, after, revision).map(({ path }) => path);
+export const changedFields = (
+  before: ApiObject,
+  after: ApiObject,
+  startRevision?: number,
+): string[] => fieldChanges(before, after, startRevision).map(({ path }) => path);
 
 function appendKey(path: string, key: string): string {
   if (/[./]/.test(key)) return `${path}[${key}]`;

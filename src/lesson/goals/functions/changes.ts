@@ -24,7 +24,12 @@ export const changeFunctions: readonly LessonFunction[] = [
           const name = clusterOf(object);
           const before = versionIn(start(name), object);
           return before
-            ? changesOf(before, versionIn(cluster(name), object), except, cluster(name).revision)
+            ? changesOf(
+                before,
+                versionIn(cluster(name), object),
+                except,
+                cluster(name).startRevision,
+              )
             : [];
         }),
   },
@@ -58,7 +63,7 @@ export const changeFunctions: readonly LessonFunction[] = [
           after.metadata.deletionTimestamp === undefined;
         return isOwned && !isSamePod
           ? []
-          : changesOf(before, after, except, cluster(name).revision);
+          : changesOf(before, after, except, cluster(name).startRevision);
       });
     },
   },
@@ -72,12 +77,12 @@ function changesOf(
   before: ApiObject,
   after: ApiObject | undefined,
   except: readonly string[],
-  revision: number,
+  startRevision: number,
 ): string[] {
   if (before === after || before.metadata.deletionTimestamp !== undefined) return [];
   const object = `${before.kind}/${before.metadata.name}`;
   const isDeleted = after === undefined || after.metadata.deletionTimestamp !== undefined;
-  return (isDeleted ? [''] : changedFields(before, after, revision))
+  return (isDeleted ? [''] : changedFields(before, after, startRevision))
     .filter((path) => !except.some((exception) => covers(exception, object, path)))
     .map((path) => `${object} ${path}`.trim());
 }

@@ -27,7 +27,7 @@ export function standInPlanOf(
     path,
     workingDir,
   );
-  const runsCommands = hasCorrection(machine.revision, 'standInCommands');
+  const runsCommands = hasCorrection(machine, 'standInCommands');
   if (!runsCommands && isTyped && command.length > 0 && typeof found !== 'string') return undefined;
   const portsOf = (protocol: string) =>
     exposedPorts.filter((port) => port.endsWith(protocol)).map((port) => parseInt(port, 10));

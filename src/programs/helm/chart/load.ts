@@ -59,7 +59,7 @@ export function readFile({ files, cwd, machine }: ChartSource, path: string): st
   const at = normalizePath(path, cwd);
   const text = files.read(at);
   const isLenient =
-    machine && !hasCorrection(machine.revision, 'fileFormats') && /\.(ya?ml|tpl)$/.test(path);
+    machine && !hasCorrection(machine, 'helmNeedsUnicode') && /\.(ya?ml|tpl)$/.test(path);
   if (text !== undefined) return isLenient ? withoutInvalidBytes(text) : text;
   const type = files.stat(at)?.type;
   if (type === 'directory') throw new ChartError(`read ${path}: is a directory`);

@@ -153,5 +153,5 @@ const withEarlierObjects = (text: string): string =>
 export const scaffoldFiles = (revision: number): (readonly [string, string])[] =>
   Object.entries(files).map(([path, text]) => [
     path,
-    hasCorrection(revision, 'helmCreateObjects') ? text : withEarlierObjects(text),
+    hasCorrection({ revision }, 'helmCreateObjects') ? text : withEarlierObjects(text),
   ]);

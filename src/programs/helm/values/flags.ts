@@ -37,7 +37,7 @@ export function readValues(
     if (path.trim() === '-') return yield* readInput(helm.process);
     return /^(https?|oci):/.test(path) ? yield* download(helm, path) : helm.readFile(path);
   }
-  const isLenient = !hasCorrection(helm.process.machine.revision, 'fileFormats');
+  const isLenient = !hasCorrection(helm.process.machine, 'helmNeedsUnicode');
   return mergeValueOptions(options, function* (path) {
     const text = yield* read(path);
     return isLenient && options.files?.includes(path) ? withoutInvalidBytes(text) : text;

@@ -7,7 +7,6 @@ import { criSocketMark } from '../phases/kubelet-start.ts';
 import { collectionOf, markNode, type NodeMark } from '../requests.ts';
 import { sendRequest, type KubeadmCall, errorMessageOf, KubeadmError } from './call.ts';
 import { criSocketOf } from './cri-socket.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
 
 const retryMs = 500;
 
@@ -30,7 +29,7 @@ function* createOrUpdate(
   object: JsonObject,
   because: Reason,
 ): Coroutine {
-  const { site, machine } = call.process;
+  const { site } = call.process;
   const giveUpAt = site.now + call.timeoutMs('kubernetesAPICall');
   const path = collectionOf(object);
   const query = { fieldManager: 'kubeadm' };
@@ -46,10 +45,7 @@ function* createOrUpdate(
     });
     if (isOk(made)) return;
     // The API server checks a Service's address before its name.
-    const isAllocated =
-      made.status === 422 &&
-      object['kind'] === 'Service' &&
-      hasCorrection(machine.revision, 'upgradeReplacesAddons');
+    const isAllocated = made.status === 422 && object['kind'] === 'Service';
     if (made.status === 409 || isAllocated) {
       const { name } = object['metadata'] as { readonly name: string };
       const known = { method: 'PUT', path: `${path}/${name}`, query, headers, because } as const;

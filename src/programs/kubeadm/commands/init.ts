@@ -32,7 +32,6 @@ import { randomToken, tokenOf } from './token.ts';
 import { validateInitContext, parseFeatureGates } from './validation.ts';
 import { resolveVersion } from './version.ts';
 import { type Phase, runCommand, skippedPhases } from './workflow.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
 
 const preflight: Phase<InitContext> = {
   name: 'preflight',
@@ -91,7 +90,6 @@ export function clusterOf(
 ): ClusterConfiguration {
   // An add-on whose phase is skipped is stored as disabled, so that no upgrade installs it.
   const isSkipped = (addon: string): boolean =>
-    hasCorrection(call.process.machine.revision, 'upgradeReplacesAddons') &&
     skippedPhases(call).some((path) => path === 'addon' || path === `addon/${addon}`);
   const flagged = {
     ...(isSkipped('coredns') && { dns: { disabled: true } }),

@@ -79,7 +79,7 @@ const isReady = ({ status }: Node): boolean =>
 
 export function* checkHealth(call: KubeadmCall, cluster: ClusterConfiguration): Coroutine {
   call.println('[upgrade] Running cluster health checks');
-  const runsAll = !call.isDryRun && hasCorrection(call.process.machine.revision, 'upgradeRunsJob');
+  const runsAll = !call.isDryRun && hasCorrection(call.process.machine, 'upgradeRunsJob');
   // A user who is not root is refused before the Job exists.
   if (runsAll) runChecks(call, []);
   const jobError = runsAll && (yield* runTestJob(call, imagesOf(cluster).pause));

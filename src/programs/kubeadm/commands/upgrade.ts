@@ -174,7 +174,7 @@ function* replaceAddon(
   { call, config, cluster }: UpgradeContext,
   name: string,
 ): Coroutine<boolean> {
-  if (!hasCorrection(call.process.machine.revision, 'upgradeReplacesAddons'))
+  if (!hasCorrection(call.process.machine, 'upgradeReplacesAddons'))
     return yield* patchAddon(call, config, cluster, name);
   if ((name === 'coredns' ? cluster.dns : cluster.proxy).disabled) return false;
   const fresh =

@@ -71,7 +71,7 @@ function customOf(context: Context, path: string): Partial<Container> | undefine
         `open ${path}: no such file or directory`,
     );
   }
-  const { value, problem } = decodeYaml(jsonAsYaml(text, context.process.machine.revision));
+  const { value, problem } = decodeYaml(jsonAsYaml(text));
   if (problem === undefined && value !== null && typeof value === 'object') {
     return value as Partial<Container>;
   }

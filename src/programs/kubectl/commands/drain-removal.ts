@@ -11,7 +11,6 @@ import { ServerError, bareMessage, isNotFound } from '../errors.ts';
 import type { DryRun } from '../printers/output.ts';
 import { metadataOf } from '../targets.ts';
 import type { DrainFlags } from './drain-plan.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
 
 /** A Pod is `present` until the server accepts its removal, and then `terminating` until it is gone. */
 export class PodRemoval {
@@ -77,9 +76,7 @@ export class PodRemoval {
    * wait for the Pods that it has not deleted.
    */
   private *delete(pod: Pod): Coroutine {
-    const isDry =
-      this.dryRun === 'server' &&
-      hasCorrection(this.context.process.machine.revision, 'drainDryRun');
+    const isDry = this.dryRun === 'server';
     const answer = yield* tryRequest(this.context, {
       method: 'DELETE',
       path: pathOf(pod),

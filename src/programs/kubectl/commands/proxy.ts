@@ -6,7 +6,6 @@
  * ends, unless the client is a Node.js program. The proxy cannot listen on a Unix socket.
  */
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
 import { bindTcp, listenAddress } from '../../../host/bind.ts';
 import { errnoMessage } from '../../../host/errno.ts';
 import type { Json } from '../../../lib/json.ts';
@@ -191,8 +190,7 @@ function* handleRequest(
   const path = keepsPrefix ? request.path : `/${request.path.slice(config.apiPrefix.length)}`;
   try {
     const { response, open } = yield* forward(context, incoming, path);
-    const passesAll = hasCorrection(context.process.machine.revision, 'nodeRunsCode');
-    if (open !== undefined && (passesAll || response.body === null)) {
+    if (open !== undefined) {
       if (request.acceptsStream) incoming.connection.send(streamHead(response, request), '200 OK');
       else context.printError(streamNote);
       return { ...incoming, open, head: response, text: '' };

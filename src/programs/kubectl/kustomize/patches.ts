@@ -99,7 +99,7 @@ export const applyMergePatches = (
     .reduce((now, patch) => dropDeleted(changeNamed(now, patch, mergeWith(patch, schemas))), items);
 
 /** Parses a JSON patch. Unlike a resource, it is read as JSON if it looks like JSON. */
-const readOperations = (text: string): Json => readYaml12(jsonAsYaml(text, undefined, '['));
+const readOperations = (text: string): Json => readYaml12(jsonAsYaml(text, '['));
 
 /** Applies an entry of `patchesJson6902`. */
 export function applyJsonPatch(

@@ -50,7 +50,6 @@ export function* readManifests(
     documents,
     errors,
     validates: options.validates,
-    revision: process.machine.revision,
   };
   let hasDirectory = false;
   for (const name of names) {
@@ -170,13 +169,9 @@ function expandGlob(process: Process, name: string): readonly ManifestFile[] {
 function collect(
   text: string,
   source: string,
-  into: { documents: Document[]; errors: CommandError[]; validates: boolean; revision: number },
+  into: { documents: Document[]; errors: CommandError[]; validates: boolean },
 ): void {
-  const { objects, error } = decodeDocuments(
-    jsonAsYaml(text, into.revision),
-    source,
-    into.validates,
-  );
+  const { objects, error } = decodeDocuments(jsonAsYaml(text), source, into.validates);
   into.documents.push(...objects.map((object) => ({ object, source })));
   if (error !== undefined) into.errors.push(error);
 }

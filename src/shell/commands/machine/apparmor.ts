@@ -7,7 +7,6 @@ import {
   setProfile,
 } from '../../../host/kernel-facts/apparmor.ts';
 import { hasIgnoredRules, syntaxErrorIn } from '../../../host/kernel-facts/apparmor-rules.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
 import { command, failWith, readOperand } from '../../command.ts';
 import { claimRoot } from '../../../host/privileges.ts';
 import { showNote } from '../../../host/not-simulated.ts';
@@ -25,7 +24,7 @@ const parser = command('apparmor_parser', options, function* (process, { operand
     const file = yield* readOperand(process, path);
     if (file === undefined) return 1;
     const error = syntaxErrorIn(file);
-    if (error !== undefined && hasCorrection(process.machine.revision, 'appArmorPaths')) {
+    if (error !== undefined) {
       const place = path === '-' ? '' : ` for ${path} in profile ${path}`;
       process.printError(`AppArmor parser error${place} ${error}\n`);
       return 1;

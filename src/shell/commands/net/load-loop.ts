@@ -1,6 +1,6 @@
 import type { Process } from '../../../host/index.ts';
 import { showNote } from '../../../host/not-simulated.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
+import { startedWith } from '../../../lib/corrections.ts';
 
 /** Only a loop without a pause starts this many clients in this time. */
 const loop = { starts: 300, ms: 5_000 };
@@ -12,6 +12,6 @@ export function noteLoadLoop({ cgroup, machine, site }: Process): void {
   const recent = recentStarts.get(cgroup ?? machine);
   if (recent === undefined || site.now - recent.since > loop.ms)
     recentStarts.set(cgroup ?? machine, { since: site.now, count: 1 });
-  else if (++recent.count === loop.starts)
-    showNote(machine, hasCorrection(machine.revision, 'resourceModel') ? 'loadLoop' : 'earlierCpu');
+  else if (++recent.count === loop.starts && startedWith(machine, 'resourceModel'))
+    showNote(machine, 'loadLoop');
 }

@@ -11,7 +11,6 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { aptOnMachine } from './machine/apt.ts';
 import {
   formatAptList,
-  isOffered,
   toolPackages,
   type Package,
   packages,
@@ -164,7 +163,7 @@ function* install(
   );
   for (const name of unknown) process.printError(`E: Unable to locate package ${name}\n`);
   if (unknown.length > 0) return 100;
-  const names = asked.filter((name) => toolPackages.has(name) && isOffered(process, name));
+  const names = asked.filter((name) => toolPackages.has(name));
   for (const name of asked) if (!names.includes(name)) leaveOut(process, name);
   for (const name of names.filter((one) => isInstalled(process, one))) {
     process.print(`${name} is already the newest version (${packages.get(name)?.version}).\n`);

@@ -14,7 +14,7 @@ import {
 import { endlessDevice } from '../../devices.ts';
 import { appendLarge } from '../../../host/large-writes.ts';
 import { chargeLongLine } from '../../long-lines.ts';
-import { hasCorrection } from '../../../lib/corrections.ts';
+import { startedWith } from '../../../lib/corrections.ts';
 import { parseCount, UsageError } from '../../numbers.ts';
 import { gnuOrBusybox } from '../gnu.ts';
 import { noteUnsimulatedFile } from '../../../host/unsimulated-files.ts';
@@ -95,7 +95,7 @@ function* readPrefix(process: Process, path: string, bytes: number): Coroutine<s
   let isLarge =
     bytes > maxStoredBytes &&
     Number.isFinite(bytes) &&
-    hasCorrection(process.machine.revision, 'resourceModel');
+    startedWith(process.machine, 'resourceModel');
   if (endless !== undefined) {
     if (isLarge && process.stdout.isNull) return '';
     if (isLarge) yield* checkLargeOutput(process, endless(4_096), bytes);

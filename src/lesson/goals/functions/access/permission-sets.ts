@@ -1,7 +1,6 @@
 /** Compares all permissions of a subject with a list, or with those at an earlier time. */
 import type { PolicyRule, Role, RoleBinding } from '../../../../api/types.gen.ts';
 import { defaultRoles } from '../../../../k8s/apiserver/default-roles.ts';
-import { currentRevision } from '../../../../lib/corrections.ts';
 import { latestRelease } from '../../../../lib/kubernetes/releases.ts';
 import { isBound, subjectsOf } from '../../../../k8s/apiserver/rbac.ts';
 import type { User } from '../../../../k8s/apiserver/request-context.ts';
@@ -132,7 +131,7 @@ let newestRoles: readonly unknown[] | undefined;
 /** Returns what a new cluster gives every user, or every ServiceAccount. */
 function defaultsOf(user: User): Permission[] {
   const groups = user.groups.filter((one) => /^system:(authenticated|serviceaccounts)$/.test(one));
-  newestRoles ??= defaultRoles(latestRelease, currentRevision);
+  newestRoles ??= defaultRoles(latestRelease);
   const objects = newestRoles as readonly (Role | RoleBinding)[];
   const names = objects.flatMap((one) =>
     'roleRef' in one && isBound(one, { name: '', groups }, '') ? one.roleRef.name : [],
