@@ -129,7 +129,8 @@ const unitsPerCall = 8192;
 function stringOf(units: Uint16Array): string {
   let text = '';
   for (let at = 0; at < units.length; at += unitsPerCall) {
-    text += String.fromCharCode(...units.subarray(at, at + unitsPerCall));
+    // Spreading a typed array would call its iterator for each unit.
+    text += Reflect.apply(String.fromCharCode, undefined, units.subarray(at, at + unitsPerCall));
   }
   return text;
 }
