@@ -6,27 +6,12 @@
  * An exam's file is its SourceFiles, and with `?list` its ExamEntry. A task's or a drill's with `?list`
  * is a TaskEntry. The build and the development server report errors with their lines.
  */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { normalizePath, type Plugin, type Rolldown } from 'vite';
-import { LessonFolder } from '../src/cli/lesson/folder.ts';
-import { catalogueEntryOf, cheatSheetEntryOf } from '../src/lesson/catalogue-entry.ts';
-import { drillSet } from '../src/lesson/exam/exam.ts';
-import { examSources, readExamEntry } from '../src/lesson/exam/read/read-exam.ts';
-import { readTaskEntry } from '../src/lesson/exam/read/task-entry.ts';
-import { moduleOf, solutionsOf } from '../src/lesson/page-parts.ts';
-import {
-  type LessonSource,
-  type Problem,
-  type ReadFile,
-  readCourse,
-  type ParseResult,
-  readLesson,
-} from '../src/lesson/read/index.ts';
+import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { loadConfigFromFile, normalizePath, type Plugin } from 'vite';
+import { indexModule, yamlFile } from './lesson-ids.ts';
+import type LessonModules from './lesson-modules.ts';
 
-const yamlFile = /^(.*\/lessons)\/(.+\.yaml)(?:\?(list|recap|solutions))?$/;
-const practiceFile = /^practice\/(exams|tasks|drills)\/([^/]+)\.yaml$/;
-const indexModule = /virtual:lessons(?:\/(list|recap))?$/;
 const all = [yamlFile, indexModule];
 
 const isLesson = (id: string): boolean => all.some((file) => file.test(id));
@@ -34,70 +19,36 @@ const isLesson = (id: string): boolean => all.some((file) => file.test(id));
 const isList = (id: string): boolean =>
   /\/(practice\/(library|drill-files|task-files|task-entries)|daily\/drills)\.ts$/.test(id);
 
-/** A lesson as it was read, with the files that it needs. */
-interface ReadLesson {
-  readonly result: ParseResult<LessonSource>;
-  readonly files: readonly string[];
+/**
+ * Bundles and imports the lessons' parser, as Vite does with a configuration. It imports most of the
+ * simulation, so a static import would delay every start of Vitest by seconds.
+ */
+async function importParser() {
+  const file = fileURLToPath(new URL('lesson-modules.ts', import.meta.url));
+  const loaded = await loadConfigFromFile({ command: 'build', mode: 'production' }, file);
+  if (loaded === null) throw new Error(`${file} is missing`);
+  const sources = loaded.dependencies.map((path) => normalizePath(resolve(path)));
+  return { ...(loaded.config as typeof LessonModules), sources };
 }
 
-export function lessons(): Plugin {
-  /** Each lesson has several modules, but is read only once until a file changes. */
-  const known = new Map<string, ReadLesson>();
-  const folders = new Map<string, LessonFolder>();
-  function folderAt(root: string): LessonFolder {
-    const folder = folders.get(root) ?? new LessonFolder(root);
-    folders.set(root, folder);
-    return folder;
-  }
-  function lessonIn(root: string, id: string, watch: (file: string) => void) {
-    let lesson = known.get(join(root, id));
-    if (lesson === undefined) {
-      const files: string[] = [];
-      const read = watchedReader(folderAt(root), (file) => void files.push(file));
-      lesson = { result: readLesson(read, id), files };
-      known.set(join(root, id), lesson);
-    }
-    for (const file of lesson.files) watch(file);
-    return lesson.result;
-  }
+let parser: ReturnType<typeof importParser> | undefined;
 
+export function lessons(): Plugin {
+  let load: ReturnType<typeof LessonModules.createLoader> | undefined;
   return {
     name: 'lessons',
     watchChange() {
-      known.clear();
-      folders.clear();
+      load = undefined;
     },
     resolveId: { filter: { id: /^virtual:lessons/ }, handler: (id) => `\0${id}` },
     load: {
       filter: { id: all },
-      handler(path) {
-        const index = indexModule.exec(path);
-        if (index !== null) {
-          const folder = folderAt(join(this.environment.config.root, 'lessons'));
-          const duplicates = folder.duplicates();
-          if (duplicates.length > 0) this.error(toBuildError(duplicates, folder));
-          return { code: indexCode(folder, index[1]), moduleType: 'js' };
-        }
-        const [, root = '', name = '', part] = yamlFile.exec(path) ?? [];
-        const folder = folderAt(root);
-        const entry = folder.entryAt(join(root, name));
-        const [, kind = entry?.kind, id = entry?.id] = practiceFile.exec(name) ?? [];
-        if (id === undefined) return undefined;
-        // The development server treats a watched file as an import, so it must exist.
-        const watch = (file: string): void => {
-          if (existsSync(file)) this.addWatchFile(file);
-        };
-        const read = watchedReader(folder, watch);
-        const { value, problems } =
-          kind === 'courses'
-            ? readCourse(read, id)
-            : kind === 'exams'
-              ? (part === 'list' ? readExamEntry : examSources)(read, id)
-              : kind === 'drills' || kind === 'tasks'
-                ? readTaskEntry(read, { set: kind === 'drills' ? drillSet : kind, id })
-                : onlyPart(lessonIn(root, id, watch), parts[part ?? 'module']);
-        if (problems.length > 0) this.error(toBuildError(problems, folder));
-        return { code: `export default ${JSON.stringify(value)};`, moduleType: 'js' };
+      async handler(path) {
+        const isFirst = parser === undefined;
+        const { createLoader, sources } = await (parser ??= importParser());
+        // The development server restarts when one of these changes.
+        if (isFirst) this.environment.config.configFileDependencies.push(...sources);
+        return (load ??= createLoader()).call(this, path);
       },
     },
     /** Disables Vitest's cache for lessons: it watches one file per module, and a lesson has several. */
@@ -113,66 +64,4 @@ export function lessons(): Plugin {
       return [...new Set([...modules, ...lessonModules])];
     },
   };
-}
-
-const watchedReader =
-  (folder: LessonFolder, watch: (file: string) => void): ReadFile =>
-  (path) => {
-    watch(folder.locate(path));
-    return folder.read(path);
-  };
-
-/** Returns a module with one part of every lesson, or else with the courses and the lessons' loaders. */
-function indexCode(folder: LessonFolder, part: string | undefined): string {
-  const specifier = (path: string, query: string): string =>
-    JSON.stringify(normalizePath(folder.locate(path)) + query);
-  const paths = new Map(
-    [
-      ...(part === 'recap' ? [] : folder.ids('challenges')).map(
-        (id) => [id, `challenges/${id}.yaml`] as const,
-      ),
-      ...folder.ids('lessons').map((id) => [id, `${id}/lesson.yaml`] as const),
-    ].filter(([, path]) => existsSync(folder.locate(path))),
-  );
-  const eager = (name: string, files: readonly string[], query: string): string =>
-    [
-      ...files.map((path, i) => `import item${i} from ${specifier(path, query)};`),
-      `export const ${name} = [${files.map((_, i) => `item${i}`).join()}];`,
-    ].join('\n');
-  const lazy = (name: string, query: string): string => {
-    const pairs = [...paths].map(
-      ([id, path]) => `[${JSON.stringify(id)}, () => import(${specifier(path, query)})]`,
-    );
-    return `export const ${name} = new Map([${pairs.join()}]);`;
-  };
-  if (part !== undefined) return eager('entries', [...paths.values()], `?${part}`);
-  const courses = folder.ids('courses').map((id) => `courses/${id}.yaml`);
-  return [eager('courses', courses, ''), lazy('modules', ''), lazy('solutions', '?solutions')].join(
-    '\n',
-  );
-}
-
-/** Selects the part of a lesson that the page needs. */
-function onlyPart(
-  { value, problems }: ParseResult<LessonSource>,
-  partOf: ((source: LessonSource) => unknown) | undefined,
-): ParseResult<unknown> {
-  return { value: value && partOf?.(value), problems };
-}
-
-const parts: Readonly<Record<string, (source: LessonSource) => unknown>> = {
-  module: moduleOf,
-  list: catalogueEntryOf,
-  recap: cheatSheetEntryOf,
-  solutions: solutionsOf,
-};
-
-function toBuildError(
-  problems: readonly Problem[],
-  folder: LessonFolder,
-): Parameters<Rolldown.PluginContext['error']>[0] {
-  const message = problems.map((problem) => folder.describe(problem)).join('\n');
-  const [first] = problems;
-  if (first === undefined) return message;
-  return { message, loc: { file: folder.locate(first.file), line: first.line, column: 0 } };
 }

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
-// The configurations import the simulation, and this check of Vite's would parse all of it again.
+// The lessons' plugin imports the simulation, and this check of Vite's would parse all of it again.
 process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING ??= 'true';
 
 /** Runs a command with this terminal's streams; ends the process when it fails. */
