@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
+import { shortLivedPageFlag } from './tools/testing/v8-flags.mjs';
 
 /** The files that `npm test` runs. `npm run test:full` runs the others. */
 const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
@@ -42,7 +43,7 @@ export default defineConfig({
     permissions: ['clipboard-read', 'clipboard-write'],
     launchOptions: {
       executablePath: CHROMIUM_PATH,
-      args: [...CHROMIUM_ARGUMENTS, ...insecureLoopback],
+      args: [...CHROMIUM_ARGUMENTS, ...insecureLoopback, shortLivedPageFlag],
     },
   },
 });

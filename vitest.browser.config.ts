@@ -4,6 +4,7 @@ import { normalizePath } from 'vite';
 import { defineConfig, mergeConfig } from 'vitest/config';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 import { prebundle } from './build/prebundle.ts';
+import { longLivedPageFlag } from './tools/testing/v8-flags.mjs';
 import page from './vite.config.ts';
 
 const simulation = fileURLToPath(new URL('tests/browser/simulation.ts', import.meta.url));
@@ -26,7 +27,10 @@ export default mergeConfig(
         screenshotFailures: false,
         viewport: { width: 1280, height: 720 },
         provider: playwright({
-          launchOptions: { executablePath: CHROMIUM_PATH, args: [...CHROMIUM_ARGUMENTS] },
+          launchOptions: {
+            executablePath: CHROMIUM_PATH,
+            args: [...CHROMIUM_ARGUMENTS, longLivedPageFlag],
+          },
         }),
         instances: [{ browser: 'chromium' }],
       },

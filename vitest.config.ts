@@ -3,6 +3,7 @@ import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { descriptions } from './build/descriptions.mjs';
 import { lessons } from './build/lessons.ts';
+import { nodeFlags } from './tools/testing/v8-flags.mjs';
 
 /** The files that `npm test` leaves out. They play whole clusters for long, or need a build. */
 const slowFiles = [
@@ -61,6 +62,9 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+const stripTypes = new URL('tools/register-strip-types.mjs', import.meta.url).href;
+const execArgv = [...nodeFlags(), '--import', stripTypes];
+
 /** Returns a project that runs in Node, without the page's plugins. */
 const inNode = (
   name: string,
@@ -82,7 +86,7 @@ const inNode = (
     // changes a module.
     isolate: false,
     server: { deps: { external: nativeModules } },
-    execArgv: ['--import', new URL('tools/register-strip-types.mjs', import.meta.url).href],
+    execArgv,
   },
 });
 

@@ -7,6 +7,7 @@ import { build, type Rolldown } from 'vite';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from '../build/chromium.ts';
 import { descriptions } from '../build/descriptions.mjs';
 import { embeddedNodeAssets } from '../build/node/plugins.ts';
+import { longLivedPageFlag } from '../tools/testing/v8-flags.mjs';
 
 export interface ChromiumModule<Exports extends Record<string, (...args: never[]) => unknown>> {
   /** Calls an exported function. Its arguments and its result travel as JSON. */
@@ -36,7 +37,7 @@ export async function loadInChromium<Exports extends Record<string, (...args: ne
   })) as [Rolldown.RolldownOutput];
   const browser = await chromium.launch({
     executablePath: CHROMIUM_PATH,
-    args: [...CHROMIUM_ARGUMENTS],
+    args: [...CHROMIUM_ARGUMENTS, longLivedPageFlag],
   });
   const page = await browser.newPage();
   await page.addScriptTag({ content: output[0].code });

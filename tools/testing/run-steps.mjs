@@ -2,6 +2,9 @@
 import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { root } from '../set-up.mjs';
+import { nodeFlags } from './v8-flags.mjs';
+
+const ownFlags = nodeFlags();
 
 /**
  * @typedef {object} Step
@@ -48,10 +51,9 @@ export async function runSteps(steps, cores = availableParallelism()) {
 async function runStep({ name, args, env, node = process.execPath, usesAllCores }) {
   const startedAt = performance.now();
   console.log(`── ${name}: started`);
-  const child = spawn(node, args, {
+  const child = spawn(node, node === process.execPath ? [...ownFlags, ...args] : args, {
     cwd: root,
-    // For this advice, Vite parses the 500 files that a configuration imports again, at each start.
-    env: { VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true', ...process.env, ...env },
+    env: { ...process.env, ...env },
     stdio: usesAllCores ? 'inherit' : ['ignore', 'pipe', 'pipe'],
   });
   let output = '';
