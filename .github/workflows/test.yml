@@ -1,5 +1,5 @@
 # Runs `npm test` on three systems, and the parts of `npm run test:full` in parallel on Ubuntu.
-# docs/contributing.md says which systems were really tried.
+# docs/testing.md says which systems were really tried.
 name: Test
 
 on:

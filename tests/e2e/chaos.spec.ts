@@ -1,4 +1,4 @@
-/** Uses the page's features in a random order. docs/contributing.md describes the variables. */
+/** Uses the page's features in a random order. docs/chaos-tests.md describes the variables. */
 import { appendFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { coveringSeeds, generate, play, shrink } from './chaos/sequence.ts';
