@@ -10,7 +10,7 @@ import { examMarkOf } from '../../src/lesson/exam/exam-mark.ts';
 import { verifyPaper } from '../../src/lesson/exam/blueprint.ts';
 import { paperOf, rulesOf } from '../../src/lesson/exam/paper.ts';
 import { readExam, readExamSource, valueOf } from '../../src/lesson/exam/read/read-exam.ts';
-import { needsAttention } from '../../src/lesson/results/comparison.ts';
+import { markStatusOf, needsAttention } from '../../src/lesson/results/comparison.ts';
 import { currentRelease } from '../../src/lib/release.ts';
 import { optionDigests, optionsFile } from './question-options.ts';
 
@@ -145,6 +145,26 @@ describe('an edited paper', () => {
     );
     expect(verdicts).not.toContain('confirmed');
     expect(verifyPaper(papers.kcna, 42, kcna)).toBe('confirmed');
+  });
+
+  it('is not verified if its file names an earlier release', () => {
+    const file = {
+      exam: 'ckad-1',
+      seed: 42,
+      release: '1.0.0',
+      sessions: {},
+      scores: {},
+      answers: {},
+    };
+    const statuses = ['ckad-1', 'ckad-2'].map((id) => {
+      const edited = { ...file, paper: paperOf(open('lessons', id)) };
+      const { comparison } = examMarkOf(edited, examOf('', edited, ['lessons']), {});
+      return [comparison.paperVerdict, markStatusOf(comparison)];
+    });
+    expect(statuses).toEqual([
+      ['confirmed', 'verified'],
+      ['unconfirmed', 'unverified'],
+    ]);
   });
 
   it("with another exam's tasks is reported", () => {

@@ -90,11 +90,13 @@ export function markStatusOf(comparison: MarkComparison): MarkStatus {
 /** Whether a file has something that this release does not confirm, so that a teacher must decide. */
 export function needsAttention(comparison: MarkComparison): boolean {
   const { release, differences, paperVerdict, conflictingGoals, conditions } = comparison;
+  const knowsPapers =
+    release === currentRelease || (comparison.isEarlierRelease && comparison.isReplayed);
   return (
     [comparison, ...differences].some(({ stored = 0, counted }) => stored > counted) ||
     conflictingGoals.length > 0 ||
     (conditions?.contradictedBy.length ?? 0) > 0 ||
     paperVerdict === 'rejected' ||
-    (paperVerdict === 'unconfirmed' && release === currentRelease)
+    (paperVerdict === 'unconfirmed' && knowsPapers)
   );
 }

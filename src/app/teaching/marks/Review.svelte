@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A learner's session, in a frame of its own that stores nothing. The teacher's session stays as it is. */
-  import { sanitize } from '../../../worker/for-lessons.ts';
+  import { sanitize, statusOfRow } from '../../../worker/for-lessons.ts';
+  import { noteMessages } from '../../learning/marking/note-messages.ts';
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
   import { readFileText } from '../../session/read-file.ts';
@@ -62,6 +63,9 @@
     </Button>
     <b>{name}</b>
     {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
+    {#if statusOfRow(row) === 'unverified'}<span class="mark">
+        {noteMessages.current.notVerified}
+      </span>{/if}
     <span class="about">{words.notSaved}</span>
     {#if can.adoptWork}
       <Button onclick={() => void continueAsOwn()}>{words.continueAsOwn}</Button>
