@@ -1,10 +1,13 @@
 /** New inputs in a session of an earlier release follow the current revision. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hasWork } from '../../src/app/session/work.ts';
 import { currentRevision, revisionOf, revisions } from '../../src/lib/corrections.ts';
-import { sessionHeader } from '../../src/session/session-file.ts';
+import { parseSession, sessionHeader } from '../../src/session/session-file.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 import { worldByName } from '../../src/world/index.ts';
+import { continueSession } from './continue-session.ts';
+import { readRecorded } from './recorded.ts';
 
 const old = revisions['1.0.0'];
 const { openAt } = worldByName('bare');
@@ -102,4 +105,29 @@ test('several threads give the same history, and record the files of all machine
   expect(saved.record.end.files['worker-1:/tmp/a']).toBe('a\n');
   const again = await open(saved);
   expect((await again.director.export(true)).record.mark).toEqual(saved.record.mark);
+});
+
+test('a sandbox of 1.0.0 gets new images, programs and fixes', () => {
+  const run = continueSession(readRecorded('b20d641b', 'terminals').session);
+  const pods = 'kubectl get pods -o name --field-selector spec.nodeName=worker-1';
+  const before = run(pods);
+  expect(before).toContain('pod/');
+  expect(
+    run('kubectl drain worker-1 --ignore-daemonsets --force --disable-eviction --dry-run=server'),
+  ).toContain('drained');
+  expect(run('kubectl run k --image=luksa/kiada:0.1; sleep 60; kubectl get pod k')).toContain(
+    'Running',
+  );
+  expect(run(pods).replace('pod/k\n', '')).toBe(before);
+  expect(run("node -e 'console.log(42)'")).toBe('42\n');
+});
+
+test('a correction leaves the earlier command as it was, and applies to a new one', () => {
+  const run = continueSession(
+    parseSession(readFileSync('tests/sessions/b20d641b/helm-create.json', 'utf8')),
+  );
+  run('helm create later');
+  expect(run('grep -c /headers blog/values.yaml later/values.yaml')).toBe(
+    'blog/values.yaml:0\nlater/values.yaml:1\n',
+  );
 });

@@ -4,8 +4,9 @@
  * that the page issued, and `LESSON.midway.json` is a lesson that was left in the middle.
  * `formats/` also has exams, packs and a class. `tests/e2e` opens the files that need the page.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { descriptions } from '../../src/cli/descriptions.ts';
 import { verifySolvedSteps } from '../../src/worker/sessions/verify-result.ts';
@@ -23,8 +24,9 @@ import { isPaper, paperOf } from '../../src/lesson/exam/paper.ts';
 import { readExam, valueOf } from '../../src/lesson/exam/read/read-exam.ts';
 import { isInLessonWorld } from '../../src/lesson/lesson-world.ts';
 import { latestRelease } from '../../src/lib/kubernetes/releases.ts';
+import { currentRevision } from '../../src/lib/corrections.ts';
 
-const pathOf = (file: string): string => join(import.meta.dirname, file);
+const pathOf = (file: string): string => resolve(import.meta.dirname, file);
 const read = <T>(file: string): T => parseSession(readFileSync(pathOf(file), 'utf8')) as T;
 const formats = '63f09cf5/formats';
 const lessonOf = (session: SessionFile): Lesson =>
@@ -96,6 +98,23 @@ describe('`lesson results --verify` gives the same mark', () => {
   ])('%j', async (files, row) => {
     expect(await verifiedResults(...files)).toMatch(row);
   });
+});
+
+test.each([
+  ['incident.result.json', / incident-1-1-42 +1 of 1 /],
+  ['cka-3.exam.json', / cka-3 +7 of 100 /],
+])('%s keeps its mark if an update came before the first command', async (name, row) => {
+  const file = JSON.parse(readFileSync(pathOf(`b20d641b/formats/${name}`), 'utf8'));
+  for (const { inputs } of Object.values(file.sessions ?? [file])) {
+    const first = inputs.findIndex(({ input }) => input.type === 'line');
+    const input = { type: 'revision', revision: currentRevision };
+    if (first >= 0) inputs.splice(first, 0, { at: inputs[first].at, input });
+  }
+  expect(JSON.stringify(file)).toContain('"type":"revision"');
+  const folder = mkdtempSync(join(tmpdir(), 'kubarium-update-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, name), JSON.stringify(file));
+  expect(await verifiedResults(join(folder, name))).toMatch(row);
 });
 
 describe('an exam that was handed in with 63f09cf5', () => {

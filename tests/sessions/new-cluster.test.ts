@@ -93,3 +93,16 @@ test('the objects of a hand-built cluster wait in a file', () => {
     'deployment.apps/web created\n',
   );
 });
+
+test('each of several clusters gets its own objects, and the stand-ins come along', () => {
+  const { report, run } = move(
+    'two-clusters',
+    `standin jane/shop:1 --port=81; standin --show luksa/kiada | sed s,luksa/,jane/, | standin -f -
+kubectl --context=member2 run shop --image=jane/shop:1`,
+  );
+  expect(report.objects).toEqual([]);
+  expect(run('sleep 30; kubectl get pods; kubectl --context=member2 get pods')).toMatch(
+    /^No resources.*shop +1\/1/s,
+  );
+  expect(run('standin --list')).toMatch(/jane\/shop:1 +--port=81\n.*jane\/kiada +--file/);
+});

@@ -5,7 +5,7 @@ import type { UsersState } from './session-record.ts';
 import { manifestPrefix, parseFileName } from './recorded-files.ts';
 
 /** The run number of the restoring script. No other script uses it. */
-const restoringRun = -2;
+export const restoringRun = -2;
 
 /** The session may end as a user without rights. The administrator is used if it still works. */
 const chooseUser = `kubectl='kubectl --user=kubernetes-admin'

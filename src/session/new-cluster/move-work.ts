@@ -10,6 +10,7 @@ import { type SessionFile, sessionHeader } from '../session-file.ts';
 import { inputsOf, nextInputTime } from '../timeline-entry.ts';
 import { type OwnObject, OwnObjects } from './own-objects.ts';
 import { moveLimits, placeFiles } from './placed-files.ts';
+import { standInInputs } from './stand-in-inputs.ts';
 
 export interface MovedWork {
   readonly session: SessionFile;
@@ -37,8 +38,8 @@ export function* moveWork(history: History, until: Ms): Generator<Ms, MovedWork>
   for (; old.now < until; yield old.now) old.advance(Math.min(until, old.now + second));
   const files = selectFiles(old, moveLimits);
   const { placed, setAside } = placeFiles(files);
-  const sources = inputsOf(history.inputs).flatMap(({ at, input }) =>
-    at <= until && (input.type === 'download' || input.type === 'stand-ins') ? input : [],
+  const downloads = inputsOf(history.inputs).flatMap(({ at, input }) =>
+    at <= until && input.type === 'download' ? input : [],
   );
 
   // The clock goes on, so that the user's certificates are already valid.
@@ -49,7 +50,11 @@ export function* moveWork(history: History, until: Ms): Generator<Ms, MovedWork>
 
   function* fill(): Generator<void> {
     yield* world.wait(definition.openAt);
-    yield* world.enter([...restoreInputs({ objects: [], ...placed }), ...sources]);
+    yield* world.enter([
+      ...restoreInputs({ objects: [], ...placed }),
+      ...downloads,
+      ...standInInputs(old.machines.values()),
+    ]);
     for (let round = 0; round < (needsCluster ? 0 : maxRounds) && waiting.length > 0; round++) {
       if (round > 0) yield* world.wait(retryMs);
       yield* world.create(waiting);
@@ -115,8 +120,9 @@ class NewWorld {
 
   has(object: OwnObject): boolean {
     const found = this.find(object);
-    const isToken = found?.kind === 'Secret' && !('data' in object.manifest);
-    return found !== undefined && (isToken || isUnchanged(object.manifest, found));
+    const { cluster: _, ...manifest } = object.manifest;
+    const isToken = found?.kind === 'Secret' && !('data' in manifest);
+    return found !== undefined && (isToken || isUnchanged(manifest, found));
   }
 
   private find({ manifest: { kind, metadata, cluster } }: OwnObject) {

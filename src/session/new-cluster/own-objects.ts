@@ -15,6 +15,8 @@ export interface OwnObject {
 }
 
 const systemUser = /^system:(?!serviceaccount:(?!kube-))/;
+/** Users also write a Service's endpoints, and change the default ServiceAccount. */
+const alsoWrittenByHand = /^(?:Endpoints|EndpointSlice|ServiceAccount)$/;
 /** Matches the labels, annotations and taints with which controllers tie an object to their cluster. */
 const clusterKey =
   /controller-uid$|service-account\.uid$|^(?:pv|node|volume|volume\.beta|deployment)\.kubernetes\.io\/(?!exclude-from|storage-class)/;
@@ -45,7 +47,9 @@ export class OwnObjects {
     if (systemUser.test(user) || user === this.installer || String(because).startsWith('kubeadm'))
       return;
     // An add-on's own changes happen again, but its finished installer may not run again.
-    if (user.startsWith('system:') && (verb !== 'create' || isDerived(object))) return;
+    const isAddOn = user.startsWith('system:');
+    if (isAddOn && verb !== 'create') return;
+    if (isDerived(object) && (isAddOn || !alsoWrittenByHand.test(object.kind))) return;
     const { uid } = object.metadata;
     if (!this.written.has(uid)) this.written.set(uid, verb === 'create' ? object : undefined);
   }

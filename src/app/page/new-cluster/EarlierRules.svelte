@@ -55,6 +55,7 @@
     onclose={() => (offer.isAsking = false)}
   >
     <p>{words.gives}</p>
-    <p>{words.staysBehind} {words.handBuilt}</p>
+    <p>{words.staysBehind}</p>
+    <p>{words.handBuilt}</p>
   </Confirm>
 {/if}

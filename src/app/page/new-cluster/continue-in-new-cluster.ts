@@ -7,6 +7,7 @@ import { replaceSession, switchSession } from '../../state/sessions/switch-sessi
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { messages } from './messages.ts';
+import { settings } from '../../state/settings.svelte.ts';
 
 /** Opens a new session with the open one's files and objects, and says what did not reach its place. */
 export async function continueInNewCluster(): Promise<void> {
@@ -17,6 +18,7 @@ export async function continueInNewCluster(): Promise<void> {
   if (lifecycle.session !== session) return;
   if (moved === undefined) return notify(messages.current.interrupted, 'bad');
   const { slot } = keeper;
+  settings.hasLookedAround = true;
   const onOpen = (): void => {
     const problems = describeMove(moved.report, messages.current).map((line) => `• ${line}`);
     const back = slot && { text: i18n.current.undo, run: () => void openStored(slot.key) };
