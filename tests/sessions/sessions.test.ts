@@ -22,10 +22,13 @@ describe.each(releases)('sessions of %s', (release) => {
     (name) => {
       const { session, outcome, play } = readRecorded(release, name);
       const opened = openInLaterRelease(session);
-      expect(opened.differences).toEqual(
-        (reverted[`${release}/${name}`] ?? []).map((object) => ({ what: 'reverted', object })),
+      const objects = reverted[`${release}/${name}`] ?? [];
+      expect(opened.differences).toEqual(objects.map((object) => ({ what: 'reverted', object })));
+      // The migration restores objects with a script of its own.
+      const commands = [...outcome.commands, ...(objects.length > 0 ? ['0 script -2'] : [])];
+      expect(comparable(play(opened.session), session)).toEqual(
+        comparable({ ...outcome, commands }, session),
       );
-      expect(comparable(play(opened.session), session)).toEqual(comparable(outcome, session));
     },
   );
 });

@@ -135,7 +135,7 @@ function shellFacts(machine: Machine, around: Surroundings, typed: string): Shel
   return {
     program,
     release: process ? releaseOfProgram(process, program) : machine.kubernetesRelease,
-    hasAdvice: adviceForMissing({ ...around }, program) !== undefined,
+    hasAdvice: adviceForMissing(around, program) !== undefined,
     programs: [
       ...Object.keys(builtins),
       ...(state ? [...state.aliases.keys(), ...state.functions.keys()] : []),
