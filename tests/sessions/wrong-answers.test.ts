@@ -30,6 +30,7 @@ test('a session that relied on wrong answers keeps its objects and files, and sa
   const [before, after] = [session, await director.export()].map(({ record }) => record!.end!);
   expect(after.files).toEqual({
     ...before.files,
+    '/home/learner/.kube/config': expect.stringContaining('user: nokey'),
     '/home/learner/ann.crt': expect.stringContaining('BEGIN CERTIFICATE'),
   });
   expect(after.objects.map(nameOf).toSorted()).toEqual(before.objects.map(nameOf).toSorted());

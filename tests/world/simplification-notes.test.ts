@@ -405,8 +405,6 @@ describe.each<[title: string, world: string, rows: readonly Row[], revision?: nu
 });
 
 it('has a row for every simplification', () => {
-  const tested = new Set<string>(
-    [...simplifications, ...limits, ...onRocky, ...earlierLimit].map(([note]) => note),
-  );
+  const tested = new Set<string>([...simplifications, ...limits, ...onRocky].map(([note]) => note));
   expect(Object.keys(simplificationNotes).filter((id) => !tested.has(id))).toEqual([]);
 });
