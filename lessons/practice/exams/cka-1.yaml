@@ -5,7 +5,6 @@ minutes: 120
 pass: 66
 conditions: true
 version: 1.37
-random: by-purpose
 tasks:
   - publish-on-a-node-port
   - collect-crash-evidence

@@ -8,7 +8,6 @@ minutes: 120
 pass: 66
 conditions: true
 version: 1.37
-random: by-purpose
 tasks:
   - render-an-oci-chart
   - collect-evidence-of-restarts

@@ -5,5 +5,4 @@ minutes: 15
 pass: 66
 conditions: true
 version: 1.37
-random: by-purpose
 draw: 2

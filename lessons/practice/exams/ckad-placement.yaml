@@ -5,5 +5,4 @@ minutes: 35
 pass: 66
 conditions: true
 version: 1.37
-random: by-purpose
 draw: each-domain
