@@ -5,8 +5,8 @@ import { shortLivedPageFlag } from './tools/testing/v8-flags.mjs';
 /** The files that `npm test` runs. `npm run test:full` runs the others. */
 const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
 
-/** CI runs a test with `@release` in its title only in turns, unless it opens earlier releases' work. */
-const releaseTag = /^(?!.*earlier-releases\.spec).*@release/;
+/** CI runs a test with `@release` in its title only in turns. */
+const releaseTag = /@release/;
 
 /** Gives classroom.spec.ts a local address that is not a secure context. */
 const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];

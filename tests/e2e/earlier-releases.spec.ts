@@ -130,7 +130,7 @@ test.describe('stored by 63f09cf5', () => {
     await expectProgress(page);
   });
 
-  test('one file moves everything to another browser, where a restart keeps the result @release', async ({
+  test('one file moves everything to another browser, where a restart keeps the result', async ({
     page,
     browser,
   }) => {
@@ -286,9 +286,7 @@ test.describe('stored by 1.0.0', () => {
     return downloadJson(page, row.getByRole('button', { name: 'Download' }));
   }
 
-  test('a lesson that differs now says so, and its original stays stored @release', async ({
-    page,
-  }) => {
+  test('a lesson that differs now says so, and its original stays stored', async ({ page }) => {
     const storage = readJson('browser-stores.json');
     const { keys, values } = storage.databases.kubarium.stores.sessions;
     const stored = values[keys.indexOf('lesson/persistent-volumes')];
@@ -299,7 +297,7 @@ test.describe('stored by 1.0.0', () => {
     expect(await downloadOriginal(page)).toEqual(stored.session);
   });
 
-  test('another branch reports its differences when it is shown @release', async ({ page }) => {
+  test('another branch reports its differences when it is shown', async ({ page }) => {
     const session = JSON.parse(read('b20d641b/what-if.json'));
     const branch = withLostObject(session.branches[0]);
     await page.goto(`./${toFragment({ ...session, branches: [branch] })}`);
