@@ -8,7 +8,8 @@ import type { IptablesRule } from './rule.ts';
 /** Returns a namespace's links, and functions to set one DROP rule and to send a packet. */
 function setUp() {
   const links = new Links(() => undefined);
-  const site = { now: 0, random: new SeededRandom(1, 'rules') } as Site;
+  const random = new SeededRandom(1, 'rules');
+  const site = { now: 0, randomFor: () => random } as Site;
   const filter = new Netfilter(site, links, () => undefined);
   const drop = (match: Omit<IptablesRule, 'target'>) =>
     filter.tables.setChain('filter', 'OUTPUT', [{ ...match, target: { type: 'DROP' } }]);

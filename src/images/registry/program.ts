@@ -50,7 +50,7 @@ function respond(process: Process, server: RegistryServer, request: HttpRequest)
 }
 
 function serve(process: Process, version: string, configPath: string): Daemon {
-  const { machine, site } = process;
+  const { machine } = process;
   const config = readRegistryConfig(process, configPath);
   const digits = () => process.random.next().toString(16).padStart(8, '0');
   const server: RegistryServer = {

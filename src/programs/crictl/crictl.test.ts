@@ -38,12 +38,12 @@ test('ps, pods and images list what the runtime has', () => {
   const rig = rigWithNginx();
   expect(run(rig, 'crictl ps').text).toMatchInlineSnapshot(`
     "CONTAINER           IMAGE               CREATED                  STATE               NAME                ATTEMPT             POD ID              POD                 NAMESPACE
-    c34debd87aaac       293370b6e4b14       Less than a second ago   Running             nginx               0                   b0bdbee7459d3       web                 default
+    dbce01b3254b4       293370b6e4b14       Less than a second ago   Running             nginx               0                   1ba3c012e78d1       web                 default
     "
   `);
   expect(run(rig, 'crictl pods').text).toMatchInlineSnapshot(`
     "POD ID              CREATED             STATE               NAME                NAMESPACE           ATTEMPT             RUNTIME
-    b0bdbee7459d3       4 seconds ago       Ready               web                 default             0                   (default)
+    1ba3c012e78d1       3 seconds ago       Ready               web                 default             0                   (default)
     "
   `);
   expect(run(rig, 'crictl images').text).toMatchInlineSnapshot(`

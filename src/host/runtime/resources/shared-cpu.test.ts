@@ -35,7 +35,7 @@ test.each([1, 2, 3, 4, 5])(
   'random work is all done, within the limits and the CPUs (seed %i)',
   (seed) => {
     const { shard, machine } = standaloneMachine({}, seed);
-    const { random } = machine.site;
+    const random = machine.site.randomFor('test');
     const containers = [50, 300, 1_200, Infinity, Infinity].map((limit) => ({
       limit,
       cpu: startCpu(machine, { cpuLimitMillis: limit, podCpuRequestMillis: random.below(500) }),
