@@ -20,7 +20,7 @@ export class ScriptWorld {
   answer: ApiResponder | undefined;
   private readonly opening: OpenWorldOptions;
 
-  constructor(selected: SelectedWorld) {
+  constructor(selected: SelectedWorld & Pick<OpenWorldOptions, 'book'>) {
     this.opening = { ...selected, epoch: defaultEpoch };
     this.scripts = new ScriptRunner((input) => this.enter(input), 0, new ConsoleNotes());
     const answer: ApiResponder = (client, message) => this.answer?.(client, message);

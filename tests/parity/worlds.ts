@@ -25,6 +25,7 @@ import { ScriptWorld } from '../../src/cli/script-world.ts';
 import type { ServerMessage } from '../../src/k8s/client/wire.ts';
 import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
 import type { RunResult } from '../../src/library/kubarium.d.ts';
+import { sharedStreamBook } from '../../src/lib/shared-stream.ts';
 
 export type CommandOutput = RunResult;
 
@@ -40,7 +41,8 @@ export class ConsoleWorld extends ScriptWorld {
   override readonly scripts = new ScriptRunner((input) => this.enter(input));
 
   constructor(name?: string) {
-    super(selectWorld(name));
+    // The real kubectl's recordings list Pods in the order of the names that this stream gave.
+    super({ ...selectWorld(name), book: sharedStreamBook });
   }
 
   file(name: string, text: string): void {
