@@ -1,5 +1,5 @@
 /**
- * Any change to the simulation, such as a new controller, shifts its random numbers and so its
+ * A change to the simulation, such as a new controller, can shift the shared stream and so its
  * generated names. This test changes every random number, and checks that migrated sessions still
  * have their recorded outcome.
  */
