@@ -8,6 +8,27 @@ const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
 /** CI runs a test with `@release` in its title only in turns. */
 const releaseTag = /@release/;
 
+/** The files whose tests all guard stored work. In other files, such a test has `@stored` in its title. */
+const storedWorkFiles = [
+  'classroom',
+  'earlier-releases',
+  'interleaved-tabs',
+  'marks',
+  'new-cluster',
+  'own-work',
+  'packs',
+  'reload',
+  'scorm',
+  'service-worker',
+  'session',
+  'site-update',
+  'storage',
+  'versions',
+];
+
+/** Playwright matches this with a test's file name and title. These tests are in every CI run. */
+const storedWork = new RegExp(` (${storedWorkFiles.join('|')})\\.spec|@stored`);
+
 /** Gives classroom.spec.ts a local address that is not a secure context. */
 const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];
 
@@ -17,7 +38,8 @@ export default defineConfig({
   globalSetup: './tests/e2e/serve-build.ts',
   projects: [
     { name: 'main', testMatch: mainPaths, grepInvert: releaseTag },
-    { name: 'features', testIgnore: mainPaths, grepInvert: releaseTag },
+    { name: 'stored-work', testIgnore: mainPaths, grep: storedWork, grepInvert: releaseTag },
+    { name: 'features', testIgnore: mainPaths, grepInvert: [storedWork, releaseTag] },
     { name: 'release', grep: releaseTag },
   ],
   fullyParallel: true,

@@ -3,7 +3,9 @@ import { expect, test } from '@playwright/test';
 import { atStep, finishStep, inPanel } from './lesson-panel.ts';
 import { collectErrors, holdClock, openHeld, run } from './page.ts';
 
-test('an assignment is made from a session, checked, and opened by its link', async ({ page }) => {
+test('an assignment is made from a session, checked, and opened by its link @stored', async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   await openHeld(page);
   await run(page, 'kubectl create configmap page --from-literal=colour=red');

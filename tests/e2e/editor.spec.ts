@@ -33,7 +33,7 @@ test('the editor opens the manifest of each starting point @release', async ({ p
   await editorShows(page, 'example-shop.yaml');
 });
 
-test('the editor completes and validates a manifest, keeps the draft, compares and applies it', async ({
+test('the editor completes and validates a manifest, keeps the draft, compares and applies it @stored', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -194,7 +194,7 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   await expect(lines).toContainText('kind: ResourceQuota');
 });
 
-test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson", async ({
+test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson @stored", async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -345,7 +345,7 @@ test('Enter and a dash indent a list, and a full-width colon is explained and fi
   expect(errors).toEqual([]);
 });
 
-test('every command saves the drafts first, except one whose file has changed', async ({
+test('every command saves the drafts first, except one whose file has changed @stored', async ({
   page,
 }) => {
   await openEditor(page);
@@ -379,7 +379,7 @@ test('every command saves the drafts first, except one whose file has changed', 
   await expect.poll(() => editorLines(page)).toEqual(['two-mine!']);
 });
 
-test('a draft is kept if the editor reads its file just before the command replaces it', async ({
+test('a draft is kept if the editor reads its file just before the command replaces it @stored', async ({
   page,
 }) => {
   await openEditor(page);
@@ -397,7 +397,7 @@ test('a draft is kept if the editor reads its file just before the command repla
   await expect.poll(() => editorLines(page)).toEqual(['mine']);
 });
 
-test("two tabs' drafts of one file are both kept", async ({ page, context }) => {
+test("two tabs' drafts of one file are both kept @stored", async ({ page, context }) => {
   const other = await context.newPage();
   await openEditor(page);
   await openEditor(other);

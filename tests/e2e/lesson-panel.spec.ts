@@ -195,7 +195,7 @@ test('on a phone, a command that only prints brings up the console', async ({ pa
   await expect(page.getByRole('log')).toBeHidden();
 });
 
-test("a lesson does not change the user's own cluster, and the user can return to it", async ({
+test("a lesson does not change the user's own cluster, and the user can return to it @stored", async ({
   page,
 }) => {
   await openHeld(page);

@@ -147,7 +147,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
   });
 });
 
-test('a new release is offered outside exams and embeds, and reloads only with the work saved', async ({
+test('a new release is offered outside exams and embeds, and reloads only with the work saved @stored', async ({
   page,
   host,
 }) => {

@@ -1,8 +1,7 @@
 /** The steps of `npm test`, and those of each part of `npm run test:full`. */
-import { fail } from '../set-up.mjs';
 import { prepareChecks } from './checks.mjs';
-import { buildPage, playwright, vitest, vitestOnOneCore } from './steps.mjs';
-import { chooseTurn, turns } from './turns.mjs';
+import { formatShare } from './shares.mjs';
+import { buildPage, inPage, playwright, vitest, vitestOnOneCore } from './steps.mjs';
 
 export const quickSteps = () => [
   ...prepareChecks(),
@@ -22,11 +21,12 @@ export const commandLineTests = {
   after: buildPage,
 };
 
-/** Each is a job in .github/workflows/test.yml. */
+/** Each takes the run's selection (selection.mjs), and is a job in .github/workflows/test.yml. */
 export const fullParts = {
-  page: () => [
+  page: ({ sample }) => [
     vitestOnOneCore('components in Chromium', '--project=browser'),
-    { ...playwright('the page in Chromium and Firefox', '--project=features'), after: buildPage },
+    inPage('stored work in the page', '--project=stored-work'),
+    inPage("the page's other features", '--project=features', `--shard=${formatShare(sample)}`),
   ],
   lessons: () => [{ ...vitest('all lessons', '--project=lessons'), after: buildPage }],
   simulation: () => [
@@ -39,19 +39,8 @@ export const fullParts = {
   turn: turnSteps,
 };
 
-async function turnSteps() {
-  await import('../register-strip-types.mjs');
-  const { currentCommit } = await import('../../build/commit.ts');
-  const commit = currentCommit();
-  let turn;
-  try {
-    turn = chooseTurn(commit, process.env.TURN);
-  } catch ({ message }) {
-    fail(message);
-  }
-  const chooser = process.env.TURN ? '$TURN' : commit ? `commit ${commit}` : 'a copy without git';
-  console.log(`Of the ${turns.length} turns of slow checks, ${chooser} selects ${turn.name}.`);
-  console.log(`To run it alone: TURN=${turn.name} npm run test:full -- turn\n`);
+async function turnSteps({ turn }) {
+  console.log(`To run this turn alone: TURN=${turn.name} npm run test:full -- turn\n`);
   const steps = await turn.steps();
   for (const step of steps) step.name = `turn ${turn.name}: ${step.name}`;
   return steps;

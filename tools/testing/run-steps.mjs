@@ -36,6 +36,7 @@ export async function runSteps(steps, cores = availableParallelism()) {
       continue;
     }
     waiting.delete(step);
+    console.log(`── ${step.name}: started ${describeProgress(results)}`);
     const ended = runStep(step).then((result) => {
       running.delete(step);
       return results.push(result);
@@ -47,10 +48,16 @@ export async function runSteps(steps, cores = availableParallelism()) {
   return results;
 }
 
+/** A run that is cut off prints no summary, so each step's first line has the time and the failures. */
+function describeProgress(results) {
+  const failed = results.filter(({ hasPassed }) => !hasPassed).map(({ name }) => name);
+  const time = `after ${Math.round(process.uptime())} s`;
+  return failed.length === 0 ? time : `${time}; FAILED so far: ${failed.join('; ')}`;
+}
+
 /** Runs one step. If others may run beside it, its output is printed when it ends. */
 async function runStep({ name, args, env, node = process.execPath, usesAllCores }) {
   const startedAt = performance.now();
-  console.log(`── ${name}: started`);
   const child = spawn(node, node === process.execPath ? [...ownFlags, ...args] : args, {
     cwd: root,
     env: { ...process.env, ...env },

@@ -1,6 +1,6 @@
 /** The checks that are too slow for every CI run. `test:release` runs all, and `test:full` one turn. */
 import { formatShare, halvesOf, shareOf } from './shares.mjs';
-import { buildCommandLine, buildPage, playwright, vitest, vitestOnOneCore } from './steps.mjs';
+import { buildCommandLine, buildPage, inPage, vitest, vitestOnOneCore } from './steps.mjs';
 
 /**
  * @typedef {object} SlowCheck
@@ -18,8 +18,6 @@ const kubarium = (command, ...more) => ({
 });
 
 const withEnv = (env, step) => ({ ...step, env: { ...step.env, ...env } });
-
-const inPage = (name, ...args) => ({ ...playwright(name, ...args), after: buildPage });
 
 /** Runs a test file that calls `shareOf`, with half of the share on each of two cores. */
 const inHalves = (share, name, project, file, env = {}) =>

@@ -47,3 +47,5 @@ export const playwright = (name, ...args) => ({
   env: { PLAYWRIGHT_JSON_OUTPUT_NAME: reportFile(name) },
   usesAllCores: true,
 });
+
+export const inPage = (name, ...args) => ({ ...playwright(name, ...args), after: buildPage });
