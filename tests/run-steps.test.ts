@@ -52,3 +52,10 @@ it('reports a step that fails, is killed or cannot start, and runs the others', 
   });
   expect(lines.join()).toContain('Error: on purpose');
 });
+
+it('names the earlier failures when a step starts', async () => {
+  const failing = step('a', { args: ['-e', 'process.exit(1)'] });
+  const { lines } = await run(failing, step('b', { after: failing }));
+  expect(lines[0]).toMatch(/a: started after \d+ s$/);
+  expect(lines[2]).toMatch(/b: started after \d+ s; FAILED so far: a$/);
+});

@@ -1,4 +1,4 @@
-/** The turns together run what `npm run test:release` runs, and GitHub's jobs what `.ci/run` runs. */
+/** The turns together cover `npm run test:release`. The samples, and GitHub's jobs, cover the full run. */
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
@@ -6,6 +6,7 @@ import { listResults } from '../tools/sessions/solved-results.ts';
 import { checkedEntries } from '../tools/testing/checked-entries.ts';
 import { fullParts } from '../tools/testing/parts.mjs';
 import type { Step } from '../tools/testing/run-steps.mjs';
+import { sampleCount, selectTests } from '../tools/testing/selection.mjs';
 import { shareOf, whole } from '../tools/testing/shares.mjs';
 import { slowChecks } from '../tools/testing/slow-checks.mjs';
 import { chooseTurn, turns } from '../tools/testing/turns.mjs';
@@ -53,6 +54,27 @@ it('a name selects a turn, and a wrong name or share is refused', () => {
   expect(() => chooseTurn('abcdef0', 'chaos-0')).toThrow(/Unknown TURN "chaos-0".* chaos-1,/);
   vi.stubEnv('TEST_SHARE', '3/2');
   expect(() => shareOf(numbers)).toThrow('TEST_SHARE must be like 2/5, not "3/2".');
+});
+
+const workOfPart = (part, commit, env) => fullParts[part](selectTests(commit, env)).flatMap(workOf);
+
+it.each(['page', 'lessons'])('the samples of several commits cover the part %s', (part) => {
+  const all = workOfPart(part, 'abcdef0', {});
+  const samples = Array.from({ length: sampleCount }, (_, index) =>
+    workOfPart(part, `abcdef${index}`, { SAMPLE: 'commit' }),
+  );
+  expect(samples[0].length).toBeLessThan(all.length);
+  expect(new Set(samples.flat())).toEqual(new Set(all));
+});
+
+it('a sample has all tests of stored work', () => {
+  const work = ['page', 'simulation'].flatMap((part) => workOfPart(part, '', { SAMPLE: '2' }));
+  for (const project of ['stored-work', 'slow'])
+    expect(work.filter((test) => test.includes(`--project=${project} `))).toHaveLength(100);
+});
+
+it.each(['0', '4', '1.5', '2/3', 'all'])('SAMPLE=%s is refused', (SAMPLE) => {
+  expect(() => selectTests('abcdef0', { SAMPLE })).toThrow(`from 1 to 3, not "${SAMPLE}".`);
 });
 
 it("GitHub's workflow has a job for npm test, and one for each part of the full run", () => {

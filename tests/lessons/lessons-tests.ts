@@ -6,6 +6,7 @@ import { availableParallelism } from 'node:os';
 import { describe, it } from 'vitest';
 import { contentsOf, LessonFolder } from '../../src/cli/lesson/folder.ts';
 import { checkedEntries } from '../../tools/testing/checked-entries.ts';
+import { shareOf } from '../../tools/testing/shares.mjs';
 import { reused } from '../reused.ts';
 import { shardOf } from '../shards.ts';
 import { startInChromium, startWithCache } from './checkers.ts';
@@ -20,7 +21,7 @@ const { challenges } = contentsOf('lessons');
 
 /** Defines the tests of one of the numbered test files. */
 export function testLessons(testFile: string): void {
-  const ids = shardOf(testFile, checkedEntries);
+  const ids = shardOf(testFile, shareOf(checkedEntries));
   for (let number = 0; number < groupCount; number++) {
     describe.concurrent('lesson check', () => {
       const inChromium = reused(startInChromium);

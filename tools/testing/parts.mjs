@@ -28,7 +28,13 @@ export const fullParts = {
     inPage('stored work in the page', '--project=stored-work'),
     inPage("the page's other features", '--project=features', `--shard=${formatShare(sample)}`),
   ],
-  lessons: () => [{ ...vitest('all lessons', '--project=lessons'), after: buildPage }],
+  lessons: ({ sample }) => [
+    {
+      ...vitest('lessons', '--project=lessons'),
+      env: { TEST_SHARE: formatShare(sample) },
+      after: buildPage,
+    },
+  ],
   simulation: () => [
     {
       ...vitest('all transcripts, stored sessions and long scenarios', '--project=slow'),
