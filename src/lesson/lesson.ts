@@ -4,7 +4,9 @@ import type { RequestTarget } from '../trace/goal-request.ts';
 import type { ForbiddenEffects } from './review/review.ts';
 import type { LessonWorld } from './lesson-world.ts';
 import type { VisitorsInput } from '../lib/traffic/visitors.ts';
+import type { StepSubject } from './subject/subject.ts';
 
+export type * from './subject/subject.ts';
 export type { LessonMove } from '../session/session-file.ts';
 export type * from './progress/lesson-view.ts';
 
@@ -121,6 +123,8 @@ export interface Step extends Permissions {
   readonly camera?: readonly Cue[];
   /** Faults that the step injects automatically. */
   readonly faults?: readonly ScriptedFault[];
+  /** What the picture shows. */
+  readonly subject?: StepSubject;
   readonly diagram?: StepDiagram;
   /** The main pane that opens when the step begins. Defaults to `nodes`. */
   readonly pane?: LessonPane;

@@ -33,6 +33,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   podUsage: true,
   cpuShortages: true,
   diagram: true,
+  picture: true,
   complete: true,
   help: true,
   refusedIn: true,

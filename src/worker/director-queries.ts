@@ -1,5 +1,6 @@
 /** The director's read-only queries. `Director` in protocol.ts describes them. */
 import { helpMessage } from '../views/help/help.ts';
+import { queryPicture } from '../views/pictures/query.ts';
 import { queryDiagram } from '../views/diagrams/query.ts';
 import {
   releaseAt,
@@ -39,6 +40,7 @@ export class DirectorQueries {
   readonly inspect = this.withEngine(inspect);
   readonly podUsage = this.withEngine(podUsage);
   readonly cpuShortages = this.withEngine(cpuShortages);
+  readonly picture = this.withEngine(queryPicture);
   readonly diagram = this.withEngine(queryDiagram);
   readonly diagnose = this.withEngine(diagnose);
   readonly diagnoseAddress = this.withEngine(diagnoseAddress);

@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { PictureRequest, PictureView } from '../views/pictures/picture-view.ts';
 import type { IncidentReport } from '../views/incident/report.ts';
 import type { HelpMessage, HelpRequest } from '../views/help/message.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
@@ -50,6 +51,7 @@ export type { FileCopy, SessionDifference };
 export * from '../views/views.ts';
 export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export type * from '../views/help/message.ts';
+export type * from '../views/pictures/picture-view.ts';
 export type * from '../lesson/lesson.ts';
 export type { ResultFile } from '../lesson/results/result.ts';
 export type * from '../lesson/words.ts';
@@ -268,6 +270,7 @@ export interface Director {
   podUsage(uid: string): Promise<readonly ContainerUsage[] | undefined>;
   /** Returns the Pods that are short of CPU, by uid. */
   cpuShortages(): Promise<Readonly<Record<string, CpuShortage>> | undefined>;
+  picture(request: PictureRequest): Promise<PictureView | undefined>;
   diagram(request: DiagramRequest): Promise<DiagramView | undefined>;
   /** Returns the causes of what does not work now, the most important first. */
   diagnose(): Promise<readonly RootCause[] | undefined>;

@@ -18,6 +18,7 @@ names:
 pane: application
 steps:
   - id: set-one-adrift
+    subject: {show: replicas, of: deploy/web}
     predict:
       id: how-many-run
       done: 'stray != null'

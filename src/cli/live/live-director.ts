@@ -11,6 +11,8 @@ import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
 import { helpMessage } from '../../views/help/help.ts';
 import type { HelpMessage, HelpRequest } from '../../views/help/message.ts';
+import type { PictureRequest, PictureView } from '../../views/pictures/picture-view.ts';
+import { queryPicture } from '../../views/pictures/query.ts';
 import { queryDiagram } from '../../views/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../../views/diagrams/types.ts';
 import { inspect } from '../../views/queries/inspect.ts';
@@ -192,6 +194,11 @@ export class LiveDirector implements Director {
   /** Works only in the past. The shared present is too busy for previews. */
   async preview(at: number): Promise<ClusterPreview | undefined> {
     return await this.past?.director.preview(at);
+  }
+
+  async picture(request: PictureRequest): Promise<PictureView | undefined> {
+    const { past, live } = this;
+    return past?.director.picture(request) ?? queryPicture(live.world.engine, request);
   }
 
   async diagram(request: DiagramRequest): Promise<DiagramView | undefined> {

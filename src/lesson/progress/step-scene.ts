@@ -3,7 +3,7 @@ import type { Ms } from '../../kernel/index.ts';
 import type { CompiledScene } from '../goals/compiled-scene.ts';
 import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { parseSubject, type ResolvedDiagram } from '../diagram-subjects.ts';
-import type { CueView, ScriptedFault } from '../lesson.ts';
+import type { CueView, ObjectName, ScriptedFault } from '../lesson.ts';
 import type { CompiledExpression } from '../goals/scope.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { podsOfTarget, resolveCueTarget } from './cue-target.ts';
@@ -65,6 +65,11 @@ export class StepScene {
         const fault = this.scene.faults[number]?.fault;
         return fault ? { number, fault } : [];
       });
+  }
+
+  /** Returns the object or machine that a target names now. */
+  resolve(target: string): ObjectName | undefined {
+    return resolveCueTarget(target, this.context);
   }
 
   get diagram(): ResolvedDiagram | undefined {

@@ -7,6 +7,7 @@ import type { SourceLocation } from './problems.ts';
 import { readOrdered, readQuiz } from './quiz-part.ts';
 import { readCue, readDiagram, readScriptedFault } from './scene-parts.ts';
 import { readSetup } from './setup-part.ts';
+import { readSubject } from './subject-part.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
 
@@ -32,6 +33,7 @@ export function readStep(
       'setup',
       'open',
       'hints',
+      'subject',
       'camera',
       'diagram',
       'pane',
@@ -89,6 +91,7 @@ export function readStep(
     hints: fields.hints?.items().map((each) => read(each, 'hint', readHint)) ?? [],
     ...(quiz === undefined ? {} : { quiz }),
     ...(camera === undefined ? {} : { camera }),
+    ...(fields.subject && { subject: readSubject(fields.subject) }),
     ...(fields.diagram && { diagram: readDiagram(fields.diagram) }),
     ...(fields.diagnosis && {
       diagnosis: fields.diagnosis.oneOf(['automatic', 'on-request'] as const),

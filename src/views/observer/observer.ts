@@ -15,6 +15,7 @@ import type { HistoryRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import { DiagramHistory } from '../diagrams/history.ts';
 import { RequestTracker } from '../diagrams/request-path/tracker.ts';
+import { ChangeLog } from '../pictures/change-log.ts';
 import { VisitorLog } from '../../trace/visitor-log.ts';
 import { IncidentLog } from '../incident/incident-log.ts';
 import { TrafficObserver } from '../traffic/traffic-observer.ts';
@@ -78,6 +79,7 @@ export class Observer {
   /** The scheduler's last decision about each Pod, by `keyIn`. */
   private readonly decisions = new Map<string, DecisionFacts>();
   readonly machines: MachineFactsByName;
+  readonly changeLog = new ChangeLog();
   readonly history = new DiagramHistory();
   /** Created with the first packet that is traced hop by hop after the world has opened. */
   requests: RequestTracker | undefined;
@@ -205,6 +207,7 @@ export class Observer {
     this.requests?.take(entry);
     if (this.cluster.isErasedBy(entry)) this.erase(entry.at, cluster);
     const previous = this.cluster.apply(entry);
+    if (entry.at >= this.definition.openAt) this.changeLog.take(entry, previous);
     this.incident?.take(entry);
     this.machineObserver.trackSetup(entry);
     this.actions.take(entry);

@@ -1,0 +1,10 @@
+import { messages as common } from './picture-common.ts';
+import { messages as labels } from './picture-labels.ts';
+import { messages as objects } from './picture-objects.ts';
+import { messages as overlay } from './picture-overlay.ts';
+import { messages as placement } from './picture-placement.ts';
+import { messages as pod } from './picture-pod.ts';
+import { messages as replicas } from './picture-replicas.ts';
+import { messages as service } from './picture-service.ts';
+
+export const messages = { common, objects, placement, pod, labels, replicas, service, overlay };

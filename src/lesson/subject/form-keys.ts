@@ -1,0 +1,18 @@
+import { labels } from './forms/labels.ts';
+import { objects } from './forms/objects.ts';
+import { overlay } from './forms/overlay.ts';
+import { placement } from './forms/placement.ts';
+import { pod } from './forms/pod.ts';
+import { replicas } from './forms/replicas.ts';
+import { service } from './forms/service.ts';
+import type { FormKeys, FormName } from './subject.ts';
+
+export const formKeys: Readonly<Record<FormName, FormKeys>> = {
+  objects,
+  placement,
+  pod,
+  labels,
+  replicas,
+  service,
+  overlay,
+};

@@ -1,0 +1,32 @@
+/** Finds the mistakes that a form can make. For tests, and for the sheets of pictures. */
+import type { Picture } from './picture.ts';
+import type { PictureLayout, Rectangle, Shape } from './shapes.ts';
+
+/** A text's box is a little larger than its letters. */
+const tolerance = 3;
+
+const overlap = (a: Rectangle, b: Rectangle): boolean =>
+  Math.min(a.x + a.width - b.x, b.x + b.width - a.x, a.y + a.height - b.y, b.y + b.height - a.y) >
+  tolerance;
+
+const nameOf = (shape: Shape): string => (shape.type === 'text' ? `"${shape.text}"` : shape.id);
+
+export function flawsOf(picture: Picture, { shapes, fits, arrangement }: PictureLayout): string[] {
+  const ids = shapes.map(({ id }) => id);
+  const labels = shapes.filter(({ type }) => type === 'text' || type === 'badge');
+  const ends = picture.arrangements[arrangement]?.links.flatMap(({ from, to }) => [from, to]) ?? [];
+  const hasBadge = (moment: string): boolean =>
+    shapes.some(({ type, addedIn }) => type === 'badge' && addedIn === moment);
+  return [
+    ...(fits ? [] : ['too small to read']),
+    ...ids.filter((id, index) => ids.indexOf(id) < index).map((id) => `two shapes are ${id}`),
+    ...ends.filter((id) => !ids.includes(id)).map((id) => `a link lacks its end ${id}`),
+    ...picture.moments.filter(({ id }) => !hasBadge(id)).map(({ id }) => `${id} has no badge`),
+    ...labels.flatMap((a, index) =>
+      labels
+        .slice(0, index)
+        .filter((b) => overlap(a, b))
+        .map((b) => `${nameOf(a)} covers ${nameOf(b)}`),
+    ),
+  ];
+}

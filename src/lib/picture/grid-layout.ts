@@ -1,0 +1,177 @@
+/** Measures and places a picture's nested grids. */
+import { type Dictionary, translatePhrase } from './phrase.ts';
+import type { Frame, Group, Item, NumberedMoment, Part, Text } from './picture.ts';
+import {
+  badgeAt,
+  badgeSize,
+  dotPitch,
+  type Inherited,
+  type Rectangle,
+  type Shape,
+} from './shapes.ts';
+import { type Size, textSize } from './text-size.ts';
+
+const paddings: Readonly<Record<Frame, readonly [number, number]>> = {
+  pod: [16, 9],
+  card: [12, 8],
+  machine: [14, 10],
+  area: [14, 12],
+  virtual: [18, 8],
+  outline: [16, 9],
+};
+
+const badgeRoom = badgeSize + 5;
+const shares = { start: 0, centre: 0.5, end: 1 } as const;
+
+const paddingOf = ({ frame }: Group): readonly [number, number] =>
+  frame ? paddings[frame] : [0, 0];
+
+function gapOf({ gap, items }: Group): readonly [number, number] {
+  if (gap !== undefined) return typeof gap === 'number' ? [gap, gap] : gap;
+  return items.some((item) => item.type === 'group' && item.frame) ? [14, 10] : [7, 3];
+}
+
+const lengthOf = (tracks: readonly number[], gap: number): number =>
+  tracks.reduce((sum, track) => sum + track, Math.max(0, tracks.length - 1) * gap);
+
+/** The columns or the rows of a grid. */
+interface Tracks {
+  readonly sizes: number[];
+  readonly growing: Set<number>;
+}
+
+/** Returns each track's start and size. Spare room goes to the growing tracks, or else around all. */
+function spread(
+  { sizes, growing }: Tracks,
+  start: number,
+  length: number,
+  gap: number,
+  share: number,
+): (readonly [number, number])[] {
+  const spare = length - lengthOf(sizes, gap);
+  let next = start + (growing.size === 0 ? spare * share : 0);
+  return sizes.map((least, index) => {
+    const size = least + (growing.has(index) ? spare / growing.size : 0);
+    next += size + gap;
+    return [next - size - gap, size];
+  });
+}
+
+export class GridLayout {
+  private readonly dictionary: Dictionary;
+  private readonly moments: readonly NumberedMoment[];
+  private readonly sizes = new Map<Item, Size>();
+
+  constructor(dictionary: Dictionary, moments: readonly NumberedMoment[]) {
+    this.dictionary = dictionary;
+    this.moments = moments;
+  }
+
+  /** Returns the smallest size of an item. */
+  sizeOf(item: Item): Size {
+    const size = this.sizes.get(item) ?? this.measure(item);
+    this.sizes.set(item, size);
+    return size;
+  }
+
+  /** Returns a part's badge, unless its moment has no number. */
+  badgesOf({ badge }: Part, x: number, y: number, id: string): Shape[] {
+    const moment = this.moments.find((each) => each.id === badge);
+    return moment ? [badgeAt(x, y, id, moment.id, moment.number)] : [];
+  }
+
+  /** @param path the id of an item that has none. */
+  place(part: Item, area: Rectangle, path: string, around: Inherited = {}): Shape[] {
+    if (part.type === 'space') return [];
+    const id = part.id ?? path;
+    const inherited = {
+      owner: part.key ?? around.owner,
+      addedIn: part.addedIn ?? around.addedIn,
+      removedIn: part.removedIn ?? around.removedIn,
+    };
+    const placed = { ...area, ...inherited, id };
+    if (part.type === 'dots') return [{ type: 'dots', part, ...placed }];
+    if (part.type === 'meter') return [{ type: 'meter', part, ...placed }];
+    if (part.type === 'text') {
+      const badges = this.badgesOf(
+        part,
+        area.x + area.width - badgeSize / 2,
+        area.y + area.height / 2,
+        id,
+      );
+      const width = area.width - badges.length * badgeRoom;
+      return [{ type: 'text', part, text: this.textOf(part), ...placed, width }, ...badges];
+    }
+    return [
+      { type: 'group', part, ...placed },
+      ...this.cellsOf(part, area).flatMap(([item, cell], index) =>
+        this.place(item, cell, `${id}.${index}`, inherited),
+      ),
+      ...this.badgesOf(part, area.x + 2, area.y + 2, id),
+    ];
+  }
+
+  private textOf({ text }: Text): string {
+    return translatePhrase(text, this.dictionary);
+  }
+
+  private measure(item: Item): Size {
+    if (item.type === 'dots') return { width: item.places * dotPitch, height: dotPitch };
+    if (item.type === 'meter') return { width: item.width, height: 8 };
+    if (item.type === 'text') {
+      const { width, height } = textSize(item.style, this.textOf(item));
+      const hasBadge = this.moments.some(({ id }) => id === item.badge);
+      return hasBadge
+        ? { width: width + badgeRoom, height: Math.max(height, badgeSize) }
+        : { width, height };
+    }
+    if (item.type === 'space') {
+      const label = item.link?.label && this.sizeOf(item.link.label);
+      return {
+        width: Math.max(item.width ?? 0, label?.width ?? 0),
+        height: Math.max(item.height ?? 0, label?.height ?? 0),
+      };
+    }
+    const [[columns, rows], gap, padding] = [this.tracksOf(item), gapOf(item), paddingOf(item)];
+    return {
+      width: Math.max(item.minWidth ?? 0, lengthOf(columns.sizes, gap[0]) + 2 * padding[0]),
+      height: Math.max(item.minHeight ?? 0, lengthOf(rows.sizes, gap[1]) + 2 * padding[1]),
+    };
+  }
+
+  private tracksOf(group: Group): [columns: Tracks, rows: Tracks] {
+    // The items of a single column get its whole width, and those of a single row its height.
+    const columns: Tracks = { sizes: [], growing: new Set(group.columns === 1 ? [0] : []) };
+    const rows: Tracks = {
+      sizes: [],
+      growing: new Set(group.items.length <= group.columns ? [0] : []),
+    };
+    for (const [index, item] of group.items.entries()) {
+      const [x, y] = [index % group.columns, Math.floor(index / group.columns)];
+      const { width, height } = this.sizeOf(item);
+      columns.sizes[x] = Math.max(columns.sizes[x] ?? 0, width);
+      rows.sizes[y] = Math.max(rows.sizes[y] ?? 0, height);
+      if (item.type !== 'group' || item.grows !== true) continue;
+      columns.growing.add(x);
+      rows.growing.add(y);
+    }
+    return [columns, rows];
+  }
+
+  private cellsOf(group: Group, area: Rectangle): (readonly [Item, Rectangle])[] {
+    const [tracks, gap, [left, top]] = [this.tracksOf(group), gapOf(group), paddingOf(group)];
+    const across = shares[group.align ?? 'centre'];
+    const down = shares[group.verticalAlign ?? 'centre'];
+    const columns = spread(tracks[0], area.x + left, area.width - 2 * left, gap[0], across);
+    const rows = spread(tracks[1], area.y + top, area.height - 2 * top, gap[1], down);
+    return group.items.map((item, index) => {
+      const [x = 0, width = 0] = columns[index % group.columns] ?? [];
+      const [y = 0, height = 0] = rows[Math.floor(index / group.columns)] ?? [];
+      const size = item.type === 'group' && !item.keepsSize ? { width, height } : this.sizeOf(item);
+      return [
+        item,
+        { ...size, x: x + (width - size.width) * across, y: y + (height - size.height) * down },
+      ];
+    });
+  }
+}

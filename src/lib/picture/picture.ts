@@ -1,0 +1,127 @@
+/** A picture as data: nested boxes of labels, links between them, and what happened. It has no coordinates. */
+import type { Phrase } from './phrase.ts';
+
+export interface Picture {
+  readonly title: Phrase;
+  /** Ways to draw the same facts, best first. The layout takes the first that is readable. */
+  readonly arrangements: readonly Arrangement[];
+  /** What the last action caused, in the order of the numbers. */
+  readonly moments: readonly NumberedMoment[];
+}
+
+export interface Arrangement {
+  readonly root: Group;
+  readonly links: readonly Link[];
+}
+
+/** One thing that happened. */
+export interface Moment {
+  /** A lesson's `numbers` refer to it. */
+  readonly id: string;
+  readonly at: number;
+  /** For the replay's caption and for screen readers. The picture itself has only labels. */
+  readonly sentence: Phrase;
+}
+
+export interface NumberedMoment extends Moment {
+  readonly number: number;
+}
+
+/** A colour with one meaning. `accent` is for what the last action changed, and `network` for Pod and Service addresses. */
+export type Tone =
+  | 'plain'
+  | 'quiet'
+  | 'accent'
+  | 'ready'
+  | 'waiting'
+  | 'warning'
+  | 'failed'
+  | 'network'
+  | 'node';
+
+/** What any part of a picture may have. `badge`, `addedIn` and `removedIn` are ids of moments. */
+export interface Part {
+  /** Stays the same while the picture changes, so that the shape moves. Links end at ids. */
+  readonly id?: string | undefined;
+  /** The selection's key: an object's uid, or `machine/NAME`. */
+  readonly key?: string | undefined;
+  /** What a text may call it: a name, an address, or the id of a glossary term. */
+  readonly names?: readonly string[] | undefined;
+  /** The manifest's field that it shows, such as `spec.ports.0.port`. The object defaults to the nearest `key`. */
+  readonly field?: { readonly path: string; readonly uid?: string } | undefined;
+  readonly tone?: Tone | undefined;
+  /** The moment whose number it carries. */
+  readonly badge?: string | undefined;
+  /** A replay hides it before this moment. */
+  readonly addedIn?: string | undefined;
+  /** It is struck out from this moment on. */
+  readonly removedIn?: string | undefined;
+}
+
+export type Item = Group | Text | Dots | Meter | Space;
+
+/** `virtual` is something that no machine has. `outline` is something that does not exist yet. */
+export type Frame = 'pod' | 'card' | 'machine' | 'area' | 'virtual' | 'outline';
+
+/** A grid of items, with or without a frame. A group fills its cell, unless it has `keepsSize`. */
+export interface Group extends Part {
+  readonly type: 'group';
+  readonly items: readonly Item[];
+  readonly columns: number;
+  readonly frame?: Frame | undefined;
+  /** Pixels between cells: one number, or those between columns and between rows. */
+  readonly gap?: number | readonly [number, number] | undefined;
+  /** Where its items lie if there is spare width, or height. Both default to the centre. */
+  readonly align?: 'start' | 'end' | undefined;
+  readonly verticalAlign?: 'start' | 'end' | undefined;
+  readonly keepsSize?: boolean | undefined;
+  /** Whether its column and its row take the spare room of the group around it. */
+  readonly grows?: boolean | undefined;
+  readonly minWidth?: number | undefined;
+  readonly minHeight?: number | undefined;
+}
+
+/** `pair` is a label or a selector's condition, drawn in that label's colour. `focus` is the value that matters most. */
+export type TextStyle = 'title' | 'name' | 'caption' | 'value' | 'focus' | 'number' | 'pair';
+
+export interface Text extends Part {
+  readonly type: 'text';
+  readonly style: TextStyle;
+  readonly text: Phrase;
+}
+
+/** A count as a row of dots. A text beside it must give the number. */
+export interface Dots extends Part {
+  readonly type: 'dots';
+  readonly count: number;
+  /** The number of dots that it has room for. */
+  readonly places: number;
+}
+
+/** A bar, such as a countdown. A text beside it must give the value. */
+export interface Meter extends Part {
+  readonly type: 'meter';
+  /** From 0 to 1. */
+  readonly share: number;
+  readonly width: number;
+}
+
+/** An empty cell, at least as large as the label of a link that crosses it. */
+export interface Space extends Part {
+  readonly type: 'space';
+  readonly width?: number | undefined;
+  readonly height?: number | undefined;
+  readonly link?: Link | undefined;
+}
+
+export interface Link extends Part {
+  readonly from: string;
+  readonly to: string;
+  /** `path` is the way that something took. `possible` is a way that it did not take. */
+  readonly style: 'path' | 'possible' | 'relation' | 'dashed';
+  /** Whether it leaves sideways, or up or down. By default, across the wider gap. */
+  readonly axis?: 'x' | 'y' | undefined;
+  readonly label?: Text | undefined;
+  /** Draws a cross where it ends, halfway. */
+  readonly isBroken?: boolean | undefined;
+}

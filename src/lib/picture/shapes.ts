@@ -1,0 +1,59 @@
+/** A picture after its layout: a flat list of shapes, in pixels at a scale of 1. */
+import type { Dots, Group, Link, Meter, Text } from './picture.ts';
+import type { Size } from './text-size.ts';
+
+export interface Rectangle extends Size {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** What a shape takes from the groups around it. */
+export interface Inherited {
+  /** The nearest `key`. */
+  readonly owner?: string | undefined;
+  readonly addedIn?: string | undefined;
+  readonly removedIn?: string | undefined;
+}
+
+export type Shape = Rectangle &
+  Inherited & { readonly id: string } & (
+    | { readonly type: 'group'; readonly part: Group }
+    | { readonly type: 'text'; readonly part: Text; readonly text: string }
+    | { readonly type: 'dots'; readonly part: Dots }
+    | { readonly type: 'meter'; readonly part: Meter }
+    /** `line` and `head` are SVG paths. */
+    | { readonly type: 'link'; readonly part: Link; readonly line: string; readonly head: string }
+    | { readonly type: 'badge'; readonly number: number; readonly part?: undefined }
+  );
+
+export interface PictureLayout extends Size {
+  /** In the order in which they are drawn. */
+  readonly shapes: readonly Shape[];
+  /** The factor by which to enlarge it. */
+  readonly scale: number;
+  /** False if it would be too small to read in its room. It is then drawn larger, and scrolls. */
+  readonly fits: boolean;
+  /** The index of the chosen arrangement. */
+  readonly arrangement: number;
+}
+
+export const badgeSize = 22;
+export const dotPitch = 14;
+
+/** Returns a moment's number, centred on a point. */
+export const badgeAt = (
+  x: number,
+  y: number,
+  of: string,
+  moment: string,
+  number: number,
+): Shape => ({
+  type: 'badge',
+  id: `${of}#${moment}`,
+  number,
+  addedIn: moment,
+  x: x - badgeSize / 2,
+  y: y - badgeSize / 2,
+  width: badgeSize,
+  height: badgeSize,
+});

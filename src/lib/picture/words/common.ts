@@ -1,0 +1,16 @@
+import { phrasesOf } from '../phrase.ts';
+
+/** The words that several forms use. */
+export interface CommonWords {
+  oldValue: [value: string];
+  link: [from: string, to: string];
+  possibleLink: [from: string, to: string];
+  brokenLink: [from: string, to: string];
+  deleted: [];
+  added: [];
+  notReady: [];
+  more: [count: number];
+  goal: [];
+}
+
+export const say = phrasesOf<CommonWords>('common');

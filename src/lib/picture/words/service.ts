@@ -1,0 +1,7 @@
+import { phrasesOf } from '../phrase.ts';
+
+export interface ServiceWords {
+  title: [];
+}
+
+export const say = phrasesOf<ServiceWords>('service');

@@ -1,0 +1,124 @@
+/** Draws a picture's shapes with D3. Shapes are joined by id, so the style sheet animates their changes. */
+import { select, type Selection } from 'd3-selection';
+import type { Frame } from '../../lib/picture/picture.ts';
+import { dotPitch, type PictureLayout, type Shape } from '../../lib/picture/shapes.ts';
+import { fonts, type Size } from '../../lib/picture/text-size.ts';
+import { hueOf } from '../text.ts';
+
+export interface DrawOptions {
+  /** During a replay: the moment that is playing, and those still to come. */
+  readonly replay?:
+    | { readonly current: string | undefined; readonly later: ReadonlySet<string> }
+    | undefined;
+  /** The ids of the shapes to highlight. */
+  readonly highlighted?: ReadonlySet<string> | undefined;
+}
+
+type Element = Selection<SVGGElement, unknown, null, undefined>;
+
+const radii: Readonly<Record<Frame, number>> = {
+  pod: 22,
+  card: 8,
+  machine: 10,
+  area: 16,
+  virtual: 24,
+  outline: 22,
+};
+
+/** A group without a frame is drawn only if something can point at it. */
+const isDrawn = ({ type, part }: Shape): boolean =>
+  type !== 'group' || (part.frame ?? part.key ?? part.names ?? part.field) !== undefined;
+
+export function drawPicture(
+  svg: SVGSVGElement,
+  layout: PictureLayout,
+  room: Size,
+  options: DrawOptions = {},
+): void {
+  const { scale } = layout;
+  const width = Math.max(room.width, layout.width * scale);
+  const height = Math.max(room.height, layout.height * scale);
+  const [left, top] = [(width - layout.width * scale) / 2, (height - layout.height * scale) / 2];
+  select(svg)
+    .classed('subject-picture', true)
+    .attr('width', width)
+    .attr('height', height)
+    .selectChildren('g')
+    .data([layout])
+    .join('g')
+    .style('transform', `translate(${Math.round(left)}px, ${Math.round(top)}px) scale(${scale})`)
+    .selectChildren<SVGGElement, Shape>('g')
+    .data(layout.shapes.filter(isDrawn), ({ type, id }) => `${type} ${id}`)
+    .join('g')
+    .attr('class', (shape) => classesOf(shape, options))
+    .attr('data-shape', ({ id }) => id)
+    .attr('data-owner', ({ owner }) => owner ?? null)
+    .style('transform', ({ type, x, y }) => (type === 'link' ? null : `translate(${x}px, ${y}px)`))
+    .each((shape, index, nodes) => drawShape(select(nodes[index] as SVGGElement), shape));
+}
+
+function classesOf(shape: Shape, { replay, highlighted }: DrawOptions): string {
+  const { type, part, id, addedIn, removedIn } = shape;
+  const isLater = (moment: string | undefined): boolean => replay?.later.has(moment ?? '') === true;
+  return [
+    `is-${type}`,
+    type === 'group' && `frame-${part.frame ?? 'none'}`,
+    (type === 'text' || type === 'link') && `style-${part.style}`,
+    type === 'link' && part.isBroken && 'is-broken',
+    part?.tone && `tone-${part.tone}`,
+    isLater(addedIn) && 'is-later',
+    removedIn && !isLater(removedIn) && (part?.removedIn ? 'is-removed' : 'in-removed'),
+    addedIn && addedIn === replay?.current && 'is-playing',
+    highlighted?.has(id) && 'is-highlighted',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function drawShape(element: Element, shape: Shape): void {
+  const { width, height } = shape;
+  const children = <Datum>(tag: string, data: readonly Datum[]) =>
+    element.selectChildren(tag).data(data).join(tag);
+  const rectangles = (radius: number, widths = [width]) =>
+    children('rect', widths)
+      .attr('width', (each) => each)
+      .attr('height', height)
+      .attr('rx', Math.min(radius, height / 2));
+  const label = (text: string) =>
+    children('text', [text])
+      .attr('x', width / 2)
+      .attr('y', height / 2)
+      .text(text);
+  switch (shape.type) {
+    case 'group':
+      rectangles(radii[shape.part.frame ?? 'card']);
+      return;
+    case 'text': {
+      const { style, names } = shape.part;
+      const [key = '', value = ''] = (names?.[0] ?? shape.text).split('=');
+      element.style('--pair', () => (style === 'pair' ? `var(--hue-${hueOf(key, value)})` : null));
+      rectangles(5);
+      label(shape.text)
+        .attr('font-size', fonts[style].size)
+        .classed('is-mono', fonts[style].isMono);
+      return;
+    }
+    case 'badge':
+      rectangles(height);
+      label(String(shape.number));
+      return;
+    case 'meter':
+      rectangles(height, [width, width * Math.min(1, Math.max(0, shape.part.share))]);
+      return;
+    case 'dots':
+      children('circle', Array.from({ length: Math.min(shape.part.count, shape.part.places) }))
+        .attr('cx', (_, index) => (index + 0.5) * dotPitch)
+        .attr('cy', height / 2)
+        .attr('r', 5);
+      return;
+    case 'link':
+      children('path', [shape.line, shape.head])
+        .attr('d', (path) => path)
+        .attr('pathLength', shape.part.style === 'path' ? 1 : null);
+  }
+}

@@ -1,0 +1,20 @@
+import type { FormName } from '../../lesson/subject/subject.ts';
+import type { Form } from './form.ts';
+import { labels } from './forms/labels/index.ts';
+import { objects } from './forms/objects/index.ts';
+import { overlay } from './forms/overlay/index.ts';
+import { placement } from './forms/placement/index.ts';
+import { pod } from './forms/pod/index.ts';
+import { replicas } from './forms/replicas/index.ts';
+import { service } from './forms/service/index.ts';
+
+/** A selection shows the first form that applies to it. */
+export const forms: Readonly<Record<FormName, Form>> = {
+  pod,
+  service,
+  replicas,
+  labels,
+  overlay,
+  placement,
+  objects,
+};

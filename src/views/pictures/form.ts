@@ -1,0 +1,45 @@
+/** A form draws one kind of subject. It says what there is; `lib/picture` places it. */
+import type { ApiObject } from '../../api/object.ts';
+import type { Phrase } from '../../lib/picture/phrase.ts';
+import type { Arrangement, Moment } from '../../lib/picture/picture.ts';
+import type { ObservedWorld } from '../observed-world.ts';
+import type { Observer } from '../observer/observer.ts';
+import type { Changes } from './change-log.ts';
+
+/** An object that a goal asks for, and that does not exist. */
+export interface Outline {
+  readonly kind: string;
+  /** Undefined if the learner chooses it. */
+  readonly name?: string | undefined;
+  readonly namespace?: string | undefined;
+}
+
+export interface FormContext {
+  readonly world: ObservedWorld;
+  readonly observer: Observer;
+  /** The subject's objects, including those that were deleted during `changes`. */
+  readonly objects: readonly ApiObject[];
+  readonly machines: readonly string[];
+  /** Only these are drawn, so that a picture has nothing that was not taught. */
+  readonly fields: ReadonlySet<string>;
+  readonly path: string | undefined;
+  readonly selector?: string | undefined;
+  /** What happened since the last action; in a step with `numbers`, since the step began. */
+  readonly changes: Changes;
+  readonly outlines: readonly Outline[];
+  /** Whether the learner is to find a fault. The form then draws states and values, but marks no mismatch. */
+  readonly hidesCauses: boolean;
+}
+
+export interface Drawing {
+  readonly arrangements: readonly Arrangement[];
+  /** Only what really happened, each id once. Moments of the same time keep this order. */
+  readonly moments: readonly Moment[];
+}
+
+export interface Form {
+  readonly title: Phrase;
+  /** Whether selecting an object or a machine offers this form. The context has only that one. */
+  appliesTo(context: FormContext): boolean;
+  draw(context: FormContext): Drawing | Promise<Drawing>;
+}

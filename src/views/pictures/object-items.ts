@@ -1,0 +1,110 @@
+/** The items that all forms share, so that a Pod or a label looks the same in every picture. */
+import type { ApiObject } from '../../api/object.ts';
+import type { Pod } from '../../api/types.gen.ts';
+import { box, type GroupOptions, type Items, row, text } from '../../lib/picture/items.ts';
+import type { Group, Part, Text, Tone } from '../../lib/picture/picture.ts';
+import { say } from '../../lib/picture/words/common.ts';
+import type { DisplayState } from '../views.ts';
+import type { FormContext, Outline } from './form.ts';
+
+/** An outline has the id of its object, so that the object takes its place. */
+export const idOf = ({ kind, namespace = 'default', name = '' }: Outline): string =>
+  `${kind}/${namespace}/${name}`;
+
+export const isDeleted = ({ metadata }: ApiObject, { observer }: FormContext): boolean =>
+  !observer.objects.has(metadata.uid);
+
+/** Returns what identifies an object's box. */
+export function partOf(
+  object: ApiObject,
+  { observer }: FormContext,
+): Part & { readonly id: string } {
+  const { uid, name, namespace } = object.metadata;
+  const isReplaced =
+    !observer.objects.has(uid) &&
+    [...observer.cluster.of(object.kind).values()].some(
+      ({ metadata }) => metadata.name === name && metadata.namespace === namespace,
+    );
+  return {
+    id: isReplaced ? uid : idOf({ kind: object.kind, namespace, name }),
+    key: uid,
+    names: [name],
+  };
+}
+
+/** Shortens a text in the middle, since generated names and images differ at their ends. */
+export const shorten = (whole: string, length = 24): string =>
+  whole.length <= length ? whole : `${whole.slice(0, length - 9)}…${whole.slice(-8)}`;
+
+/** Returns an object's name. A Pod's is without its template's hash: `web-…x2k9p`. */
+export function shortName({ kind, metadata: { name, labels } }: ApiObject): string {
+  const hash = kind === 'Pod' ? labels?.['pod-template-hash'] : undefined;
+  return shorten(hash === undefined ? name : name.replace(`${hash}-`, '…'));
+}
+
+/** Returns an image's name without its registry and folders. */
+export const shortImage = (image: string): string => shorten(image.replace(/^.*\//, ''), 28);
+
+/** `Deployment web` */
+export const heading = (object: ApiObject): Group =>
+  row([
+    text('caption', object.kind),
+    text('name', shortName(object), { field: { path: 'metadata.name' } }),
+  ]);
+
+export const labelPair = (key: string, value: string, part?: Part): Text =>
+  text('pair', shorten(`${key}=${value}`, 36), { names: [`${key}=${value}`], ...part });
+
+const tones: Readonly<Record<DisplayState, Tone>> = {
+  pending: 'waiting',
+  pulling: 'waiting',
+  creating: 'waiting',
+  running: 'waiting',
+  ready: 'ready',
+  backoff: 'failed',
+  failed: 'failed',
+  unknown: 'warning',
+  terminating: 'quiet',
+  succeeded: 'quiet',
+};
+
+/** Returns a Pod's colour, and the word that says the same. */
+export function podState(
+  pod: Pod,
+  context: FormContext,
+): { readonly tone: Tone; readonly word: Text } {
+  if (isDeleted(pod, context)) return { tone: 'quiet', word: text('caption', say('deleted')) };
+  const { look, status } = context.observer.podViewOf(pod);
+  const tone = tones[look];
+  return {
+    tone,
+    word: text('caption', status === 'Running' && look !== 'ready' ? say('notReady') : status, {
+      tone,
+    }),
+  };
+}
+
+/** A Pod with its name and these items. Its state is written unless it is ready. */
+export function podBox(
+  pod: Pod,
+  context: FormContext,
+  items: Items = [],
+  options?: GroupOptions,
+): Group {
+  const { tone, word } = podState(pod, context);
+  return box('pod', [heading(pod), ...items, tone !== 'ready' && word], {
+    ...partOf(pod, context),
+    tone,
+    ...options,
+  });
+}
+
+export function outlineBox(outline: Outline, options?: GroupOptions): Group {
+  const { kind, name } = outline;
+  const title = row([text('caption', kind), name !== undefined && text('name', shorten(name))]);
+  return box('outline', [title, text('caption', say('goal'))], {
+    id: idOf(outline),
+    names: name === undefined ? [] : [name],
+    ...options,
+  });
+}

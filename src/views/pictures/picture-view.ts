@@ -1,0 +1,19 @@
+import type { FormName } from '../../lesson/subject/subject.ts';
+import type { Phrase } from '../../lib/picture/phrase.ts';
+import type { Picture } from '../../lib/picture/picture.ts';
+
+export interface PictureRequest {
+  /** An object's uid, or `machine/NAME`. Without it, the picture is the step's. */
+  readonly of?: string | undefined;
+  /** The form to show, if it applies to that object. */
+  readonly form?: FormName | undefined;
+  /** Whether the learner is still to find the cause of a problem. */
+  readonly hidesCauses?: boolean | undefined;
+}
+
+export interface PictureView {
+  readonly form: FormName;
+  /** All forms that apply to the subject, including `form`. */
+  readonly forms: readonly { readonly name: FormName; readonly title: Phrase }[];
+  readonly picture: Picture;
+}
