@@ -1,8 +1,18 @@
 import type { FormKeys } from '../subject.ts';
 
 export const pod: FormKeys = {
-  fields: [],
-  defaultFields: [],
+  fields: ['address', 'pause', 'restarts', 'kubelet', 'record', 'env', 'events', 'log'],
+  defaultFields: ['address', 'pause', 'restarts', 'kubelet'],
   paths: [],
-  moments: [],
+  moments: [
+    'exited',
+    'pause-killed',
+    'new-address',
+    'restarted',
+    'address-kept',
+    'deleted',
+    'stopped',
+    'events-read',
+    'log-read',
+  ],
 };
