@@ -1,8 +1,8 @@
 import type { FormKeys } from '../subject.ts';
 
 export const overlay: FormKeys = {
-  fields: [],
-  defaultFields: [],
+  fields: ['ttl'],
+  defaultFields: ['ttl'],
   paths: [],
-  moments: [],
+  moments: ['sent', 'wrapped', 'wire', 'unwrapped', 'arrived', 'dropped'],
 };
