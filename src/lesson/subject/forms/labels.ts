@@ -1,8 +1,8 @@
 import type { FormKeys } from '../subject.ts';
 
 export const labels: FormKeys = {
-  fields: [],
-  defaultFields: [],
+  fields: ['other-labels', 'owner'],
+  defaultFields: ['other-labels'],
   paths: [],
-  moments: [],
+  moments: ['selector', 'relabelled', 'matched', 'deleted'],
 };
