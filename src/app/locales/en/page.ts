@@ -200,6 +200,7 @@ export const messages = {
   browser: 'Browser',
   events: 'Events',
   views: {
+    'close-up': 'Close-up',
     nodes: 'Nodes',
     application: 'Application',
     diagram: 'Diagram',

@@ -216,6 +216,7 @@ export const messages: PageMessages = {
   browser: '浏览器',
   events: '事件',
   views: {
+    'close-up': '特写',
     nodes: '节点视图',
     application: '应用视图',
     diagram: '图解',

@@ -57,6 +57,8 @@
               {isReadOnly}
             />{/if}
         {/await}
+      {:else if view === 'close-up'}
+        <Lazy load={() => import('../picture/CloseUp.svelte')} />
       {:else if view === 'application'}
         <Lazy
           load={() => import('../application-view/ApplicationView.svelte')}

@@ -12,7 +12,7 @@
     MAIN_VIEWS.filter((view) =>
       view === 'diagram'
         ? panes.hasDiagram
-        : view === 'nodes' || view === panes.main || shows(view),
+        : view === 'nodes' || view === 'close-up' || view === panes.main || shows(view),
     ),
   );
 

@@ -19,9 +19,10 @@ import { chartState, hasChart, isChartFolded } from '../traffic/chart-state.svel
 import type { ChartSize } from './pane-sizes.ts';
 import { layoutFor, type Pane, PANES, type PhoneTab } from './pane-areas.ts';
 
-export type MainView = LessonPane | 'events';
+export type MainView = LessonPane | 'close-up' | 'events';
 
 export const MAIN_VIEWS: readonly MainView[] = [
+  'close-up',
   'nodes',
   'application',
   'browser',
