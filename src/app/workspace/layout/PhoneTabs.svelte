@@ -8,7 +8,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { guide } from '../guide.ts';
-  import type { PhoneTab } from './pane-areas.ts';
+  import type { PhoneTab } from './phone-layout.ts';
   import { panes } from './panes.svelte.ts';
 
   const TABS: readonly PhoneTab[] = ['panel', 'console', 'inspector'];

@@ -1,18 +1,9 @@
 /** Decides which panes are shown, and in which area of the page's grid. */
-import {
-  type ChartSize,
-  FOLDED_CHART,
-  type PaneSizes,
-  paneSizes,
-  type Shares,
-  type Size,
-} from './pane-sizes.ts';
+import { type ChartSize, type PaneSizes, paneSizes, type Shares, type Size } from './pane-sizes.ts';
+import { phoneAreas, phoneLayout, type PhoneWishes } from './phone-layout.ts';
 
 export const PANES = ['panel', 'editor', 'main', 'console', 'inspector'] as const;
 export type Pane = (typeof PANES)[number];
-
-/** The pane below the main pane on a phone. */
-export type PhoneTab = 'panel' | 'console' | 'inspector';
 
 export interface Wishes {
   readonly hasPanel: boolean;
@@ -25,8 +16,8 @@ export interface Wishes {
   readonly chart?: ChartSize | undefined;
   readonly maximised?: Pane | undefined;
   readonly shares?: Shares;
-  /** Set on a phone. With `isOutputAbove`, the console replaces the main pane above the lesson. */
-  readonly phone?: { readonly tab: PhoneTab; readonly isOutputAbove: boolean } | undefined;
+  /** Set on a phone. */
+  readonly phone?: PhoneWishes | undefined;
 }
 
 /** The pane that each area shows. An area is named after its usual pane, and is closed if empty. */
@@ -42,8 +33,6 @@ export interface Layout {
 /** The widths in pixels that two and three panes need side by side, next to the lesson panel. */
 const TWO_PANES = 700;
 const THREE_PANES = 1280;
-const PHONE_CHART = 96;
-const PHONE_HEIGHT_FOR_CHART = 660;
 
 export function layoutFor(window: Size, wishes: Wishes): Layout {
   const { hasPanel, shares = {}, phone } = wishes;
@@ -60,10 +49,7 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     chart: wishes.chart,
     shares,
   });
-  if (!phone) return { areas, sizes, isChartCramped: false };
-  const isChartCramped = areas.main === 'editor' || window.height < PHONE_HEIGHT_FOR_CHART;
-  const chart = Math.min(sizes.chart, isChartCramped ? FOLDED_CHART : PHONE_CHART);
-  return { areas, sizes: { ...sizes, chart }, isChartCramped };
+  return phone ? phoneLayout(window, areas, sizes) : { areas, sizes, isChartCramped: false };
 }
 
 /** A lesson's task stays beside a maximised pane, and so do the details of a clicked object. */
@@ -78,16 +64,6 @@ function maximisedAreas(wishes: Wishes): Areas | undefined {
     panel: hasPanel && hasTask ? 'panel' : undefined,
     inspector: hasInspector && main === 'main' ? 'inspector' : undefined,
   };
-}
-
-function phoneAreas(
-  { hasPanel, hasEditor, hasInspector }: Wishes,
-  { tab, isOutputAbove }: NonNullable<Wishes['phone']>,
-): Areas {
-  const wanted = tab === 'inspector' && !hasInspector ? 'panel' : tab;
-  const panel = wanted === 'panel' && !hasPanel ? 'console' : wanted;
-  if (hasEditor) return { main: 'editor', panel };
-  return { main: isOutputAbove && panel !== 'console' ? 'console' : 'main', panel };
 }
 
 /** Without room for all, the inspector replaces the sandbox's panel, or a lesson's editor. */

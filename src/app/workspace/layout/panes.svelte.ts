@@ -17,7 +17,8 @@ import { guide } from '../guide.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
 import { chartState, hasChart, isChartFolded } from '../traffic/chart-state.svelte.ts';
 import type { ChartSize } from './pane-sizes.ts';
-import { layoutFor, type Pane, PANES, type PhoneTab } from './pane-areas.ts';
+import { layoutFor, type Pane, PANES } from './pane-areas.ts';
+import type { PhoneTab } from './phone-layout.ts';
 
 export type MainView = LessonPane | 'close-up' | 'events';
 
