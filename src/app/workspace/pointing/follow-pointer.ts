@@ -1,0 +1,35 @@
+/** Turns the pointer and taps on an element into pointing. */
+import type { Referent } from '../../state/referent.ts';
+import { selection } from '../../state/selection.svelte.ts';
+
+/** Returns the function that stops listening. The element is the source of its pointing. */
+export function followPointer(
+  element: Element & GlobalEventHandlers,
+  referentAt: (event: PointerEvent) => Referent | undefined,
+): () => void {
+  const listening = new AbortController();
+  const point = (event: PointerEvent): void => selection.point(referentAt(event), element);
+  const clear = (): void => selection.point(undefined, element);
+  const listen = (
+    type: `pointer${'move' | 'leave' | 'up'}`,
+    isTouch: boolean,
+    handle: typeof point,
+  ): void =>
+    element.addEventListener(
+      type,
+      (event) => (event.pointerType === 'touch') === isTouch && handle(event),
+      { signal: listening.signal },
+    );
+  listen('pointermove', false, point);
+  listen('pointerleave', false, clear);
+  listen('pointerup', true, (event) => {
+    point(event);
+    // A tap's highlight lasts until the next touch.
+    addEventListener('pointerdown', clear, { once: true, capture: true });
+  });
+  return () => {
+    listening.abort();
+    // During a teardown, Svelte shows the state's earlier values.
+    queueMicrotask(clear);
+  };
+}
