@@ -119,43 +119,16 @@ export interface Step extends Permissions {
   readonly questions?: readonly Quiz[];
   readonly hints: readonly Hint[];
   readonly quiz?: Quiz;
-  /** Cues that move the camera when something happens. */
+  /** Cues that show a caption when something happens. */
   readonly camera?: readonly Cue[];
   /** Faults that the step injects automatically. */
   readonly faults?: readonly ScriptedFault[];
-  /** What the picture shows. */
+  /** What the step shows. Defaults to the whole cluster. */
   readonly subject?: StepSubject;
-  readonly diagram?: StepDiagram;
-  /** The main pane that opens when the step begins. Defaults to `nodes`. */
-  readonly pane?: LessonPane;
-  /** The names of system workloads that the views draw like the learner's own. */
-  readonly reveal?: readonly string[];
+  /** The objects that are drawn as outlines while a goal is unmet, as targets, by goal. */
+  readonly outlines?: Readonly<Record<string, readonly string[]>>;
   /** When the page names the cause of a problem, if the step overrides the default. */
   readonly diagnosis?: 'automatic' | 'on-request';
-}
-
-/** The main panes that a step can open. */
-export type LessonPane = 'nodes' | 'application' | 'diagram' | 'browser';
-
-export type DiagramKind =
-  | 'request-path'
-  | 'scheduling'
-  | 'probes'
-  | 'config'
-  | 'volume'
-  | 'api-request'
-  | 'autoscaler'
-  | 'machine'
-  | 'statechart'
-  | 'image-layers';
-
-/** The diagram that the pane `diagram` shows during a step. */
-export interface StepDiagram {
-  readonly show: DiagramKind;
-  /** Its subject, written as a cue's target. Without one, it shows the latest of its kind. */
-  readonly of?: string;
-  /** For a statechart: the id of the one to show first, if not the subject's main one. */
-  readonly chart?: string;
 }
 
 /** The commands that the console accepts until the step is solved, written as in `CommandRule`. */
@@ -182,6 +155,8 @@ export interface Prediction extends OptionOrder {
   readonly afterMs: number;
   /** The possible outcomes. One of them comes true. */
   readonly options: Readonly<Record<string, Expression>>;
+  /** The targets whose shapes in the picture stand for an option, by option. */
+  readonly pick?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The condition of a goal. Exactly one field is set. */
@@ -301,19 +276,11 @@ export interface Quiz extends OptionOrder {
   readonly answer: readonly string[];
 }
 
-/** Moves the camera when something happens. Its text describes this for screen readers. */
+/** Shows a caption when something happens. The subject's `focus` says where to look. */
 export interface Cue {
   readonly id: string;
   /** Triggers the cue when it becomes true, once per step. */
   readonly when: Expression;
-  /** `deploy/web`, `machine/worker-1`, or one of the lesson's names: `{stray}`. */
-  readonly follow?: string;
-  /** Also highlights the Pods that the followed object owns, selects or runs. */
-  readonly depth?: 'pods';
-  /** `near` zooms to the object; `all` shows the whole cluster view. */
-  readonly view: 'near' | 'all';
-  /** Further objects to highlight, written as in `follow`. */
-  readonly highlight: readonly string[];
   /** Simulated seconds per real second while this is the newest cue. */
   readonly speed?: number;
   /** Pauses the simulation when it becomes true. */

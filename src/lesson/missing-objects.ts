@@ -18,7 +18,7 @@ export function missingObjects(
     const { task = [], done = [] } = words.en.steps[each.id] ?? {};
     return [...solutionOf(each), ...codeIn([...task, ...done])];
   };
-  const conditions = JSON.stringify([step.goals, step.predict?.done, step.diagram?.of]);
+  const conditions = JSON.stringify([step.goals, step.predict?.done, step.subject?.diagram?.of]);
   const uses = [conditions, ...codeIn(words.en.steps[step.id]?.task ?? []), ...solutionOf(step)];
   return deleted.filter((object) => {
     const since = lesson.steps.slice(

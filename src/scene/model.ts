@@ -64,7 +64,7 @@ export function emptyModel(): SceneModel {
 /** Applies one update in place. */
 export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   if (update.reset) resetModel(model, update.now);
-  const revealed = update.reset || update.lesson ? update.lesson?.reveal : model.revealed;
+  const revealed = update.reset || update.lesson ? update.lesson?.subject?.reveal : model.revealed;
   const touched =
     revealed?.join() !== model.revealed?.join() ||
     update.reset ||

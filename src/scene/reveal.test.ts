@@ -12,7 +12,11 @@ const lesson: LessonView = { id: 'dns', steps: [], goals: [], hints: [], advice:
 const revealing = (...reveal: string[]): SceneModel =>
   applyUpdate(
     emptyModel(),
-    update(0, { machines: threeMachines(), pods: systemPods(), lesson: { ...lesson, reveal } }),
+    update(0, {
+      machines: threeMachines(),
+      pods: systemPods(),
+      lesson: { ...lesson, subject: { show: 'nodes', reveal } },
+    }),
   );
 
 function namedPods(model: SceneModel): string[] {

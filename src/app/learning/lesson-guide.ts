@@ -19,12 +19,12 @@ export const lessonGuide: Guide = {
   },
   get step() {
     if (world.lesson === undefined) return undefined;
-    const { id, step, pane, diagram } = world.lesson;
+    const { id, step, subject } = world.lesson;
     return {
       key: `${id}/${step ?? ''}`,
       hasBegun: step !== undefined,
-      view: pane,
-      hasDiagram: diagram !== undefined,
+      view: subject?.show === 'picture' || subject?.show === 'none' ? 'nodes' : subject?.show,
+      hasDiagram: subject?.diagram !== undefined,
     };
   },
   get news() {

@@ -158,7 +158,8 @@ export class LessonEvaluator {
   }
 
   private collectDiagram(): void {
-    const { step = '', diagram: kind } = this.view;
+    const { step = '' } = this.view;
+    const kind = this.view.subject?.diagram;
     if (kind === undefined || this.drawn.has(step)) return;
     const { needsSubject, subject } = this.progress.diagram ?? {};
     const exists = subject?.kind !== 'machine' || this.cluster.hardware.has(subject.name);

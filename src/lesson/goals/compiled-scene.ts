@@ -1,5 +1,6 @@
 /** Compiles the expressions of a step's camera cues and scripted faults. */
-import type { Cue, LessonPane, ScriptedFault, Step, StepDiagram } from '../lesson.ts';
+import type { Cue, ScriptedFault, Step, StepSubject } from '../lesson.ts';
+import { wholeCluster } from '../subject/subject-view.ts';
 import type { CompiledExpression, LessonScope } from './scope.ts';
 
 export interface CompiledScene {
@@ -12,19 +13,17 @@ export interface CompiledScene {
     readonly fault: ScriptedFault;
     readonly when: CompiledExpression | undefined;
   }[];
-  readonly diagram: StepDiagram | undefined;
-  readonly pane: LessonPane;
-  readonly reveal: Step['reveal'];
+  readonly subject: StepSubject;
 }
 
 export function compileScene(
   scope: LessonScope,
-  { camera = [], faults = [], diagram, pane = 'nodes', reveal }: Step,
+  { camera = [], faults = [], subject = wholeCluster }: Step,
 ): CompiledScene {
   const compiled = (expression: string | undefined): CompiledExpression | undefined =>
     expression === undefined ? undefined : scope.compile(expression);
   // The highlights depend on Pods, even if no expression mentions them.
-  if (camera.some(({ depth }) => depth === 'pods')) scope.kinds.add('Pod');
+  if (subject.focus?.some(({ depth }) => depth === 'pods')) scope.kinds.add('Pod');
   return {
     cues: camera.map((cue) => ({
       cue,
@@ -32,8 +31,6 @@ export function compileScene(
       pauseOn: compiled(cue.pauseOn),
     })),
     faults: faults.map((fault) => ({ fault, when: compiled(fault.when) })),
-    diagram,
-    pane,
-    reveal,
+    subject,
   };
 }

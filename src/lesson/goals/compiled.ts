@@ -51,6 +51,7 @@ export interface CompiledPrediction {
   readonly done: CompiledExpression;
   readonly afterMs: number;
   readonly displayOrder: readonly string[];
+  readonly pick: Prediction['pick'];
   readonly options: readonly { readonly id: string; readonly expr: CompiledExpression }[];
 }
 
@@ -122,6 +123,7 @@ const compilePrediction = (scope: LessonScope, predict: Prediction): CompiledPre
   done: scope.compile(predict.done),
   afterMs: predict.afterMs,
   displayOrder: predict.displayOrder,
+  pick: predict.pick,
   options: Object.entries(predict.options).map(([id, expression]) => ({
     id,
     expr: scope.compile(expression),

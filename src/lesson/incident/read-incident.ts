@@ -105,7 +105,7 @@ function lessonOf(
     steps: [
       {
         id: incidentStep,
-        pane: 'application',
+        subject: { show: 'application' },
         ...buildStepEditions(id, shop, surroundings, causes.toReversed()),
         hints: causes.flatMap(({ hints }) => hints).map((_, i) => ({ id: hintId(i) })),
       },

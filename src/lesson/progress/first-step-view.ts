@@ -1,6 +1,7 @@
 /** Derives the view of a lesson's first step from the lesson alone, for the time until its cluster is ready. */
 import { parseIncidentId } from '../../lib/incident-name.ts';
 import type { Goal, GoalView, Lesson, LessonView } from '../lesson.ts';
+import { subjectView } from '../subject/subject-view.ts';
 import { QuizProgress } from './quiz-progress.ts';
 
 /** Returns undefined for tasks and incidents, which are timed, and for demos, which a presenter starts. */
@@ -12,6 +13,7 @@ export function firstStepView({ id, kind, steps }: Lesson): LessonView | undefin
     id,
     steps: steps.map((each) => ({ id: each.id })),
     step: step.id,
+    subject: subjectView(step.subject),
     goals: step.goals.map(unmetGoal),
     ...(predict && { prediction: { id: predict.id, options: predict.displayOrder, isOpen: true } }),
     ...(questions && { questions: questions.map((each) => new QuizProgress(each).view) }),

@@ -1,5 +1,6 @@
 /** A learner's progress at one point in history. It contains only ids; the page has the texts. */
-import type { DiagramKind, LessonPane, StepCost, Quiz } from '../lesson.ts';
+import type { StepCost, Quiz } from '../lesson.ts';
+import type { SubjectView } from '../subject/subject.ts';
 import type { RequestProblem } from '../../trace/goal-request.ts';
 import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
 import type { SideEffect } from '../review/review.ts';
@@ -36,12 +37,8 @@ export interface LessonView {
   readonly advice: readonly string[];
   /** The newest camera cue of this step. */
   readonly cue?: CueView;
-  /** The diagram of the current step. */
-  readonly diagram?: DiagramKind;
-  /** The main pane of the current step. */
-  readonly pane?: LessonPane;
-  /** The names of the system workloads that the current step is about. */
-  readonly reveal?: readonly string[];
+  /** What the current step shows. */
+  readonly subject?: SubjectView;
   /** The times of the lesson's scripted faults in all steps. The learner did not cause these. */
   readonly troubleAt?: readonly number[];
   /** The current value of each name used in commands: `{stray}` → `web-7f8c-x2k9p`. */
@@ -111,6 +108,8 @@ export type UnmetReason = { readonly actual: string; readonly want: string } &
 export interface PredictionView {
   readonly id: string;
   readonly options: readonly string[];
+  /** The keys of the picture's shapes that stand for an option: uids, and `machine/NAME`. */
+  readonly picks?: Readonly<Record<string, readonly string[]>>;
   /** Whether the learner can still guess. */
   readonly isOpen: boolean;
   /** The option that the learner chose. */

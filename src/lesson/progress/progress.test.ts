@@ -38,8 +38,7 @@ const lesson: Lesson = {
     },
     {
       id: 'next',
-      pane: 'application',
-      reveal: ['coredns'],
+      subject: { show: 'application', reveal: ['coredns'] },
       goals: [{ id: 'off', cel: '!machines[home.metadata.name].isOn' }],
       hints: [],
     },
@@ -90,10 +89,10 @@ describe("a learner's progress", () => {
     expect(progress.view.steps[0]?.solvedAt).toBeGreaterThan(0);
     // The name stays bound to its Pod, although the Pod no longer matches the expression.
     expect(progress.view.names['web']).toBe(web);
-    expect(progress.view.pane).toBe('nodes');
+    expect(progress.view.subject?.show).toBe('nodes');
     move('next');
-    expect(progress.view.pane).toBe('application');
-    expect(progress.view.reveal).toEqual(['coredns']);
+    expect(progress.view.subject?.show).toBe('application');
+    expect(progress.view.subject?.reveal).toEqual(['coredns']);
     expect(met()).toEqual([]);
     player.fault(`power-off ${progress.view.names['home']}`);
     expect(met()).toEqual(['off']);

@@ -32,6 +32,7 @@ import {
   dependsOn,
 } from '../goals/pseudo-kinds.ts';
 import type { LookUp } from '../goals/scope.ts';
+import { subjectView } from '../subject/subject-view.ts';
 import { StepProgress } from './step-progress.ts';
 import { UsedCommands } from '../goals/used-commands.ts';
 import { Variables } from '../goals/variables.ts';
@@ -193,6 +194,7 @@ export class Progress {
       ? callKind
       : record && (kindChangedBy(record) ?? this.detectMachineChange(record));
     if (record?.type === 'write') this.trackDeletion(record);
+    if (record?.type === 'write' && this.currentStep?.isPicking) this.invalidateView();
     if (record?.type === 'input') this.variables.type(record.what);
     if (kind !== undefined) this.change(entry.at, kind);
     // The objects of an erased machine disappear without writes.
@@ -435,7 +437,6 @@ export class Progress {
     const questions = current?.questions ?? [];
     const { allow, deny } = this.permissions;
     const cue = current?.scene.cue;
-    const diagram = current?.step.scene.diagram?.show;
     const visitors = lockedTargets(this.compiled.lesson, current?.step.id);
     const earlierEdition = current ? current.step.earlierGoals.indexOf(current.step.goals) + 1 : 0;
     const faultTimes = steps.flatMap(({ scene }) => scene.faultTimes);
@@ -455,8 +456,7 @@ export class Progress {
           ...(effort === undefined ? {} : { effort }),
         };
       }),
-      ...(current === undefined ? {} : { step: current.step.id, pane: current.step.scene.pane }),
-      ...(current?.step.scene.reveal && { reveal: current.step.scene.reveal }),
+      ...(current && { step: current.step.id, subject: subjectView(current.step.scene.subject) }),
       ...(current?.isShown === true ? { isShown: true } : {}),
       ...(current?.isGivenUp === true && { isGivenUp: true }),
       ...(restored && { earned }),
@@ -471,7 +471,6 @@ export class Progress {
       hints: current?.step.ladder ?? [],
       advice: current?.shownAutomaticHints ?? [],
       ...(cue === undefined ? {} : { cue }),
-      ...(diagram === undefined ? {} : { diagram }),
       ...(faultTimes.length === 0 ? {} : { troubleAt: faultTimes }),
       names: this.variables.texts,
     };

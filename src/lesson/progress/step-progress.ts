@@ -33,6 +33,8 @@ export class StepProgress {
   readonly automaticHints: AutomaticHints;
   private answer: string | undefined;
   private doneAt: Ms | undefined;
+  /** The options' shapes when guessing ended. */
+  private finalPicks: PredictionView['picks'];
   private outcome: string | undefined;
   /** Whole seconds since the step started: `now` in its expressions. */
   private seconds = 0;
@@ -72,6 +74,11 @@ export class StepProgress {
     return this.doneAt === undefined;
   }
 
+  /** Whether the learner can guess by choosing in the picture. */
+  get isPicking(): boolean {
+    return this.isOpen && this.step.prediction?.pick !== undefined;
+  }
+
   private get isPredicting(): boolean {
     return this.step.prediction !== undefined && this.outcome === undefined;
   }
@@ -99,7 +106,10 @@ export class StepProgress {
       kind === undefined || dependsOn(kinds, kind);
     const { prediction } = this.step;
     if (prediction !== undefined && this.isOpen && concerns(prediction.done)) {
-      if (this.isTrue(prediction.done)) this.doneAt = now;
+      if (this.isTrue(prediction.done)) {
+        this.doneAt = now;
+        this.finalPicks = prediction.pick && this.scene.keysOf(prediction.pick);
+      }
     }
     if (this.solvedAt !== undefined) return;
     this.automaticHints.evaluate(now, kind);
@@ -201,6 +211,7 @@ export class StepProgress {
       id: prediction.id,
       options: prediction.displayOrder,
       isOpen,
+      ...(prediction.pick && { picks: this.finalPicks ?? this.scene.keysOf(prediction.pick) }),
       ...(answer === undefined ? {} : { answer }),
       ...(outcome === undefined ? {} : { outcome }),
     };

@@ -6,7 +6,7 @@ import { parseSubject, type ResolvedDiagram } from '../diagram-subjects.ts';
 import type { CueView, ObjectName, ScriptedFault } from '../lesson.ts';
 import type { CompiledExpression } from '../goals/scope.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
-import { podsOfTarget, resolveCueTarget } from './cue-target.ts';
+import { podsOfTarget, resolveTarget } from './targets.ts';
 
 export class StepScene {
   private readonly scene: CompiledScene;
@@ -67,17 +67,29 @@ export class StepScene {
       });
   }
 
-  /** Returns the object or machine that a target names now. */
-  resolve(target: string): ObjectName | undefined {
-    return resolveCueTarget(target, this.context);
+  /** Returns the objects and machines that a target names now. */
+  resolve(target: string): ObjectName[] {
+    return resolveTarget(target, this.context);
+  }
+
+  /** Replaces each option's targets by the keys of their shapes. A node may be drawn as its machine. */
+  keysOf(pick: Readonly<Record<string, readonly string[]>>): Record<string, string[]> {
+    const keys = (target: string): string[] =>
+      this.resolve(target).flatMap(({ kind, name, uid }) => [
+        ...(uid === undefined ? [] : [uid]),
+        ...(kind === 'machine' || kind === 'Node' ? [`machine/${name}`] : []),
+      ]);
+    return Object.fromEntries(
+      Object.entries(pick).map(([option, targets]) => [option, targets.flatMap(keys)]),
+    );
   }
 
   get diagram(): ResolvedDiagram | undefined {
-    const { show, of = '', chart } = this.scene.diagram ?? {};
+    const { show, of = '', chart } = this.scene.subject.diagram ?? {};
     const needsSubject = of !== '';
     const named = parseSubject(of);
     const isProgram = named?.kind === 'component' || named?.kind === 'controller';
-    const subject = isProgram || !needsSubject ? named : resolveCueTarget(of, this.context);
+    const subject = isProgram || !needsSubject ? named : this.resolve(of)[0];
     return show && { show, needsSubject, named, subject, chart };
   }
 
@@ -90,8 +102,14 @@ export class StepScene {
     }
     const cue = this.scene.cues[newest]?.cue;
     if (cue === undefined) return undefined;
-    const { id, follow, depth, view, highlight, speed } = cue;
-    const target = follow === undefined ? undefined : resolveCueTarget(follow, this.context);
+    const { id, speed } = cue;
+    const {
+      follow,
+      depth,
+      view = 'near',
+      highlight = [],
+    } = this.scene.subject.focus?.find((each) => each.cue === id) ?? {};
+    const target = follow === undefined ? undefined : this.resolve(follow)[0];
     const pods = target !== undefined && depth === 'pods' ? podsOfTarget(target, this.context) : [];
     const pausedAt = this.pausedAt.get(newest);
     return {
@@ -99,10 +117,7 @@ export class StepScene {
       at: this.triggeredAt.get(newest) ?? 0,
       ...(target === undefined ? {} : { follow: target }),
       view,
-      highlight: [
-        ...pods,
-        ...highlight.flatMap((one) => resolveCueTarget(one, this.context) ?? []),
-      ],
+      highlight: [...pods, ...highlight.flatMap((one) => this.resolve(one))],
       ...(speed === undefined ? {} : { speed }),
       ...(pausedAt === undefined ? {} : { pausedAt }),
     };

@@ -1,11 +1,11 @@
 /** Parses `lesson.yaml`: the steps, their goals, and the solutions that test them. */
 import { type ControlGroup, controlGroups } from '../../lib/controls.ts';
-import type { Lesson, LessonKind, Step } from '../lesson.ts';
-import { defaultPane, readPane } from './pane-part.ts';
+import type { Lesson, LessonKind } from '../lesson.ts';
 import type { SourceLocation, Problems } from './problems.ts';
 import { type Proofs, readRejects, readSolutions, readWaivers } from './proofs.ts';
 import { readSetup } from './setup-part.ts';
 import { type SourceLocations, readStep } from './step-part.ts';
+import { withSubjects } from './step-subjects.ts';
 import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import type { ReadBeside } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
@@ -37,7 +37,18 @@ export function readLessonFile(
   const whole = parseYamlFile(file, text, problems);
   const fields = whole.fields(
     ['format', 'id', 'minutes', 'world', 'setup'],
-    ['kind', ...syllabusKeys, 'names', 'pane', 'controls', 'chart', 'narration', ...tasks, 'waive'],
+    [
+      'kind',
+      ...syllabusKeys,
+      'names',
+      'subject',
+      'pane',
+      'controls',
+      'chart',
+      'narration',
+      ...tasks,
+      'waive',
+    ],
   );
   places.set('id', fields.id.place);
   if (fields.format.count() !== 1) fields.format.report('format must be 1');
@@ -83,23 +94,15 @@ export function readLessonFile(
     places.set(key, part.place);
     for (const [name, { place }] of part.entries()) places.set(`${key}/${name}`, place);
   }
+  if (fields.subject) places.set('/subject', fields.subject.place);
+  const [solution] = Object.values(proofs.solutions);
+  const stepParts = steps.map(({ viewParts }) => viewParts);
   return {
-    lesson: { ...lesson, steps: withPanes(lesson.steps, fields.pane, proofs) },
+    lesson: { ...lesson, steps: withSubjects(lesson, fields, stepParts, solution) },
     proofs,
     places,
     goalParts: new Map(steps.map(({ step, goalParts }) => [step.id, goalParts])),
   };
-}
-
-/** Gives each step its own pane, or else the lesson's, or else the default. */
-function withPanes(steps: readonly Step[], part: YamlPart | undefined, proofs: Proofs): Step[] {
-  const inheriting = steps.filter(({ pane }) => pane === undefined);
-  const inherited = part && readPane(part, inheriting);
-  const [solution] = Object.values(proofs.solutions);
-  return steps.map((step) => ({
-    ...step,
-    pane: step.pane ?? inherited ?? defaultPane(step, solution?.[step.id] ?? []),
-  }));
 }
 
 const kinds: readonly string[] = ['lesson', 'challenge', 'demo', 'sandbox'] satisfies LessonKind[];

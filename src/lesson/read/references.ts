@@ -76,13 +76,13 @@ function checkNeeds(step: Step, places: LessonFile['places'], problems: Problems
 
 /** Checks a step's references to objects. */
 function checkStep(
-  { id: step, camera = [], faults = [] }: Step,
+  { id: step, subject, faults = [] }: Step,
   names: Readonly<Record<string, string>>,
   places: LessonFile['places'],
   problems: Problems,
 ): void {
-  for (const { id, follow = '', highlight } of camera) {
-    const place = places.get(`${step}/cue/${id}`) as SourceLocation;
+  for (const { cue, follow = '', highlight } of subject?.focus ?? []) {
+    const place = places.get(`${step}/cue/${cue}`) as SourceLocation;
     for (const target of [follow, ...highlight]) checkNames(target, place, names, problems);
   }
   for (const [i, fault] of faults.entries()) {
@@ -94,6 +94,13 @@ function checkStep(
     );
   }
 }
+
+/** Returns where a step's subject is declared, or else the step's location. */
+export const subjectPlace = (places: LessonFile['places'], step: string): SourceLocation =>
+  (places.get(`${step}/subject`) ??
+    places.get('/subject') ??
+    places.get(step) ??
+    places.get('id')) as SourceLocation;
 
 /** Reports each name in braces that the lesson does not define. */
 export function checkNames(

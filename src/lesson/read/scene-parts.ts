@@ -2,7 +2,7 @@
 import { reconcilers } from '../../k8s/controllers/list.ts';
 import { chartsByComponent, chartsOfSubject, controllerByKind } from '../chart-subjects.ts';
 import { diagramSubjects, parseSubject } from '../diagram-subjects.ts';
-import type { Cue, DiagramKind, ScriptedFault, StepDiagram } from '../lesson.ts';
+import type { Cue, CueFocus, DiagramKind, ScriptedFault, StepDiagram } from '../lesson.ts';
 import { readFault } from './proofs.ts';
 import type { YamlPart } from './yaml-part.ts';
 import { readVisitorsAction } from './visitors-part.ts';
@@ -13,24 +13,36 @@ export function readCue(part: YamlPart): Cue {
     ['cue', 'when'],
     ['follow', 'depth', 'view', 'highlight', 'speed', 'pauseOn'],
   );
-  const { follow, depth, view, highlight, speed, pauseOn } = fields;
-  if (depth?.text() !== 'pods') depth?.report(`depth must be pods, not "${depth.text()}"`);
-  if (follow === undefined) depth?.report('depth can only be used with follow');
-  const viewName = view?.text() ?? 'near';
-  if (viewName !== 'near' && viewName !== 'all')
-    view?.report(`view must be near or all, not "${viewName}"`);
+  const { speed, pauseOn } = fields;
   const factor = speed?.count() ?? 1;
   if (factor < 1 || factor > 60) speed?.report('speed must be between 1 and 60');
   return {
     id: fields.cue.id(),
     when: fields.when.text(),
-    ...(follow === undefined ? {} : { follow: readTarget(follow) }),
-    ...(depth === undefined ? {} : { depth: 'pods' }),
-    view: viewName === 'all' ? 'all' : 'near',
-    highlight: highlight?.items().map(readTarget) ?? [],
     ...(speed === undefined ? {} : { speed: factor }),
     ...(pauseOn === undefined ? {} : { pauseOn: pauseOn.text() }),
   };
+}
+
+/** Returns what a cue says about where to look, if anything. */
+export function readCueFocus(part: YamlPart): CueFocus[] {
+  if (part.isText() || part.isList()) return [];
+  const { cue, follow, depth, view, highlight } = Object.fromEntries(part.entries());
+  if (depth?.text() !== 'pods') depth?.report(`depth must be pods, not "${depth.text()}"`);
+  if (follow === undefined) depth?.report('depth can only be used with follow');
+  if (cue === undefined || (follow ?? view ?? highlight) === undefined) return [];
+  const viewName = view?.text() ?? 'near';
+  if (viewName !== 'near' && viewName !== 'all')
+    view?.report(`view must be near or all, not "${viewName}"`);
+  return [
+    {
+      cue: cue.text(),
+      ...(follow === undefined ? {} : { follow: readTarget(follow) }),
+      ...(depth === undefined ? {} : { depth: 'pods' }),
+      view: viewName === 'all' ? 'all' : 'near',
+      highlight: highlight?.items().map(readTarget) ?? [],
+    },
+  ];
 }
 
 /** `{show: probes, of: deploy/web}` */

@@ -2,12 +2,12 @@
 import type { Hint, Prediction, Step } from '../lesson.ts';
 import { earlierGoalKey, earlierGoalParts } from './earlier-goals.ts';
 import { readGoal } from './goal-part.ts';
-import { readPane } from './pane-part.ts';
 import type { SourceLocation } from './problems.ts';
 import { readOrdered, readQuiz } from './quiz-part.ts';
-import { readCue, readDiagram, readScriptedFault } from './scene-parts.ts';
+import { readCue, readScriptedFault } from './scene-parts.ts';
 import { readSetup } from './setup-part.ts';
-import { readSubject } from './subject-part.ts';
+import type { ViewParts } from './step-subjects.ts';
+import { readOutline, readTargets } from './subject-part.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
 
@@ -23,7 +23,13 @@ export function readStep(
   part: YamlPart,
   places: SourceLocations,
   readBeside: ReadBeside,
-): { step: Step; waitMs: number; outcome: string | undefined; goalParts: YamlPart[][] } {
+): {
+  step: Step;
+  waitMs: number;
+  outcome: string | undefined;
+  goalParts: YamlPart[][];
+  viewParts: ViewParts;
+} {
   const fields = part.fields(
     ['id'],
     [
@@ -55,8 +61,14 @@ export function readStep(
     return thing;
   };
   const { predict, outcome } = (fields.predict && readPrediction(fields.predict, id, places)) ?? {};
-  const goalParts = fields.goals?.items() ?? [];
+  const writtenGoals = fields.goals?.items() ?? [];
+  // An outline decides no mark, so it is no part of a goal's edition.
+  const goalParts = writtenGoals.map((each) => each.without(['outline']));
   const goals = goalParts.map((each) => read(each, 'goal', readGoal));
+  const outlines = writtenGoals.flatMap((each, i) => {
+    const outline = each.get('outline');
+    return outline ? [[goals[i]?.id ?? '', readOutline(outline)] as const] : [];
+  });
   const earlierParts = earlierGoalParts(fields.earlierGoals, goalParts);
   const earlierGoals = earlierParts.map((parts, i) =>
     parts.map((each) => {
@@ -79,6 +91,7 @@ export function readStep(
   });
   const camera = fields.camera?.items().map((each) => read(each, 'cue', readCue));
   if (fields.diagram) places.set(`${id}/diagram`, fields.diagram.place);
+  if (fields.subject) places.set(`${id}/subject`, fields.subject.place);
   const step = {
     id,
     ...(fields.edition && { edition: fields.edition.count() }),
@@ -91,19 +104,17 @@ export function readStep(
     hints: fields.hints?.items().map((each) => read(each, 'hint', readHint)) ?? [],
     ...(quiz === undefined ? {} : { quiz }),
     ...(camera === undefined ? {} : { camera }),
-    ...(fields.subject && { subject: readSubject(fields.subject) }),
-    ...(fields.diagram && { diagram: readDiagram(fields.diagram) }),
+    ...(outlines.length > 0 && { outlines: Object.fromEntries(outlines) }),
     ...(fields.diagnosis && {
       diagnosis: fields.diagnosis.oneOf(['automatic', 'on-request'] as const),
     }),
-    ...(fields.reveal && { reveal: fields.reveal.items().map((each) => each.id()) }),
     ...(faults === undefined ? {} : { faults }),
     ...(fields.allow && { allow: fields.allow.items().map((each) => each.text()) }),
     ...(fields.deny && { deny: fields.deny.items().map((each) => each.text()) }),
   };
-  const pane = fields.pane && readPane(fields.pane, [step]);
   return {
-    step: { ...step, ...(pane && { pane }) },
+    step,
+    viewParts: fields,
     waitMs: fields.wait?.duration() ?? defaultWaitMs,
     outcome,
     goalParts: [...earlierParts, goalParts],
@@ -116,9 +127,9 @@ function readPrediction(
   step: string,
   places: SourceLocations,
 ): { predict: Prediction; outcome: string | undefined } {
-  const { id, done, after, options, answer, ordered } = part.fields(
+  const { id, done, after, options, answer, ordered, pick } = part.fields(
     ['id', 'done', 'options'],
-    ['after', 'answer', 'ordered'],
+    ['after', 'answer', 'ordered', 'pick'],
   );
   places.set(`${step}/predict`, id.place);
   places.set(`${step}/done`, done.place);
@@ -128,12 +139,20 @@ function readPrediction(
   });
   if (given.length < 2) options.report('a prediction needs at least two options');
   const ids = given.map(([option]) => option);
+  if (pick) places.set(`${step}/pick`, pick.place);
+  const picked = pick
+    ?.entries()
+    .map(
+      ([option, targets]) =>
+        [targets.withData(option).oneOf(ids, 'option'), readTargets(targets)] as const,
+    );
   const predict = {
     id: id.id(),
     done: done.text(),
     afterMs: after?.duration() ?? 0,
     options: Object.fromEntries(given),
     displayOrder: ids,
+    ...(picked && { pick: Object.fromEntries(picked) }),
     ...readOrdered(ordered),
   };
   return { predict, outcome: answer?.oneOf(ids) };

@@ -1,23 +1,100 @@
-/** Parses a step's `subject`. */
+/** Parses the key `subject`, and the targets in it. */
+import { diagramSubjects } from '../diagram-subjects.ts';
 import { formKeys } from '../subject/form-keys.ts';
-import type { FormName, StepSubject } from '../subject/subject.ts';
+import type { FormName, PictureSubject, StepSubject, SubjectExtras } from '../subject/subject.ts';
+import { lessonNameOf, parseTarget } from '../subject/target.ts';
+import { readDiagram } from './scene-parts.ts';
 import type { YamlPart } from './yaml-part.ts';
 
-/** `{show: pod, of: pod/web, fields: [image, pause], numbers: [killed, restarted]}` */
+const views = ['nodes', 'application', 'browser', 'none'] as const;
+const pictureKeys = ['fields', 'laterFields', 'path', 'numbers', 'beside', 'selector'] as const;
+const subjectKeys = ['show', 'of', ...pictureKeys, 'chart', 'diagram', 'reveal'] as const;
+type SubjectKey = (typeof subjectKeys)[number];
+type SubjectParts = Partial<Record<SubjectKey, YamlPart>>;
+
+/** `none`, `{show: probes, of: deploy/web}` or `{show: pod, of: pod/web, fields: [image, pause]}` */
 export function readSubject(part: YamlPart): StepSubject {
-  const { of, show, fields, path, numbers, beside, selector } = part.fields(
-    ['of'],
-    ['show', 'fields', 'path', 'numbers', 'beside', 'selector'],
-  );
-  const form = show?.oneOf(Object.keys(formKeys) as FormName[]) ?? 'objects';
+  if (part.isText()) return { show: part.oneOf(views) };
+  const parts = part.fields([], subjectKeys);
+  const show =
+    parts.show?.oneOf([...Object.keys(formKeys), ...views, ...Object.keys(diagramSubjects)]) ??
+    'objects';
+  const refuse = (...keys: SubjectKey[]): void => {
+    for (const key of keys) parts[key]?.report(`"${key}" has no effect with "show: ${show}"`);
+  };
+  const extras = readExtras(parts);
+  if (Object.hasOwn(formKeys, show)) {
+    refuse('chart');
+    if (parts.of === undefined) part.report('subject needs "of", such as deploy/web or pods');
+    return { ...readPicture(show as FormName, parts), ...extras };
+  }
+  if (Object.hasOwn(diagramSubjects, show)) {
+    refuse(...pictureKeys, 'diagram');
+    const diagram = readDiagram(part.without([...pictureKeys, 'diagram', 'reveal']));
+    return { show: 'diagram', ...extras, diagram };
+  }
+  const view = views.find((each) => each === show);
+  if (view !== undefined) refuse('of', 'chart', ...pictureKeys);
+  return { show: view ?? 'nodes', ...extras };
+}
+
+export const readExtras = ({ diagram, reveal }: SubjectParts): SubjectExtras => ({
+  ...(diagram && { diagram: readDiagram(diagram) }),
+  ...(reveal && { reveal: reveal.items().map((each) => each.id()) }),
+});
+
+function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
+  const { of, fields, laterFields, path, numbers, beside, selector } = parts;
   const keys = formKeys[form];
+  const readField = (part: YamlPart): string =>
+    form === 'objects' && isManifestPath(part.text())
+      ? part.text()
+      : part.oneOf(keys.fields, 'field');
+  const first = fields?.items().map(readField);
+  const later = laterFields?.items().map(readField);
+  for (const field of later ?? [])
+    if (first?.includes(field)) laterFields?.report(`"${field}" is already in "fields"`);
+  const moments = numbers?.items().map((each) => each.oneOf(keys.moments, 'moment'));
+  if (moments && new Set(moments).size < moments.length)
+    numbers?.report('a moment can have only one number');
+  if (keys.paths.length === 0) path?.report(`"path" has no effect with "show: ${form}"`);
+  if (form !== 'labels') selector?.report('"selector" needs "show: labels"');
   return {
-    show: form,
-    of: (of.isList() ? of.items() : [of]).map((each) => each.text()),
-    fields: fields?.items().map((each) => each.oneOf(keys.fields)) ?? keys.defaultFields,
-    ...(path && { path: path.oneOf(keys.paths) }),
-    ...(numbers && { numbers: numbers.items().map((each) => each.oneOf(keys.moments)) }),
+    show: 'picture',
+    form,
+    of: of ? readTargets(of) : [],
+    fields: first ?? keys.defaultFields.filter((field) => !later?.includes(field)),
+    ...(later && { laterFields: later }),
+    ...(path && keys.paths.length > 0 && { path: path.oneOf(keys.paths) }),
+    ...(moments && { numbers: moments }),
     ...(beside && { beside: beside.oneOf(['browser'] as const) }),
     ...(selector && { selector: selector.text() }),
   };
+}
+
+/** `spec.replicas`; a field at the top of a manifest is written `.data`. */
+const isManifestPath = (text: string): boolean => /^\S*\.\S+$/.test(text);
+
+/** Parses one target, or a list of them. */
+export const readTargets = (part: YamlPart): string[] =>
+  (part.isList() ? part.items() : [part]).map((each) => {
+    if (!each.isText()) {
+      each.report("a target is a string; put a name in quotes: '{name}'");
+      return '';
+    }
+    const text = each.text();
+    const problem = text !== '' && lessonNameOf(text) === undefined && parseTarget(text);
+    if (typeof problem === 'string') each.report(`"${text}" is not a valid target: ${problem}`);
+    return text;
+  });
+
+/** Parses a goal's `outline`. */
+export function readOutline(part: YamlPart): string[] {
+  if (part.data() === 'none') return [];
+  const targets = readTargets(part);
+  if (targets.some((each) => /^(\{|machine\/)/.test(each)))
+    part.report(
+      'an outline is an object that does not exist yet: write pod/cache, or a kind alone',
+    );
+  return targets;
 }

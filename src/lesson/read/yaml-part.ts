@@ -109,11 +109,11 @@ export class YamlPart {
   }
 
   /** Returns the text, and reports it if it is not one of the known values. */
-  oneOf<Known extends string>(known: readonly Known[]): Known {
+  oneOf<Known extends string>(known: readonly Known[], noun: string = this.name): Known {
     const text = this.text() as Known;
     if (text !== '' && !known.includes(text)) {
       const hint = suggestName(text, known) || `; available: ${known.join(', ')}`;
-      this.report(`unknown ${this.name} "${text}"${hint}`);
+      this.report(`unknown ${noun} "${text}"${hint}`);
     }
     return text;
   }
@@ -174,6 +174,11 @@ export class YamlPart {
     }
     this.report(`${this.name} must be a mapping (name: value)`);
     return [];
+  }
+
+  /** Returns the value of one key, if this is a map that has it. */
+  get(key: string): YamlPart | undefined {
+    return isMap(this.node) ? this.entries().find(([name]) => name === key)?.[1] : undefined;
   }
 
   /** Returns the fields of a map with fixed keys. Reports unknown and missing ones. */

@@ -1,4 +1,4 @@
-/** What a step's picture shows. */
+/** What a step shows. */
 
 /** The ways in which a subject can be drawn. */
 export type FormName =
@@ -20,11 +20,74 @@ export interface FormKeys {
   readonly moments: readonly string[];
 }
 
-export interface StepSubject {
-  readonly show: FormName;
-  /** `deploy/web`, `machine/worker-1`, `{name}`, or a kind such as `pods` for all of them in `default`. */
+/** The main pane's views, apart from a picture. */
+export type LessonPane = 'nodes' | 'application' | 'diagram' | 'browser';
+
+export type DiagramKind =
+  | 'request-path'
+  | 'scheduling'
+  | 'probes'
+  | 'config'
+  | 'volume'
+  | 'api-request'
+  | 'autoscaler'
+  | 'machine'
+  | 'statechart'
+  | 'image-layers';
+
+/** The diagram that the pane `diagram` shows during a step. */
+export interface StepDiagram {
+  readonly show: DiagramKind;
+  /** Its subject, written as a cue's target. Without one, it shows the latest of its kind. */
+  readonly of?: string;
+  /** For a statechart: the id of the one to show first, if not the subject's main one. */
+  readonly chart?: string;
+}
+
+/** Where the views look while a cue is the newest one. */
+export interface CueFocus {
+  readonly cue: string;
+  /** A target. */
+  readonly follow?: string;
+  /** Also highlights the Pods that the followed object owns, selects or runs. */
+  readonly depth?: 'pods';
+  /** `near` zooms to the object; `all` shows the whole cluster view. */
+  readonly view: 'near' | 'all';
+  /** Further targets to highlight. */
+  readonly highlight: readonly string[];
+}
+
+/** These also apply when the learner opens another view than the subject's. */
+export interface SubjectExtras {
+  readonly diagram?: StepDiagram;
+  /** The names of system workloads that the views draw like the learner's own. */
+  readonly reveal?: readonly string[];
+  readonly focus?: readonly CueFocus[];
+}
+
+export type StepSubject = ViewSubject | PictureSubject;
+
+export interface ViewSubject extends SubjectExtras {
+  /** `none` gives the main pane's room to the editor or the console. */
+  readonly show: LessonPane | 'none';
+}
+
+/** What the page needs to know of a subject. It asks the director for the picture. */
+export interface SubjectView extends Partial<
+  Pick<PictureSubject, 'form' | 'beside' | 'numbers' | 'reveal'>
+> {
+  readonly show: StepSubject['show'];
+  readonly diagram?: DiagramKind;
+}
+
+export interface PictureSubject extends SubjectExtras {
+  readonly show: 'picture';
+  readonly form: FormName;
+  /** Targets: see `target.ts`. */
   readonly of: readonly string[];
   readonly fields: readonly string[];
+  /** Added once guessing has ended; without a prediction, once the step is solved. */
+  readonly laterFields?: readonly string[];
   readonly path?: string;
   /** The moments that the explanation's list describes, in its order. */
   readonly numbers?: readonly string[];

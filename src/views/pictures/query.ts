@@ -66,12 +66,12 @@ async function pictureOfStep(
   const { observer, lesson } = world;
   const step = lesson?.currentStep;
   const subject = lesson?.lesson.steps.find(({ id }) => id === step?.step.id)?.subject;
-  if (step === undefined || subject === undefined) return undefined;
-  const { show, of, fields, path, numbers, selector } = subject;
+  if (step === undefined || subject?.show !== 'picture') return undefined;
+  const { form: show, of, fields, path, numbers, selector } = subject;
   const changes = observer.changeLog.since(
     numbers ? step.begunAt : lastActionAt(world, step.begunAt),
   );
-  const named = of.flatMap((target) => step.scene.resolve(target) ?? []);
+  const named = of.flatMap((target) => step.scene.resolve(target));
   const patterns = of
     .map((target) => target.split('/'))
     .map(([kind = '', name]) => ({ kind: resolveKindName(kind), name }));

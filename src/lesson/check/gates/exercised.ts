@@ -1,5 +1,6 @@
 /** Gate G9: each goal is missed by some attempt, and each automatic hint appears in one. */
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
+import { subjectPlace } from '../../read/references.ts';
 import type { Findings } from '../findings.ts';
 import type { Mutant } from '../mutants.ts';
 import { checkpointName } from '../play-solution.ts';
@@ -67,9 +68,10 @@ export function checkCues(
     if (!key.includes('/cue/') || results.some(({ cued }) => cued.includes(key))) continue;
     findings.report('G9', place, 'this cue is never triggered before its step is solved');
   }
-  for (const { id, diagram } of lesson.steps) {
+  for (const { id, subject } of lesson.steps) {
+    const diagram = subject?.diagram;
     if (diagram === undefined || results.some(({ drawn }) => drawn.includes(id))) continue;
-    const place = places.get(`${id}/diagram`) as SourceLocation;
+    const place = places.get(`${id}/diagram`) ?? subjectPlace(places, id);
     const cause = `"${diagram.of}" never exists in this step as a subject of the diagram ${diagram.show}`;
     findings.report('G9', place, cause, `diagram ${id}`);
   }

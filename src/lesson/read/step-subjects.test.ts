@@ -19,7 +19,7 @@ setup: {until: 'true'}
 solutions: {first: {look: [${solution}]}}`;
   const problems = new Problems();
   const { lesson } = readLessonFile('lesson.yaml', text, () => '', problems);
-  return { pane: lesson.steps[0]?.pane, problems: problems.found };
+  return { pane: lesson.steps[0]?.subject?.show, problems: problems.found };
 }
 
 const diagram = 'diagram: {show: probes}';

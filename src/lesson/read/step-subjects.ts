@@ -1,0 +1,75 @@
+/** Decides each step's subject. The keys `pane`, `diagram` and `reveal`, and a cue's camera, are other ways to write one. */
+import type { LearnerAction } from '../course.ts';
+import type { Lesson, Step, StepSubject, SubjectExtras } from '../lesson.ts';
+import { isPicture } from '../subject/subject-view.ts';
+import { readCueFocus } from './scene-parts.ts';
+import { readExtras, readSubject } from './subject-part.ts';
+import type { YamlPart } from './yaml-part.ts';
+
+/** The keys of a step, or of the whole lesson, that say what is shown. */
+export type ViewParts = Partial<
+  Record<'subject' | 'pane' | 'diagram' | 'reveal' | 'camera', YamlPart>
+>;
+
+/**
+ * Gives each step its own subject, or else the lesson's, or else a default.
+ * @param solution the actions of the first solution, by step.
+ */
+export function withSubjects(
+  lesson: Lesson,
+  lessonParts: ViewParts,
+  stepParts: readonly ViewParts[],
+  solution: Readonly<Record<string, readonly LearnerAction[]>> = {},
+): Step[] {
+  const inherited = readDeclared(lessonParts);
+  return lesson.steps.map((step, i) => {
+    const parts = stepParts[i] ?? {};
+    const own = readDeclared(parts);
+    const extras = readStepExtras(parts, own);
+    const subject = {
+      ...(own ?? inherited ?? defaultSubject(extras, solution[step.id])),
+      ...extras,
+    };
+    if (subject.show === 'diagram' && subject.diagram === undefined) {
+      (parts.pane ?? lessonParts.pane)?.report(
+        `step "${step.id}" has no diagram to show: give it "diagram", or another "pane"`,
+      );
+    }
+    if (isPicture(subject) || subject.show === 'none') refuseCameraMoves(parts.camera);
+    return { ...step, subject };
+  });
+}
+
+function readDeclared({ subject, pane }: ViewParts): StepSubject | undefined {
+  if (subject === undefined)
+    return pane && { show: pane.oneOf(['nodes', 'application', 'diagram', 'browser'] as const) };
+  pane?.report('"pane" and "subject" both say what is shown: remove "pane"');
+  return readSubject(subject);
+}
+
+function readStepExtras(parts: ViewParts, own: StepSubject | undefined): SubjectExtras {
+  for (const key of ['diagram', 'reveal'] as const)
+    if (own?.[key]) parts[key]?.report(`the step's "subject" already sets "${key}"`);
+  const focus = parts.camera?.isList() ? parts.camera.items().flatMap(readCueFocus) : [];
+  return { ...readExtras(parts), ...(focus.length > 0 && { focus }) };
+}
+
+function refuseCameraMoves(camera: YamlPart | undefined): void {
+  for (const [key, part] of camera?.items().flatMap((cue) => cue.entries()) ?? []) {
+    if (key === 'follow' || key === 'view')
+      part.report(
+        `"${key}" moves the camera over the whole cluster, which this step's subject replaces: remove it`,
+      );
+  }
+}
+
+function defaultSubject(
+  { diagram }: SubjectExtras,
+  solution: readonly LearnerAction[] = [],
+): StepSubject {
+  if (diagram !== undefined) return { show: 'diagram' };
+  const work = solution.filter((action) => !('waitMs' in action || 'tell' in action));
+  return {
+    show: work.length > 0 && work.every((action) => 'visit' in action) ? 'browser' : 'nodes',
+  };
+}

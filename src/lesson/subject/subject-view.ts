@@ -1,0 +1,20 @@
+import type { PictureSubject, StepSubject, SubjectView } from './subject.ts';
+
+/** The subject of a step that has none, such as an exam's task. */
+export const wholeCluster: StepSubject = { show: 'nodes' };
+
+export const isPicture = (subject: StepSubject | undefined): subject is PictureSubject =>
+  subject?.show === 'picture';
+
+export function subjectView(subject: StepSubject = wholeCluster): SubjectView {
+  const { show, diagram, reveal } = subject;
+  const { form, beside, numbers } = isPicture(subject) ? subject : {};
+  return {
+    show,
+    ...(form && { form }),
+    ...(beside && { beside }),
+    ...(numbers && { numbers }),
+    ...(diagram && { diagram: diagram.show }),
+    ...(reveal && { reveal }),
+  };
+}
