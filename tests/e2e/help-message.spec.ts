@@ -137,7 +137,7 @@ test('a newcomer’s first lesson has few controls, and a menu has the others', 
   await button(page, 'Show all').click();
   await reloadHeld(page);
   await atStep(page, 0);
-  await expect(button(page, 'Hand in')).toBeVisible();
+  await expect(button(page, 'Share')).toBeVisible();
   await expect(button(page, 'More controls')).toBeHidden();
 });
 

@@ -53,7 +53,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await page.keyboard.press('F9');
   await atStep(page, 1);
   const command = inPanel(page, '.task .command');
-  await expect(command).toContainText('Guess first');
+  await expect(command).toBeDisabled();
   const [wrong, right] = ['On your laptop', 'On one node'];
   await press(page, `.option:has-text("${wrong}")`);
   await expect(command).toContainText('Run');
@@ -77,7 +77,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('web');
   // A trial click fails if something covers the element.
   await inPanel(page, '.task p').first().click({ trial: true });
-  await inPanel(page, '.goals').click({ trial: true });
+  await inPanel(page, '.pinned').click({ trial: true });
   expect(errors).toEqual([]);
 });
 
@@ -130,16 +130,17 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   expect(errors).toEqual([]);
 });
 
-test('on a phone, a guess below the text has a cue, and "Guess first" leads to it', async ({
+test('on a phone, a step opens with its question, and the guess leads to the command', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 750 });
-  await openLesson(page, 'a-pod-drifts-away');
-  await expect(page.getByRole('button', { name: 'Make a guess below' })).toBeInViewport();
-  const option = inPanel(page, '.option').first();
-  await expect(option).not.toBeInViewport();
-  await page.getByRole('button', { name: 'Guess first' }).click();
-  await expect(option).toBeInViewport({ ratio: 1 });
+  await openLesson(page, 'affinity-and-taints');
+  const command = inPanel(page, '.task .command').first();
+  await expect(inPanel(page, '.prediction')).toBeInViewport({ ratio: 0.99 });
+  await expect(command).toBeDisabled();
+  await guess(page);
+  await expect(command).toBeEnabled();
+  await expect(command).toBeInViewport({ ratio: 0.99 });
 });
 
 /** Opens the first lesson, and returns the command button of its hints: `kubectl get nodes`. */
@@ -180,19 +181,45 @@ test('a clicked command waits for the prompt, and says why', async ({ page }) =>
   expect(errors).toEqual([]);
 });
 
-test('on a phone, a command that only prints brings up the console', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const button = await openWithButton(page);
-  await untilFinished(page, () => button.click());
-  await expect(page.getByRole('log')).toContainText('worker-2');
-  await expect(page.getByRole('log')).toBeInViewport();
-  await finishStep(page);
-  await atStep(page, 1);
-  await guess(page);
-  // The result of this command is shown in the cluster view, and the console's tab gets a dot.
-  await press(page, '.task .command');
-  await advanceUntil(page, page.locator('nav .news:enabled'));
-  await expect(page.getByRole('log')).toBeHidden();
+test.describe('on a phone', () => {
+  const viewport = { width: 390, height: 750 };
+  test.use({ viewport, hasTouch: true });
+
+  test('task, goal, input and output share the screen, also with the keyboard', async ({
+    page,
+  }) => {
+    const errors = collectErrors(page);
+    const input = page.getByLabel('Command', { exact: true });
+    const log = page.getByRole('log');
+    const picture = page.locator('#pane-main');
+    const work = [inPanel(page, '.task p').first(), inPanel(page, '.goals'), input];
+    const expectInView = (...parts) =>
+      Promise.all(parts.map((part) => expect(part).toBeInViewport({ ratio: 0.9 })));
+    await openLesson(page, 'what-is-kubernetes');
+    await atStep(page, 0);
+    await expectInView(picture, ...work);
+
+    await input.tap();
+    await page.setViewportSize({ ...viewport, height: 420 });
+    await expect(picture).toBeHidden();
+    await input.fill('printf %s_ no newline');
+    await untilFinished(page, () => input.press('Enter'));
+    await expectInView(...work, log.getByText('no_newline_'));
+    await input.fill('kubectl get nodes');
+    await input.press('Enter');
+    await advanceUntil(page, inPanel(page, '.outcome'));
+    await expect(input).not.toBeFocused();
+    await page.setViewportSize(viewport);
+    await expectInView(picture, inPanel(page, '.outcome h3'), log.getByText('worker-2'));
+
+    await page.locator('.console-pane .maximise').tap();
+    await expectInView(log.getByText('no_newline_'));
+    await page.locator('nav .solved').tap();
+    await finishStep(page);
+    await atStep(page, 1);
+    await expect(log).toBeHidden();
+    expect(errors).toEqual([]);
+  });
 });
 
 test("a lesson does not change the user's own cluster, and the user can return to it @stored", async ({

@@ -56,6 +56,12 @@ export async function chooseHelp(page: Page, name = ''): Promise<void> {
   await page.locator('.floating').getByRole('button', { name }).first().click();
 }
 
+/** Chooses an item of the lesson's menu. */
+export async function chooseInMenu(page: Page, name: string): Promise<void> {
+  await inPanel(page, '.lesson-menu').click();
+  await page.locator('.floating').getByRole('button', { name }).click();
+}
+
 /** Asks for all hints. */
 export async function askForHints(page: Page): Promise<void> {
   await expect(inPanel(page, '.stuck')).toBeVisible();

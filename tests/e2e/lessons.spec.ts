@@ -4,6 +4,7 @@ import { expect, test } from '@playwright/test';
 import {
   answerQuestions,
   atStep,
+  chooseInMenu,
   editorShows,
   finishStep,
   guess,
@@ -45,7 +46,11 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   await readToEnd(page);
   // The second click lands on "Next lesson", and must do nothing.
   await finish.dblclick({ delay: 100 });
-  await page.getByRole('button', { name: 'View certificate' }).click();
+  await expect(inPanel(page, '.scroller')).toContainText('What you learned');
+  await chooseInMenu(page, 'View certificate');
+  await expect(page.locator('.reader')).not.toContainText(
+    /certificate|Hand in|Daily review|Safari/,
+  );
   await expect(page).toHaveURL(/#lesson=what-is-kubernetes$/);
 
   await page.getByLabel('Your name').fill('Mei <b>');
@@ -64,7 +69,9 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   await page.getByRole('button', { name: 'Restart the lesson' }).click();
   await atStep(page, 0);
   await expect(page.getByText('Lesson finished')).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'View certificate' })).toHaveCount(0);
+  await inPanel(page, '.lesson-menu').click();
+  await expect(page.locator('.floating .item')).toHaveText(['Hand in']);
+  await page.keyboard.press('Escape');
 
   await importFile(page, JSON.stringify(saved));
   await page.getByRole('button', { name: 'Mei <b>' }).click();
@@ -141,8 +148,10 @@ test('a step blocks the commands it denies, and a lesson links to its prerequisi
   page,
 }) => {
   await openLesson(page, 'one-too-many');
-  await expect(page.getByText('Recommended first').getByRole('link')).toBeVisible();
   await atStep(page, 0);
+  await inPanel(page, '.lesson-menu').click();
+  await expect(page.getByRole('button', { name: 'Recommended first' })).toBeVisible();
+  await page.keyboard.press('Escape');
   await guess(page);
   await untilFinished(page, () => press(page, '.task .command'));
   await finishStep(page);

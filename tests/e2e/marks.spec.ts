@@ -1,7 +1,7 @@
 /** Handing in, and marking a class's files on the built page. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { atStep, finishStep } from './lesson-panel.ts';
+import { atStep, chooseInMenu, finishStep } from './lesson-panel.ts';
 import { collectErrors, openLesson, run } from './page.ts';
 
 const drop = (page: Page, files: Record<string, string>) =>
@@ -26,7 +26,7 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
   await atStep(page, 0);
   await run(page, 'kubectl get nodes');
   await finishStep(page);
-  await page.getByRole('button', { name: 'Hand in' }).click();
+  await chooseInMenu(page, 'Hand in');
   await page.getByLabel('Your name').fill('=1+1 小明');
   const text = await downloadBy(page, 'Save as a file');
   const saved = JSON.parse(text);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
-import { atStep, finishStep, inPanel } from './lesson-panel.ts';
+import { atStep, chooseInMenu, finishStep, inPanel } from './lesson-panel.ts';
 import {
   collectErrors,
   consoleText,
@@ -28,7 +28,7 @@ async function downloadBy(page: Page, name: string): Promise<any> {
 }
 
 async function handIn(page: Page): Promise<any> {
-  await button(page, 'Hand in').click();
+  await chooseInMenu(page, 'Hand in');
   await page.getByLabel('Your name').fill('Ada');
   const file = await downloadBy(page, 'Save as a file');
   await page.keyboard.press('Escape');
@@ -126,7 +126,7 @@ test('a link earns nothing in another browser, and is its author’s own work', 
   await reloadHeld(other);
   await atStep(other, 1);
   await expect(banner(other)).toContainText('do not count as your work');
-  await button(other, 'Hand in').click();
+  await chooseInMenu(other, 'Hand in');
   await other.getByLabel('Your name').fill('Bo');
   await expect(other.getByRole('dialog')).toContainText('0 of 4');
   await expect(button(other, 'Save as a file')).toBeDisabled();

@@ -128,7 +128,7 @@ async function playFirstLesson(): Promise<void> {
   await hear('.help-message, .hints p', /needs the name|in the same way/);
   await run('kubectl run cache --image=redis');
   await hear('.outcome', /cache created/, /Step complete/);
-  await next('Lesson finished', /Recap/);
+  await next('Lesson finished', /What you learned/);
 }
 
 async function playSecondLesson(): Promise<void> {
@@ -190,7 +190,7 @@ async function playSecondLesson(): Promise<void> {
   await orca.type('worker-1:30081');
   await orca.press('Return');
   await hear('.outcome', /start page of httpd/);
-  await next('Lesson finished', /Recap/);
+  await next('Lesson finished', /What you learned/);
 }
 
 try {

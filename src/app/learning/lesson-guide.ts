@@ -30,6 +30,9 @@ export const lessonGuide: Guide = {
   get news() {
     return lesson.goals.map(({ isMet }) => isMet).join();
   },
+  get isSolved() {
+    return lesson.isSolved;
+  },
   get isDemonstrating() {
     return world.lesson?.isShown === true;
   },

@@ -81,13 +81,13 @@
   }
   .reader > :global(.maximise) {
     position: absolute;
-    top: 7px;
+    top: 3px;
     right: 40px;
     z-index: 1;
   }
   .reader > :global(.fold) {
     position: absolute;
-    top: 7px;
+    top: 3px;
     right: 8px;
     z-index: 1;
   }
@@ -103,7 +103,7 @@
     padding: 9px 0 5px;
     font-size: 15px;
   }
-  @container (min-width: 420px) and (min-height: 400px) {
+  @container (min-width: 440px) and (min-height: 400px) {
     .reader :global(:is(.body, .layers, .scrolling)) {
       font-size: var(--type-large);
     }
@@ -173,14 +173,14 @@
   :global(.page:not(.tall)) .reader > :global(.body:not(.welcome)) {
     padding: 8px 16px 12px;
   }
-  :global(.page:not(.tall)) .reader :global(.foot) {
+  :global(:where(.page:not(.tall))) .reader :global(.foot) {
     min-height: 41px;
     padding-block: 2px;
   }
   .reader {
-    --reading: 1.55;
+    --reading: 1.5;
   }
   :global(:lang(zh)) .reader {
-    --reading: 1.75;
+    --reading: 1.7;
   }
 </style>

@@ -28,6 +28,8 @@ interface Settings {
   isReaderFolded: boolean;
   /** Whether the welcome screen has been dismissed. */
   hasLookedAround: boolean;
+  /** Whether a lesson's end has said that the browser may delete the work. */
+  hasSeenStorageAdvice?: boolean;
   /** The controls that are shown even in a lesson that does not need them. */
   shownControls: readonly ControlGroup[];
 }

@@ -27,6 +27,7 @@ export interface Guide {
   readonly step?: GuideStep | undefined;
   /** Changes when the side panel has something new to read. */
   readonly news?: string;
+  readonly isSolved?: boolean;
   /** Whether a solution is being shown, whose inputs and files are not the user's. */
   readonly isDemonstrating?: boolean;
   /** Whether the director may refuse a command. */

@@ -11,6 +11,9 @@ export async function askForHelp(user: User): Promise<void> {
   await runCommand(user, 'kubctl get pods');
   await user.see('a typo gets a message', page.locator('.help-message'));
   await user.showPane('reader');
+  await user.click(page.locator('.reader .lesson-menu'));
+  await user.see('a menu opens', page.locator('.floating .item'));
+  await page.keyboard.press('Escape');
   await user.click(page.locator('.reader .stuck'));
   const level = page
     .locator(':is([aria-describedby$=-hint], [aria-describedby$=-cause], [aria-describedby$=-ask])')

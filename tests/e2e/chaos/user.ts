@@ -131,13 +131,18 @@ export class User {
   async showPane(pane: 'console' | 'inspector' | 'reader'): Promise<void> {
     const name = names.page((m) => m[pane]);
     if ((this.page.viewportSize()?.width ?? 0) > 500) return;
-    await this.click(this.choice(name));
+    // A task shares the screen with its console, which has its other buttons only while maximised.
+    const isStacked = pane !== 'inspector' && (await isShown(this.page.locator('.page.stacked')));
+    const resize = this.page.locator('.console-pane .maximise');
+    if (isStacked) await this.click(resize);
+    else await this.click(this.choice(name));
     // A page that opens on a phone starts with the plain console.
     const plain = this.page.getByRole('button', {
       name: names.page((m) => m.plainText),
       pressed: true,
     });
     if (await isShown(plain)) await this.click(plain);
+    if (isStacked) await this.click(pane === 'reader' ? this.choice(name) : resize);
   }
 
   /** Does something that enters an input, and waits until the session has it. */

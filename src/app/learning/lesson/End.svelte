@@ -1,14 +1,10 @@
 <script lang="ts">
-  /** The end of a lesson: its recap, the certificate, and the next lesson. */
-  import { can } from '../../route/capabilities.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  /** The end of a lesson: what was learned, and the next lesson. */
   import Lazy from '../../ui/Lazy.svelte';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import StorageWarning from '../progress/StorageWarning.svelte';
   import Blocks from './text/Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
-  import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from '../../state/navigation.svelte.ts';
   import { restartLesson } from '../progress/resets.ts';
@@ -41,30 +37,19 @@
       <h3 tabindex="-1" bind:this={heading}>{messages.current.ended}</h3>
       <span>{messages.current.stepsSolved(lesson.steps.length)}</span>
     </div>
-    <div class="ways">
-      {#if !lifecycle.isForeign}<Button
-          variant="outlined"
-          onclick={() => void showOwnCertificate()}
-        >
-          {messages.current.viewCertificate}
-        </Button>{/if}
-      <Button variant="outlined" href="#cheat-sheet">{messages.current.cheatSheet}</Button>
-    </div>
   </div>
   <Blocks blocks={lesson.words?.end ?? []} {onact} />
   {#if recap}
     <h3>{messages.current.recap}</h3>
     <Blocks blocks={recap.blocks} {onact} />
   {/if}
-  {#if can.navigate}
-    <Lazy load={() => import('../daily/DueReview.svelte')} />
-  {/if}
+  <Lazy load={() => import('./EndOffers.svelte')} />
   {#if lesson.isLast}<ChallengesLink />{/if}
   <div class="others" data-unspoken>
+    <Button href="#cheat-sheet">{messages.current.cheatSheet}</Button>
     <Button onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</Button>
     <Button onclick={() => void restartLesson()}>{messages.current.anew}</Button>
   </div>
-  {#if can.keepResults}<StorageWarning hasButton />{/if}
 </ScrollingText>
 <div class="foot" {@attach readOnce}>
   {#if next}
@@ -84,10 +69,10 @@
 <style>
   .banner {
     display: grid;
-    grid-template-columns: 48px 1fr;
+    grid-template-columns: 32px 1fr;
     align-items: center;
     gap: 10px 12px;
-    padding: 14px;
+    padding: 6px 12px;
     border-radius: 14px;
     background: linear-gradient(
       135deg,
@@ -98,7 +83,7 @@
   .banner h3 {
     margin: 0;
     color: var(--ink);
-    font-size: 20px;
+    font-size: 16px;
     font-weight: 700;
     letter-spacing: -0.012em;
     line-height: 1.25;
@@ -106,10 +91,10 @@
   }
   .banner span {
     color: var(--quiet);
-    font-size: 14px;
+    font-size: var(--type);
   }
   svg {
-    width: 48px;
+    width: 32px;
     fill: var(--ready);
     overflow: visible;
   }
@@ -126,18 +111,6 @@
     stroke-linejoin: round;
     stroke-dasharray: 26;
     animation: tick 520ms var(--ease) both;
-  }
-  .ways {
-    grid-column: 1 / -1;
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
-  .ways > :global(.button) {
-    flex: 1;
-    height: 32px;
-    background: var(--paper);
-    font-weight: 540;
   }
   .others {
     display: flex;

@@ -30,6 +30,7 @@
   import RestorePanel from '../restore/RestorePanel.svelte';
   import Button from '../../ui/Button.svelte';
   import { showAllControls, shows } from '../../workspace/layout/controls.ts';
+  import LessonMenu from './LessonMenu.svelte';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -83,6 +84,11 @@
     lesson.course && messages.current.lessonOf(lesson.number, lesson.course.lessons.length),
   );
 
+  /** Whether a class, a host page or a pack's author is likely to wait for the result. */
+  const isHandInExpected = $derived(
+    can.handIn && (can.joinClass || !can.keepResults || lesson.isFromPack),
+  );
+
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
   const file = $derived.by(
     holdWhileScrubbing(() =>
@@ -113,7 +119,7 @@
   });
 </script>
 
-<header class="head">
+<header class="head" class:brief={isNarrow()} class:beside-buttons={shows('layout')}>
   <h2 title={position}>{(isLoaded && lesson.words?.title) || '…'}</h2>
   <div class="row">
     {#if lesson.isChallenge}
@@ -133,8 +139,10 @@
         </span>
       {/if}
     {/if}
-    {#if isLoaded && !lesson.isSandbox && can.handIn && (shows('sharing') || can.joinClass || isLastSolved)}<HandInButton
-      />{/if}
+    {#if isLoaded && !lesson.isSandbox}
+      {#if isHandInExpected}<HandInButton />{/if}
+      <LessonMenu hasHandIn={can.handIn && !isHandInExpected} />
+    {/if}
   </div>
 </header>
 {#if can.save}<SessionBanner {id} />{/if}
@@ -173,7 +181,37 @@
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: 10px;
+    gap: 6px;
+    height: 28px;
+    margin-right: calc(var(--buttons) - 8px);
+  }
+  /* The row shares its line with the panel's buttons, so that the title has the whole width. */
+  :global(.reader) header.head {
+    --buttons: 0px;
+    display: flex;
+    flex-direction: column-reverse;
+    padding-block: 3px 6px;
+  }
+  :global(.reader) header.head.beside-buttons {
+    --buttons: max(0px, 78px - var(--inset));
+  }
+  :global(.reader) header.head h2 {
+    flex: 1 1 auto;
+    margin: 0;
+    padding: 0;
+    font-size: 14px;
+  }
+  /* A phone has one line, and the menu leads to earlier steps. */
+  :global(.reader) header.head.brief {
+    flex-direction: row;
+    align-items: center;
+    gap: 8px;
+    padding-block: 2px 0;
+  }
+  .brief :global(ol),
+  :global(.keyboard .reader) header.head,
+  :global(.keyboard .reader > .button) {
+    display: none;
   }
   .number {
     color: var(--quiet);

@@ -1,25 +1,41 @@
 <script lang="ts">
   /**
    * Recommends an unfinished prerequisite to a learner who arrives by a link. Nothing is locked.
+   * It uses only room that the task leaves free; the lesson's menu always has it.
    */
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { isFinished } from '../progress/finished.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
 
-  const missed = $derived(lesson.prerequisites.find(({ id }) => !isFinished(id)));
+  const missed = $derived(lesson.missedPrerequisite);
 </script>
 
 {#if missed}
-  <p>
-    {messages.current.buildsOn}<a href="#lesson={missed.id}">{missed.title[i18n.lessonLanguage]}</a>
-  </p>
+  <div>
+    <p>
+      {messages.current.buildsOn}<a href="#lesson={missed.id}">
+        {missed.title[i18n.lessonLanguage]}
+      </a>
+    </p>
+  </div>
 {/if}
 
 <style>
+  div {
+    display: grid;
+    flex: 1;
+    align-content: end;
+    margin-top: calc(-1 * var(--gap));
+    container-type: size;
+  }
+  @container (max-height: 50px) or ((max-width: 300px) and (max-height: 90px)) {
+    p {
+      display: none;
+    }
+  }
   p {
     color: var(--quiet);
-    font-size: 0.93em;
+    font-size: var(--type-small);
   }
   a {
     color: var(--accent);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One step: its task with a prediction or questions, the pinned goals, the outcome, and the quiz. */
+  /** One step: its task and questions, the pinned prediction or goals, the outcome, and the quiz. */
   import { tick, untrack } from 'svelte';
   import type { StepWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -38,6 +38,9 @@
   import { announcer } from '../../ui/announcer.ts';
   import { readOnce, spokenText } from '../../ui/read-aloud.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { editorState } from '../../workspace/editor/editor-state.svelte.ts';
+  import { keyboard } from '../../workspace/layout/keyboard.svelte.ts';
+  import { panes } from '../../workspace/layout/panes.svelte.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
@@ -62,6 +65,15 @@
   let wantsQuiz = $state(false);
   const isInQuiz = $derived(wantsQuiz && hasOutcome);
   const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
+  const isUntried = $derived(
+    look === 'ready' && !question && !lesson.goals.some(({ isMet }) => isMet),
+  );
+  const hasGoals = $derived(!isInQuiz && lesson.goals.length > 0);
+  /** While "I'm stuck" is the only button, it shares a row with the heading of the guess or the goals. */
+  const isHelpInCorner = $derived(
+    (isAsking || hasGoals) &&
+      !(isSolved || question || lesson.isSandbox || lesson.isPreparing || lifecycle.isSettingUp),
+  );
   const nextLabel = $derived.by(() => {
     if (lesson.isChallenge) return challengeMessages.current.more;
     if (lesson.isNextStepNew) return messages.current.tryNewStep;
@@ -73,6 +85,8 @@
   /** A file that was open before this step was shown. Typed commands would go into it. */
   const earlierFile = untrack(() => (lifecycle.isSettingUp ? undefined : world.openFiles[0]));
   const leftOpen = $derived(world.openFiles.find(({ pid }) => pid === earlierFile?.pid));
+
+  const isFileShown = $derived(panes.isShown('editor') && editorState.path === lesson.file);
 
   function passQuestion(): void {
     const isLast = questionAt === questions.length - 1;
@@ -109,6 +123,11 @@
     wasAsking = isAsking;
   });
 
+  // Closing the on-screen keyboard makes room for the picture and its explanation.
+  $effect(() => {
+    if (hasOutcome) untrack(() => keyboard.isOpen && canTakeFocus() && scroller?.focus());
+  });
+
   /** Replaces a lost focus: with Next if it is offered, or else with the text. */
   function restoreFocus(): void {
     if (!isFocusLost()) return;
@@ -127,19 +146,18 @@
 
 <ScrollingText bind:this={scroller}>
   <VersionNote />
-  {#if lesson.stepIndex === 0}<Prerequisite />{#if !isSolved}<NewSteps />{/if}{/if}
+  {#if lesson.stepIndex === 0 && !isSolved}<NewSteps />{/if}
   {#if leftOpen}<p {@attach readOnce}>
       <strong>{messages.current.stillOpen(leftOpen.name ?? leftOpen.path)}</strong>
     </p>{/if}
-  <div class="blocks task" bind:this={task}>
+  <div class="blocks task" class:untried={isUntried} bind:this={task}>
     <Blocks blocks={step.task} {onact} {look} />
-    {#if lesson.file !== undefined && (questions.length === 0 || isNarrow())}
+    {#if lesson.file !== undefined && !isFileShown && (questions.length === 0 || isNarrow())}
       <OpenFile path={lesson.file} {onact} />
     {/if}
   </div>
   {#if !isSolved}<RestoreNotes />{/if}
-  {#if step.predict && isAsking}<Prediction question={step.predict} />
-  {:else if step.predict && !hasOutcome}<Guess words={step.predict} />{/if}
+  {#if step.predict && !isAsking && !hasOutcome}<Guess words={step.predict} />{/if}
   {#if question}
     {@const words = step.questions?.[question.id]}
     {#key question.id}
@@ -163,43 +181,78 @@
   {#if isInQuiz && quiz && step.quiz}
     <Quiz {quiz} words={step.quiz} label={messages.current.quiz} isRevealed />
   {/if}
+  {#if lesson.stepIndex === 0 && !isSolved}<Prerequisite />{/if}
 </ScrollingText>
-{#if !isAsking && !isInQuiz && lesson.goals.length > 0}<Goals words={step} />{/if}
 
-<div class="foot" bind:this={foot}>
-  {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
-  {#if lesson.isPreparing}
-    <p class="busy" {@attach readOnce}>{messages.current.preparingStep}</p>
-  {:else if lifecycle.isSettingUp}
-    <!-- The cluster view's status announces it. -->
-    <p class="busy">{messages.current.preparing}</p>
-  {:else if lesson.isSandbox}
-    <Button onclick={() => void restartLesson()}>{messages.current.sandboxAnew}</Button>
-    <AskForDiagnosis isInFoot />
-  {:else if question?.isRight && !lifecycle.isInPast}
-    {#key question.id}<NextButton
-        {scroller}
-        text={messages.current.next}
-        onclick={passQuestion}
-      />{/key}
-  {:else if isInQuiz && quiz?.isRight !== true}
-    <span class="space"></span>
-    <Button disabled={lifecycle.isInPast} onclick={() => void lesson.advance()}>
-      {messages.current.skip}
-    </Button>
-  {:else if hasOutcome && !lifecycle.isInPast}
-    {#if isQuizNext}<NextButton
-        {scroller}
-        text={messages.current.next}
-        onclick={() => (wantsQuiz = true)}
-      />
-    {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
-  {:else if isSolved && !lifecycle.isInPast}
-    <p class="busy" {@attach readOnce}>{messages.current.watch}</p>
-  {/if}
+<div class="dock" class:cornered={isHelpInCorner}>
+  {#if step.predict && isAsking}<Prediction question={step.predict} />
+  {:else if hasGoals}<Goals words={step} isExplained={hasOutcome} />{/if}
+  <div class="foot" bind:this={foot}>
+    {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
+    {#if lesson.isPreparing}
+      <p class="busy" {@attach readOnce}>{messages.current.preparingStep}</p>
+    {:else if lifecycle.isSettingUp}
+      <!-- The cluster view's status announces it. -->
+      <p class="busy">{messages.current.preparing}</p>
+    {:else if lesson.isSandbox}
+      <Button onclick={() => void restartLesson()}>{messages.current.sandboxAnew}</Button>
+      <AskForDiagnosis isInFoot />
+    {:else if question?.isRight && !lifecycle.isInPast}
+      {#key question.id}<NextButton
+          {scroller}
+          text={messages.current.next}
+          onclick={passQuestion}
+        />{/key}
+    {:else if isInQuiz && quiz?.isRight !== true}
+      <span class="space"></span>
+      <Button disabled={lifecycle.isInPast} onclick={() => void lesson.advance()}>
+        {messages.current.skip}
+      </Button>
+    {:else if hasOutcome && !lifecycle.isInPast}
+      {#if isQuizNext}<NextButton
+          {scroller}
+          text={messages.current.next}
+          onclick={() => (wantsQuiz = true)}
+        />
+      {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
+    {:else if isSolved && !lifecycle.isInPast}
+      <p class="busy" {@attach readOnce}>{messages.current.watch}</p>
+    {/if}
+  </div>
 </div>
 
 <style>
+  .dock {
+    --corner: 0px;
+    position: relative;
+    flex: none;
+  }
+  @container (min-width: 301px) {
+    .cornered {
+      --corner: 92px;
+    }
+    .dock.cornered > div.foot {
+      position: absolute;
+      top: 4px;
+      right: calc(var(--inset) - 4px);
+      min-height: 0;
+      padding: 0;
+      border: 0;
+    }
+    .cornered :global(.button.stuck) {
+      gap: 2px;
+      height: 24px;
+      padding-right: 4px;
+    }
+  }
+  /* On a phone, the first action stays at the lower edge while the text before it is read. */
+  :global(.stacked:not(.keyboard))
+    .task.untried
+    > :global(:is(.lesson-button, .fault):enabled:not(.typed, :is(.lesson-button, .fault) ~ *)) {
+    position: sticky;
+    bottom: var(--button);
+    box-shadow: 0 0 0 4px var(--paper);
+  }
   .space {
     flex: 1;
   }

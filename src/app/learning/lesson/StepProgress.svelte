@@ -18,7 +18,7 @@
     {@const position = messages.current.stepOf(index + 1, lesson.steps.length)}
     {@const name = isSolved ? `${position}, ${messages.current.solved}` : position}
     <li class:solved={isSolved} class:here={isHere} aria-current={isHere ? 'step' : undefined}>
-      {#if canReread && index <= begun}
+      {#if canReread && index <= begun && (!isHere || lesson.rereadIndex !== undefined)}
         <button
           class="segment"
           title={isHere ? position : messages.current.reread(index + 1)}

@@ -53,13 +53,13 @@ class OpenLesson {
     const earlier = this.#newestWords?.earlierEditions?.[this.#earlierEdition - 1];
     return earlier && this.#newestWords && { ...this.#newestWords, ...earlier };
   });
+  /** Whether it comes from a teacher's pack or assignment. */
+  isFromPack = $state(false);
   hasFailed = $state(false);
   /** Whether the learner has finished the last step. */
   isAtEnd = $state(false);
   /** Whether the next step is being set up. */
   isPreparing = $state(false);
-  /** How often the learner asked to see the open prediction. */
-  guessRequests = $state(0);
   /** The index of the earlier step that the learner is reading again. */
   rereadIndex = $state<number | undefined>();
   /** The prediction whose answer is being changed. */
@@ -82,10 +82,12 @@ class OpenLesson {
     this.hasFailed = false;
     this.reset();
     try {
-      const { courses, courseOf, lessonAfter, loadLesson } = await import('../library/lessons.ts');
+      const { courses, courseOf, hasLesson, lessonAfter, loadLesson } =
+        await import('../library/lessons.ts');
       const module = await loadLesson(id);
       if (world.lessonId !== id) return;
       this.course = courseOf(id);
+      this.isFromPack = !hasLesson(id);
       this.#successor = lessonAfter(id);
       this.prerequisites = courses
         .flatMap(({ lessons }) => lessons)
@@ -125,7 +127,6 @@ class OpenLesson {
   reset(): void {
     this.isAtEnd = false;
     this.rereadIndex = undefined;
-    this.guessRequests = 0;
     this.#reopened = undefined;
     this.#heldGuess = undefined;
     this.#skipped = new Set();
@@ -154,6 +155,11 @@ class OpenLesson {
     return steps.flatMap((step) =>
       (step.edition ?? 1) > 1 && !reached.includes(step.id) ? [step.id] : [],
     );
+  }
+
+  /** The first lesson that this one builds on, and that the learner has not finished. */
+  get missedPrerequisite(): Course['lessons'][number] | undefined {
+    return this.prerequisites.find(({ id }) => !isFinished(id));
   }
 
   get isNextStepNew(): boolean {
@@ -291,7 +297,6 @@ class OpenLesson {
   /** Shows the prediction, also if it was answered or skipped. */
   guessAgain(): void {
     this.#reopened = this.prediction?.id;
-    this.guessRequests += 1;
   }
 
   /** The hints that were requested in this step. */
@@ -344,7 +349,6 @@ class OpenLesson {
 
   #closePrediction(): void {
     this.#reopened = undefined;
-    this.guessRequests = 0;
   }
 
   /** Goes to the next step or to the end. Works only from a solved step, and in the present. */

@@ -10,6 +10,7 @@ export const messages = {
   preparingStep: 'Preparing the next step…',
   fetchFailed: 'The lesson could not be loaded. Check your network connection.',
   fetchAgain: 'Try again',
+  menu: 'More options',
   buildsOn: 'Recommended first: ',
   newSteps: (count: number) =>
     `You have already finished this lesson. It now has ${count === 1 ? 'a new step' : `${count} new steps`} at the end.`,
@@ -21,12 +22,10 @@ export const messages = {
   inTerminal: (number: number) => `In terminal ${number}: `,
   typeAgain: 'Run again',
   waits: 'Waiting',
-  guessFirst: 'Guess first',
   visit: 'Open',
   editFile: 'Edit',
   readOn: 'Continue reading',
   moreBelow: 'More below',
-  guessBelow: 'Make a guess below',
   questionBelow: 'Question below',
   reread: (number: number) => `Read step ${number} again`,
   rereading: (number: number) => `Rereading step ${number}. Your cluster stays as it is.`,
@@ -49,6 +48,7 @@ export const messages = {
   // Predictions and quizzes
   guess: 'First, make a guess',
   skip: 'Skip the question',
+  skipBriefly: 'Skip',
   watch: 'Watch what happens…',
   youGuessed: 'You guessed:',
   itWas: 'The answer:',
@@ -128,7 +128,7 @@ export const messages = {
   // The end of a lesson
   ended: 'Lesson finished',
   stepsSolved: (count: number) => `You solved ${count === 1 ? 'its step' : `all ${count} steps`}.`,
-  recap: 'Recap',
+  recap: 'What you learned',
   cheatSheet: 'Cheat sheet',
   nextCourse: 'Next course',
   nextLesson: 'Next lesson',

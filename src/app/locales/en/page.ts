@@ -110,7 +110,7 @@ export const messages = {
     time: 'Timeline, clock and speed',
     terminals: 'More terminals',
     layout: 'Zoom, and maximising a pane',
-    sharing: 'Share, Present and Hand in',
+    sharing: 'Share and Present',
   },
   undo: 'Undo',
   undone: (what: string) => (what === '' ? 'The last action was undone.' : `Undone: ${what}`),

@@ -133,7 +133,7 @@ export const messages: PageMessages = {
     time: '时间轴、时钟和速度',
     terminals: '更多终端',
     layout: '缩放和最大化面板',
-    sharing: '分享、演示和交作业',
+    sharing: '分享和演示',
   },
   undo: '撤销',
   undone: (what) => (what === '' ? '已撤销上一次操作。' : `已撤销：${what}`),

@@ -42,6 +42,12 @@
     outputStart((index) => lines[index]?.text ?? '', lines.length - 1, terminal.prompt),
   );
 
+  /** The last line, if it is only a prompt: output without a final line break would precede the user's name. */
+  const prompt = $derived.by(() => {
+    const { text = '' } = lines.at(-1) ?? {};
+    return /^(learner|root)@[\w.-]+:\S+[$#] $/.test(text) ? text : undefined;
+  });
+
   /** The number of lines kept, and the limit for a last output that is longer. */
   const LINES_KEPT = 600;
   const LINES_MAX = 5_000;
@@ -199,7 +205,7 @@
   }
 </script>
 
-<div class="plain" onkeydowncapture={jumpByKey}>
+<div class="plain" class:at-prompt={prompt !== undefined} onkeydowncapture={jumpByKey}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
     class="log"
@@ -242,6 +248,7 @@
       bind:this={field}
       bind:value
       aria-label={i18n.current.commandLine}
+      placeholder={prompt?.slice(0, -2)}
       autocomplete="off"
       autocapitalize="off"
       autocorrect="off"
@@ -257,7 +264,7 @@
     {#each TOUCH_KEYS as [caption, description, data] (data)}
       <!-- Pressing one leaves the focus, and so the on-screen keyboard, as it is. -->
       <Button
-        class="key"
+        class="key {description}"
         aria-label={messages.current[description]}
         onmousedown={(event) => event.preventDefault()}
         onclick={() => sendKey(data)}
@@ -360,5 +367,46 @@
     input {
       font-size: 13px;
     }
+  }
+  input::placeholder {
+    color: transparent;
+  }
+  /* Below a phone's task, it is as low as possible: the prompt moves into the field, and the keys wait for the focus. */
+  :global(.stacked) .plain {
+    position: relative;
+    grid-template: 'log' auto 'keys' auto 'form' auto / minmax(0, 1fr);
+  }
+  :global(.stacked) .log {
+    height: calc(var(--rows) * 1.385em);
+    margin-top: 3px;
+    padding-block: 0;
+    border: 0;
+    font-size: 12px;
+  }
+  :global(.stacked) form {
+    gap: var(--s1);
+    padding-right: 34px;
+  }
+  :global(.stacked) input::placeholder {
+    color: var(--quiet);
+    font-size: 12px;
+  }
+  :global(.stacked.page .no-output) .at-prompt :global(:is(.log, .scroll-cue)),
+  :global(.stacked) .at-prompt .log > :last-child,
+  :global(.stacked .console-pane:not(.typed-in)) .keys > :global(.key) {
+    display: none;
+  }
+  :global(.stacked .no-output) .log {
+    --rows: 2;
+  }
+  :global(.stacked .console-pane:not(.typed-in)) .keys {
+    grid-area: log;
+    z-index: 1;
+    place-self: start end;
+    padding: 0;
+  }
+  /* A running command can be interrupted without the keyboard. */
+  :global(.stacked .console-pane) .plain:not(.at-prompt) .keys > :global(.interrupt) {
+    display: inline-flex;
   }
 </style>

@@ -52,6 +52,9 @@
     display: flex;
     flex-direction: column;
   }
+  :global(.stacked) .terminals {
+    position: static;
+  }
   .tabs {
     height: max(24px, 1.3em);
   }

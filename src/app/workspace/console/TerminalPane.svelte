@@ -18,7 +18,7 @@
 {#if terminal.waiting.length > 0 && terminal.feed.isOpen}
   <Lazy load={() => import('./WaitingCommands.svelte')} {terminal} />
 {/if}
-<div class="text">
+<div class="text" class:emulated={!settings.isPlainConsole}>
   {#if settings.isPlainConsole}
     <Lazy load={() => import('./PlainConsole.svelte')} {terminal} {onopen} />
   {:else}
@@ -36,6 +36,9 @@
   .text {
     grid-area: text;
     position: relative;
+  }
+  :global(.stacked) .emulated {
+    height: calc((max(2, var(--rows)) + 1) * 18px + 10px);
   }
   .note {
     grid-area: note;

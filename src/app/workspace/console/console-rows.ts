@@ -2,12 +2,12 @@
 
 const minRows = 3;
 /** More would leave too little room for the cluster view. */
-const maxRows = 8;
+const usualMaxRows = 8;
 
 const prompt = /[\w.-]+@[\w.-]+\S*[$#] /;
 
 /** Returns the number of rows that show the last command with its output. */
-export function consoleRowsFor(transcript: string): number {
+export function consoleRowsFor(transcript: string, maxRows = usualMaxRows): number {
   const lines = transcript.slice(-4_000).split('\n').slice(-maxRows);
   // The last line is the next prompt, or is still being printed.
   const command = lines.slice(0, -1).findLastIndex((line) => prompt.test(line));

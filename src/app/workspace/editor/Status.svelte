@@ -36,6 +36,10 @@
     editorState.draft = files.isUnsaved && !files.isOutdated ? files.path : undefined;
     return () => (editorState.draft = undefined);
   });
+  $effect(() => {
+    editorState.path = files.path;
+    return () => (editorState.path = undefined);
+  });
 </script>
 
 <div class="status">

@@ -10,6 +10,8 @@ export interface EditorProblem {
 class EditorState {
   /** The first error, while the guide shows it in place of the editor. */
   problem = $state.raw<EditorProblem>();
+  /** The file that the editor has open. */
+  path = $state<string>();
   /** The file's path, while it has changes that are not saved. */
   draft = $state<string>();
 }

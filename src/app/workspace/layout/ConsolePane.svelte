@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The console, as a terminal or as plain text. Its buttons are beside it, so they cost no row. */
-  import { onMount, type Snippet, tick } from 'svelte';
+  import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
@@ -16,6 +16,7 @@
   import { FEW_ROWS } from './pane-sizes.ts';
   import { panes } from './panes.svelte.ts';
   import { shows } from './controls.ts';
+  import { keyboard } from './keyboard.svelte.ts';
 
   let {
     onopen,
@@ -53,9 +54,32 @@
       if (!isWhole && text.includes('\n') && consoleRowsFor(feed.transcript) > FEW_ROWS) claim();
     });
   });
+
+  // Below a phone's task, the console shows only the last output of this step.
+  let output = $state.raw<{ readonly step: string; readonly rows: number }>();
+  $effect(() => {
+    if (!isNarrow()) return undefined;
+    const { feed } = shell.active;
+    return untrack(() =>
+      feed.subscribe(({ text }, isWhole) => {
+        if (isWhole || !text.includes('\n') || !lifecycle.hasStarted) return;
+        output = { step: panes.step, rows: consoleRowsFor(feed.transcript, 40) - 1 };
+      }),
+    );
+  });
+  const rows = $derived(
+    output?.step === panes.step ? Math.min(output.rows, panes.layout.stack?.rows ?? 0) : 0,
+  );
 </script>
 
-<section class="console-pane" aria-label={i18n.current.console} bind:clientWidth={width}>
+<section
+  class="console-pane"
+  class:no-output={rows === 0}
+  class:typed-in={keyboard.typingIn === 'console'}
+  style:--rows={rows}
+  aria-label={i18n.current.console}
+  bind:clientWidth={width}
+>
   <div class="tools">
     {@render children?.()}
     {#if shows('terminals') || shell.terminals.length > 1}
@@ -125,5 +149,19 @@
   }
   .tools > :global(.button) {
     padding: 0;
+  }
+  :global(.stacked) .console-pane {
+    grid-template: 'text' auto / minmax(0, 1fr);
+    border-top: 1px solid var(--rim);
+  }
+  :global(.stacked) .tools {
+    grid-area: text;
+    z-index: 2;
+    place-self: end;
+    padding: 5px 4px;
+  }
+  /* The maximised console has the other buttons. */
+  :global(.stacked) .tools > :global(:not(.maximise)) {
+    display: none;
   }
 </style>

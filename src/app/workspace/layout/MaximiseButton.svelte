@@ -17,7 +17,7 @@
   );
 </script>
 
-{#if shows('layout') || isMaximised}
+{#if shows('layout') || isMaximised || (pane === 'console' && panes.canStack)}
   <Button
     variant={isMaximised ? 'strong' : 'plain'}
     class="maximise"

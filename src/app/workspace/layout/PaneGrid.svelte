@@ -9,10 +9,21 @@
   import { isNarrow } from '../../ui/breakpoints.ts';
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
+  import { keyboard } from './keyboard.svelte.ts';
+  import { selection } from '../../state/selection.svelte.ts';
 
   let content: Readonly<Record<Pane | 'head' | 'overlay' | 'bar' | 'help', Snippet>> = $props();
 
-  const { areas, sizes, isChartCramped } = $derived(panes.layout);
+  const { areas, sizes, isChartCramped, stack } = $derived(panes.layout);
+
+  // A window without a touch screen shrinks only because its user resizes it.
+  $effect(() => (isNarrow() && navigator.maxTouchPoints > 0 ? keyboard.watch() : undefined));
+  /** A stack needs the tabs only to reach the inspector, and to leave the chart's details. */
+  const hasTabs = $derived(
+    stack
+      ? !keyboard.isOpen && (selection.selected !== undefined || chartState.hasDetails)
+      : isNarrow(),
+  );
 
   let helpHeight = $state(0);
   $effect(() => {
@@ -49,6 +60,9 @@
   class:lesson={panes.hasPanel && guide.current.task !== undefined}
   class:welcoming={lifecycle.isDemo}
   class:tall={!isNarrow()}
+  class:stacked={stack}
+  class:keyboard={keyboard.isOpen}
+  style:--main={stack && `${stack.main}px`}
   class:maximised={panes.maximised}
   class:editing={areas.main === 'editor'}
   style:--panel="{sizes.panel.size}px"
@@ -81,7 +95,7 @@
     </div>
     {@render place('inspector')}
   </main>
-  {#if isNarrow()}
+  {#if hasTabs}
     <Lazy load={() => import('./PhoneTabs.svelte')} />
   {/if}
 </div>
@@ -188,6 +202,20 @@
   .page.maximised:not(.tall, .chart-details) {
     --second: 0fr;
   }
+  /* The console is as high as its last output, and the picture gives way before the task is too low. */
+  .page.stacked {
+    --task: 196px;
+    grid-template:
+      'top' auto 'main' minmax(0, var(--main)) 'bar' auto 'chart' var(--chart)
+      'panel' minmax(var(--task), 1fr) 'console' max-content 'help' max-content 'tabs' auto
+      / minmax(0, 1fr);
+  }
+  .page.stacked.keyboard {
+    --task: 130px;
+  }
+  .stacked .help {
+    max-height: 22dvh;
+  }
   /* In landscape, they are side by side. */
   @media (--above-upright-phone) and (max-height: 500px) {
     .page:not(.tall) {
@@ -211,9 +239,7 @@
     }
   }
   /* The on-screen keyboard is open, and the bars give their room to the panes. */
-  @media (--upright-phone) and (max-height: 500px) and (pointer: coarse) {
-    .page:has(:global(:is(input, textarea):focus)) :is(.top, .playback) {
-      display: none;
-    }
+  .keyboard :is(.top, .playback) {
+    display: none;
   }
 </style>

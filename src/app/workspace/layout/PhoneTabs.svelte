@@ -15,6 +15,7 @@
 
   const hasNews = $state({ panel: false, console: false, inspector: false });
   const progress = $derived(guide.current.news);
+  let seen = guide.current.news;
 
   onMount(() =>
     world.onAnyTerminal(({ text }, isWhole) => {
@@ -22,8 +23,8 @@
     }),
   );
   $effect(() => {
-    void progress;
-    hasNews.panel = guide.current.task !== undefined;
+    if (progress !== seen) hasNews.panel = guide.current.task !== undefined;
+    seen = progress;
   });
   $effect(() => {
     hasNews.inspector = selection.selected !== undefined;
@@ -34,14 +35,17 @@
 
   function choose(tab: PhoneTab): void {
     if (tab === 'panel') settings.isReaderFolded = false;
-    panes.reveal(tab);
+    if (tab === 'console' && panes.canStack) panes.maximised = tab;
+    else panes.reveal(tab);
   }
 </script>
 
 <nav aria-label={i18n.current.appName}>
   {#each TABS as tab (tab)}
+    {@const isSolved = tab === 'panel' && guide.current.isSolved && !panes.isShown(tab)}
     <Button
-      class={{ news: hasNews[tab] }}
+      class={{ news: hasNews[tab] && !isSolved, solved: isSolved }}
+      icon={isSolved ? 'tick' : undefined}
       aria-pressed={tab === (panes.maximised ?? panes.layout.areas.panel)}
       disabled={tab === 'inspector' && selection.selected === undefined}
       onclick={() => choose(tab)}
@@ -73,5 +77,10 @@
     height: 7px;
     border-radius: 50%;
     background: currentColor;
+  }
+  nav > :global(.button.solved) {
+    background: var(--ready);
+    color: var(--paper);
+    font-weight: 600;
   }
 </style>

@@ -100,7 +100,7 @@ test.each([
   ['editing', { tab: 'panel' }, { hasEditor: true }, ['editor', 'panel']],
   ['the inspector was closed', { tab: 'inspector' }, {}, ['main', 'panel']],
   ['the panel is hidden', { tab: 'panel' }, { hasPanel: false }, ['main', 'console']],
-])('a phone shows two panes: %s', (_, phone, wishes, [main, panel]) => {
-  const { areas } = layoutFor({ width: 390, height: 750 }, { ...lesson, ...wishes, phone });
+])('a phone in landscape shows two panes: %s', (_, phone, wishes, [main, panel]) => {
+  const { areas } = layoutFor({ width: 750, height: 390 }, { ...lesson, ...wishes, phone });
   expect(areas).toEqual({ main, panel });
 });

@@ -1,6 +1,6 @@
 /** Decides which panes are shown, and in which area of the page's grid. */
 import { type ChartSize, type PaneSizes, paneSizes, type Shares, type Size } from './pane-sizes.ts';
-import { phoneAreas, phoneLayout, type PhoneWishes } from './phone-layout.ts';
+import { phoneAreas, phoneLayout, type PhoneWishes, type Stack } from './phone-layout.ts';
 
 export const PANES = ['panel', 'editor', 'main', 'console', 'inspector'] as const;
 export type Pane = (typeof PANES)[number];
@@ -28,6 +28,8 @@ export interface Layout {
   readonly sizes: PaneSizes;
   /** Whether a phone has room only for the chart's headline: beside the editor or the keyboard, or in landscape. */
   readonly isChartCramped: boolean;
+  /** Set while a phone shows a task together with its console. */
+  readonly stack?: Stack;
 }
 
 /** The widths in pixels that two and three panes need side by side, next to the lesson panel. */
@@ -38,7 +40,8 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
   const { hasPanel, shares = {}, phone } = wishes;
   const room = paneSizes(window, { hasPanel, hasEditor: false }).main.width;
   const areas =
-    maximisedAreas(wishes) ?? (phone ? phoneAreas(wishes, phone) : desktopAreas(wishes, room));
+    maximisedAreas(wishes) ??
+    (phone ? phoneAreas(window, wishes, phone) : desktopAreas(wishes, room));
   const sizes = paneSizes(window, {
     hasPanel: areas.panel !== undefined,
     hasEditor: areas.editor !== undefined,
@@ -49,7 +52,9 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     chart: wishes.chart,
     shares,
   });
-  return phone ? phoneLayout(window, areas, sizes) : { areas, sizes, isChartCramped: false };
+  return phone
+    ? phoneLayout(window, wishes, areas, sizes)
+    : { areas, sizes, isChartCramped: false };
 }
 
 /** A lesson's task stays beside a maximised pane, and so do the details of a clicked object. */

@@ -18,7 +18,8 @@ import { isNarrow } from '../../ui/breakpoints.ts';
 import { chartState, hasChart, isChartFolded } from '../traffic/chart-state.svelte.ts';
 import type { ChartSize } from './pane-sizes.ts';
 import { layoutFor, type Pane, PANES } from './pane-areas.ts';
-import type { PhoneTab } from './phone-layout.ts';
+import { canStack, type PhoneTab } from './phone-layout.ts';
+import { keyboard } from './keyboard.svelte.ts';
 
 export type MainView = LessonPane | 'close-up' | 'events';
 
@@ -93,7 +94,9 @@ class Panes {
     hasTask: guide.current.task !== undefined,
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
     shares: settings.paneShares,
-    phone: isNarrow() ? { tab: this.#phoneTab, isOutputAbove: this.#isOutputAbove } : undefined,
+    phone: isNarrow()
+      ? { tab: this.#phoneTab, isOutputAbove: this.#isOutputAbove, keyboard: keyboard.current }
+      : undefined,
   });
   readonly layout = $derived(
     layoutFor({ width: innerWidth.current ?? 0, height: innerHeight.current ?? 0 }, this.#wishes),
@@ -105,6 +108,11 @@ class Panes {
 
   get hasDiagram(): boolean {
     return this.hasStepDiagram || shownDiagram.current !== undefined;
+  }
+
+  /** Whether a phone has the console below the task, unless a pane is maximised. */
+  get canStack(): boolean {
+    return canStack(innerHeight.current ?? 0, this.#wishes);
   }
 
   get maximised(): Pane | undefined {

@@ -1,5 +1,8 @@
-/** Decides which panes a phone shows. */
-import type { Areas, Layout, Wishes } from './pane-areas.ts';
+/**
+ * Decides which panes a phone shows. An upright phone stacks a task's picture, text and console.
+ * In the sandbox and in a low window, there are two panes, and tabs choose the second.
+ */
+import type { Areas, Layout, Pane, Wishes } from './pane-areas.ts';
 import { FOLDED_CHART, type PaneSizes, type Size } from './pane-sizes.ts';
 
 /** The pane below the main pane. */
@@ -7,14 +10,52 @@ export type PhoneTab = 'panel' | 'console' | 'inspector';
 
 export interface PhoneWishes {
   readonly tab: PhoneTab;
-  /** Whether the console replaces the main pane above the lesson. */
+  /** Of two panes: whether the console replaces the main pane above the lesson. */
   readonly isOutputAbove: boolean;
+  /** The height that the main pane's view needs. It is 0 for a step without a picture. */
+  readonly viewHeight?: number | undefined;
+  /** Set while the on-screen keyboard is open: where it types, and the window's height without it. */
+  readonly keyboard?: { readonly pane: Pane; readonly fullHeight: number } | undefined;
+}
+
+/** The sizes of a stack. The task gets the rest. */
+export interface Stack {
+  /** The most pixels that the main area gets. */
+  readonly main: number;
+  /** The most rows of output that the console shows. */
+  readonly rows: number;
 }
 
 const CHART = 96;
 const HEIGHT_FOR_CHART = 660;
+const HEIGHT_FOR_STACK = 540;
+const USUAL_VIEW = 230;
+const EDITOR = 320;
 
-export function phoneAreas(
+export const canStack = (height: number, { hasTask, hasPanel, phone }: Wishes): boolean =>
+  phone !== undefined &&
+  hasTask &&
+  hasPanel &&
+  (phone.keyboard?.fullHeight ?? height) >= HEIGHT_FOR_STACK;
+
+export const phoneAreas = (window: Size, wishes: Wishes, phone: PhoneWishes): Areas =>
+  canStack(window.height, wishes) ? stackedAreas(wishes, phone) : twoAreas(wishes, phone);
+
+/** Above the keyboard, only the task and the pane that is typed in have room. */
+function stackedAreas(
+  { hasEditor, hasInspector, isTerminalEditing }: Wishes,
+  { tab, viewHeight, keyboard }: PhoneWishes,
+): Areas {
+  const panel = tab === 'inspector' && hasInspector ? 'inspector' : 'panel';
+  const view = viewHeight === 0 ? undefined : 'main';
+  const main = hasEditor ? 'editor' : view;
+  if (keyboard === undefined) return { main, panel, console: 'console' };
+  return keyboard.pane === main || isTerminalEditing
+    ? { main, panel }
+    : { panel, console: 'console' };
+}
+
+function twoAreas(
   { hasPanel, hasEditor, hasInspector }: Wishes,
   { tab, isOutputAbove }: PhoneWishes,
 ): Areas {
@@ -24,8 +65,12 @@ export function phoneAreas(
   return { main: isOutputAbove && panel !== 'console' ? 'console' : 'main', panel };
 }
 
-export function phoneLayout(window: Size, areas: Areas, sizes: PaneSizes): Layout {
+export function phoneLayout(window: Size, wishes: Wishes, areas: Areas, sizes: PaneSizes): Layout {
   const isChartCramped = areas.main === 'editor' || window.height < HEIGHT_FOR_CHART;
   const chart = Math.min(sizes.chart, isChartCramped ? FOLDED_CHART : CHART);
-  return { areas, sizes: { ...sizes, chart }, isChartCramped };
+  const layout = { areas, sizes: { ...sizes, chart }, isChartCramped };
+  if (!canStack(window.height, wishes) || areas.panel === undefined) return layout;
+  const { viewHeight = USUAL_VIEW, keyboard } = wishes.phone ?? {};
+  if (areas.main === undefined) return { ...layout, stack: { main: 0, rows: keyboard ? 5 : 12 } };
+  return { ...layout, stack: { main: areas.main === 'editor' ? EDITOR : viewHeight, rows: 4 } };
 }

@@ -346,6 +346,11 @@
     .small .narration {
       line-height: 14px;
     }
+    :global(.stacked) .timeline .playback {
+      --lines: 2;
+      height: 43px;
+      padding-bottom: 0;
+    }
   }
 
   /* On a projector the sentence has the whole bar, and the controls appear above it. */

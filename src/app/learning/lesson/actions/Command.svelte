@@ -21,7 +21,6 @@
   const { text: filled, terminal } = $derived(parseTerminalComment(lesson.fillNames(command)));
   /** A read-only command can still be run after the step is solved. */
   const isOver = $derived(look === 'over' && !isReadOnlyLine(command));
-  const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(
     look === 'waiting' || isOver || lifecycle.isInPast || lesson.isMissing(command),
   );
@@ -32,13 +31,11 @@
   let isClicked = $state(false);
   const isTyped = $derived(isClicked && shell.typed.has(filled));
   const label = $derived.by(() => {
-    if (needsGuess) return messages.current.guessFirst;
     if (isWaiting) return messages.current.waits;
     return isTyped ? messages.current.typeAgain : messages.current.typeIt;
   });
 
   function type({ detail }: MouseEvent): void {
-    if (needsGuess) return lesson.guessAgain();
     // A double click runs it once.
     if (isWaiting || detail > 1) return;
     isClicked = true;
@@ -50,12 +47,12 @@
   class="command lesson-button"
   class:typed={isTyped || look === 'earlier'}
   class:waits={isWaiting}
-  class:locked={needsGuess}
-  disabled={isOff && !needsGuess}
+  disabled={isOff}
+  class:preview={look === 'waiting'}
   onclick={type}
 >
   <CommandText {command} />
-  {#if !isOver}
+  {#if !isOver && look !== 'waiting'}
     <span class="do" data-unspoken>{label}</span>
   {/if}
 </button>

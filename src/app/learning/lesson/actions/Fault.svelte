@@ -6,7 +6,6 @@
   import { i18n } from '../../../locales/i18n.svelte.ts';
   import type { ButtonState } from '../text/Blocks.svelte';
   import { lesson } from '../lesson.svelte.ts';
-  import { messages } from '../messages.ts';
 
   let {
     fault,
@@ -14,7 +13,6 @@
     onact,
   }: { fault: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
-  const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(look !== 'ready' || lesson.isMissing(fault));
   /**
    * The fault as it was run. Its placeholder may now name another machine, such as a new leader.
@@ -47,16 +45,14 @@
   });
 
   function act(): void {
-    if (needsGuess) return lesson.guessAgain();
     done = filled;
     onact({ id: 'lesson', text: text.name, fault: parseFault(done) });
   }
 </script>
 
-<button class="fault" class:locked={needsGuess} disabled={isOff && !needsGuess} onclick={act}>
+<button class="fault" class:preview={look === 'waiting'} disabled={isOff} onclick={act}>
   <Icon name="bolt" />
   <span>{text.name} <code>{text.to}</code></span>
-  {#if needsGuess}<small>{messages.current.guessFirst}</small>{/if}
 </button>
 
 <style>
@@ -65,8 +61,9 @@
     align-items: center;
     gap: 10px;
     width: 100%;
-    min-height: 42px;
-    padding: 8px 14px;
+    min-height: 34px;
+    padding: 4px 12px;
+    background: var(--paper);
     border: 1px solid var(--failed);
     border-radius: 10px;
     font-size: 14px;
@@ -75,7 +72,7 @@
     transition: background 150ms var(--ease);
   }
   .fault:hover:enabled {
-    background: color-mix(in srgb, var(--failed) 12%, transparent);
+    background: color-mix(in srgb, var(--failed) 12%, var(--paper));
   }
   .fault :global(svg) {
     flex: none;
@@ -86,16 +83,17 @@
     stroke-width: 1.6;
     stroke-linejoin: round;
   }
-  small {
-    margin-left: auto;
-    color: var(--accent);
-    font-size: 13px;
-  }
-  .locked,
   .fault:disabled {
     border-color: var(--hairline);
     color: var(--quiet);
     opacity: 1;
+  }
+  .fault.preview {
+    min-height: 0;
+    border-color: transparent;
+    background: var(--screen);
+    color: var(--ink);
+    font-weight: 500;
   }
   code {
     font-weight: 500;

@@ -14,19 +14,15 @@
   }: { address: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
   const url = $derived(lesson.fillNames(address));
-  const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(look === 'waiting' || lifecycle.isInPast || lesson.isMissing(address));
 </script>
 
 <button
   class="visit lesson-button"
-  class:locked={needsGuess}
-  disabled={isOff && !needsGuess}
-  onclick={() =>
-    needsGuess ? lesson.guessAgain() : onact({ id: 'lesson', text: url, visit: url })}
+  class:preview={look === 'waiting'}
+  disabled={isOff}
+  onclick={() => onact({ id: 'lesson', text: url, visit: url })}
 >
   <code>{url}</code>
-  <span class="do" data-unspoken>
-    {needsGuess ? messages.current.guessFirst : messages.current.visit}
-  </span>
+  {#if look !== 'waiting'}<span class="do" data-unspoken>{messages.current.visit}</span>{/if}
 </button>

@@ -9,10 +9,16 @@
   import { announcer } from '../../../ui/announcer.ts';
   import { spokenText } from '../../../ui/read-aloud.ts';
 
-  let { words }: { words: Pick<StepWords, 'goals'> } = $props();
+  interface Props {
+    words: Pick<StepWords, 'goals'>;
+    /** Whether the step's explanation is shown, which then gets the list's room. */
+    isExplained?: boolean;
+  }
+
+  let { words, isExplained = false }: Props = $props();
 
   let list: HTMLElement;
-  let isFolded = $derived(isNarrow());
+  let isFolded = $derived(isNarrow() || isExplained);
 
   const metCount = $derived(lesson.goals.filter(({ isMet }) => isMet).length);
   const current = $derived(
@@ -37,10 +43,10 @@
   });
 </script>
 
-<div class="pinned" class:folded={isFolded && current !== undefined}>
+<div class="pinned" class:explained={isExplained} class:folded={isFolded && current !== undefined}>
   <h3>
     <button aria-expanded={!isFolded} onclick={() => (isFolded = !isFolded)}>
-      {messages.current.goals}
+      <span class:unseen={isNarrow() && isFolded && current}>{messages.current.goals}</span>
       <span class="number">{metCount}/{lesson.goals.length}</span>
       <Icon name="down" />
     </button>
@@ -73,25 +79,23 @@
   }
   .folded {
     flex-direction: row-reverse;
-    gap: 10px;
+    gap: 6px;
   }
   div.pinned h3 {
     flex: none;
-    margin: 0;
+    margin: 0 var(--corner, 0) 0 0;
     font-size: var(--type-small);
   }
   button {
     display: flex;
     align-items: center;
-    gap: 6px;
-    width: 100%;
-    height: 24px;
+    gap: 4px;
+    height: 27px;
   }
   button:hover {
     color: var(--ink);
   }
   .number {
-    margin-right: auto;
     font-weight: 400;
   }
   button :global(svg) {
@@ -120,6 +124,9 @@
     scrollbar-width: thin;
   }
   .folded ul {
-    padding-block: 3px 0;
+    padding-block: 4px 0;
+  }
+  :global(.page:not(.tall)) .explained {
+    display: none;
   }
 </style>

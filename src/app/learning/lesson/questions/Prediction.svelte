@@ -1,10 +1,9 @@
 <script lang="ts">
-  /** Asks for a guess before the action. */
+  /** Asks for a guess before the action. It is pinned below the text that it refers to. */
   import './question.css';
   import type { StepWords } from '../../../../worker/protocol.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
   import { lesson } from '../lesson.svelte.ts';
-  import { reveal } from '../text/reveal.ts';
   import RichText from '../text/RichText.svelte';
   import { offerFocus } from '../focus.ts';
   import { messages } from '../messages.ts';
@@ -16,21 +15,11 @@
   const uid = $props.id();
   let card: HTMLElement;
 
-  $effect(() => {
-    if (lesson.guessRequests > 0) reveal(card);
-    offerFocus(card);
-  });
+  $effect(() => offerFocus(card));
   $effect(() => announcer.say(() => spokenText(card), 'question'));
 </script>
 
-<div
-  class="ask prediction"
-  tabindex="-1"
-  data-below={messages.current.guessBelow}
-  role="group"
-  aria-labelledby={uid}
-  bind:this={card}
->
+<div class="ask prediction" tabindex="-1" role="group" aria-labelledby={uid} bind:this={card}>
   <header>{messages.current.guess}</header>
   <p class="question" id={uid}><RichText spans={question.question} /></p>
   {#each lesson.prediction?.options ?? [] as option (option)}
@@ -43,28 +32,44 @@
       <span><RichText spans={question.options[option] ?? [option]} isInControl /></span>
     </button>
   {/each}
-  <button class="skip" data-unspoken onclick={() => lesson.skip()}>{messages.current.skip}</button>
+  <button
+    class="skip"
+    data-unspoken
+    aria-label={messages.current.skip}
+    onclick={() => lesson.skip()}
+  >
+    {messages.current.skipBriefly}
+  </button>
 </div>
 
 <style>
   .option[aria-pressed='true'] {
     border-color: var(--accent);
   }
+  .ask.prediction {
+    grid-template-columns: minmax(0, 1fr) auto var(--corner);
+    gap: 4px 0;
+    padding: 2px var(--inset) 8px;
+    border-width: 1px 0 0;
+    border-color: var(--accent);
+    border-radius: 0;
+  }
+  header {
+    align-self: center;
+  }
+  .question,
+  .option {
+    grid-column: 1 / -1;
+  }
   .skip {
-    position: absolute;
-    top: 5px;
-    right: 8px;
-    padding: 4px;
+    grid-area: 1 / 2;
+    height: 26px;
+    padding: 0 8px;
     color: var(--quiet);
     font-size: var(--type-small);
   }
   .skip:hover {
     color: var(--ink);
     text-decoration: underline;
-  }
-  @container (max-width: 299px) {
-    .skip {
-      position: static;
-    }
   }
 </style>

@@ -113,6 +113,7 @@
 
 <style>
   .scrolling {
+    --gap: 8px;
     position: relative;
     display: grid;
     flex: 1;
@@ -135,9 +136,10 @@
   .flow {
     display: flex;
     flex-direction: column;
-    gap: 10px;
+    gap: var(--gap);
     min-height: 100%;
-    padding: 10px var(--inset, 16px) var(--end);
+    /* The scrollbar's gutter is part of the right margin. */
+    padding: var(--gap) calc(var(--inset, 16px) - 8px) var(--end) var(--inset, 16px);
   }
   .below {
     position: absolute;
