@@ -29,6 +29,7 @@
   import { applySettings, settings, switchLanguage } from './state/settings.svelte.ts';
   import type { Shortcut } from './workspace/layout/shortcuts.ts';
   import { shownDiagram } from './workspace/diagrams/shown.svelte.ts';
+  import { shownPicture } from './workspace/picture/shown.svelte.ts';
   import Timeline from './workspace/timeline/Timeline.svelte';
   import { i18n } from './locales/i18n.svelte.ts';
   import LoadingProgress from './workspace/cluster-view/LoadingProgress.svelte';
@@ -83,6 +84,11 @@
   $effect.pre(() => {
     void [world.lessonId, panes.step, lifecycle.hasStarted];
     untrack(() => panes.followTask());
+  });
+  const sessionId = $derived(lifecycle.session.requestId);
+  $effect.pre(() => {
+    void sessionId;
+    untrack(() => lifecycle.hasStarted && panes.closeCloseUp());
   });
 
   const actions: Readonly<Record<Shortcut, () => void>> = {
@@ -160,6 +166,8 @@
           bind:this={mainPane}
           view={panes.main}
           diagram={shownDiagram.current}
+          closeUp={shownPicture.closeUp}
+          browserWidth={panes.browserWidth > 0 ? `${panes.browserWidth}px` : ''}
           onmenu={(key, at) => (menu = { key, ...at })}
         />
       </div>
@@ -196,6 +204,9 @@
       {/if}
     {/snippet}
   </PaneGrid>
+  {#if panes.hasCloseUp || panes.main === 'close-up'}
+    <Lazy load={() => import('./workspace/picture/CloseUpQuery.svelte')} />
+  {/if}
   {#if selection.selected ?? panes.hasStepDiagram}
     <Lazy load={() => import('./workspace/diagrams/DiagramQuery.svelte')} />
   {/if}

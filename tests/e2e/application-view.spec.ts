@@ -88,10 +88,12 @@ test('Pods start from their place in the other view @release', async ({ page }) 
   for (const tab of ['Nodes', 'Application']) {
     const before = await centre();
     await openTab(page, tab);
-    await page.waitForFunction(() => document.getAnimations().some(({ id }) => id === 'move-pod'));
+    await page.waitForFunction(() =>
+      document.getAnimations().some(({ id }) => id === 'move-shape'),
+    );
     await expect.poll(centre).toBeCloseTo(before, -1);
     await page.evaluate(() => {
-      for (const each of document.getAnimations()) if (each.id === 'move-pod') each.finish();
+      for (const each of document.getAnimations()) if (each.id === 'move-shape') each.finish();
     });
     expect(await centre()).not.toBeCloseTo(before, -1);
   }

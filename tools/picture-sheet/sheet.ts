@@ -8,6 +8,7 @@ import { messages as zh } from '../../src/app/locales/zh/picture-words.ts';
 import { flawsOf } from '../../src/lib/picture/flaws.ts';
 import { layOutPicture } from '../../src/lib/picture/layout.ts';
 import type { Picture } from '../../src/lib/picture/picture.ts';
+import { pictureRooms } from '../../src/lib/picture/rooms.ts';
 
 export interface SheetRow {
   readonly name: string;
@@ -16,9 +17,9 @@ export interface SheetRow {
 
 /** A laptop's main pane, the same beside the editor or the browser, and a phone's. */
 const columns = [
-  { room: { width: 940, height: 320 }, dictionary: en, theme: 'chart' },
-  { room: { width: 560, height: 320 }, dictionary: zh, theme: 'abyss' },
-  { room: { width: 390, height: 260 }, dictionary: en, theme: 'chart' },
+  { room: pictureRooms.full, dictionary: en, theme: 'chart' },
+  { room: pictureRooms.shared, dictionary: zh, theme: 'abyss' },
+  { room: pictureRooms.phone, dictionary: en, theme: 'chart' },
 ];
 
 const rowsPerFile = 4;

@@ -1,5 +1,5 @@
 /** Describes the open lesson, incident or task to the workspace. */
-import { incidentPhase, parseTaskName } from '../../worker/for-lessons.ts';
+import { incidentPhase, parseTaskName, plainText } from '../../worker/for-lessons.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { lessonInAddress } from '../route/address.ts';
 import { settings } from '../state/settings.svelte.ts';
@@ -19,13 +19,24 @@ export const lessonGuide: Guide = {
   },
   get step() {
     if (world.lesson === undefined) return undefined;
-    const { id, step, subject } = world.lesson;
-    return {
-      key: `${id}/${step ?? ''}`,
-      hasBegun: step !== undefined,
-      view: subject?.show === 'picture' || subject?.show === 'none' ? 'nodes' : subject?.show,
-      hasDiagram: subject?.diagram !== undefined,
-    };
+    const { id, step } = world.lesson;
+    return { key: `${id}/${step ?? ''}`, hasBegun: step !== undefined };
+  },
+  get subject() {
+    return lesson.view && (lesson.view.subject ?? { show: 'nodes' as const });
+  },
+  get isAboutFile() {
+    return lesson.file !== undefined;
+  },
+  get picks() {
+    const picks = lesson.canGuess ? lesson.prediction?.picks : undefined;
+    if (picks === undefined) return undefined;
+    return Object.entries(lesson.step?.predict?.options ?? {}).map(([id, spans]) => ({
+      id,
+      text: lesson.fillNames(plainText(spans)),
+      keys: picks[id] ?? [],
+      choose: () => void lesson.answer(id),
+    }));
   },
   get news() {
     return lesson.goals.map(({ isMet }) => isMet).join();
@@ -63,6 +74,9 @@ export const lessonGuide: Guide = {
   },
   get causes() {
     return help.causes;
+  },
+  get hidesCauses() {
+    return !help.showsCauses && !lesson.isSolved;
   },
   // In challenges, exams and drills, and until a lesson's kind is known.
   get hidesExtras() {

@@ -1,5 +1,5 @@
 /** The parts of a snapshot that come from queries. Each component offers its own while it is mounted. */
-import type { StepWords } from '../../worker/protocol.ts';
+import type { PictureView, StepWords } from '../../worker/protocol.ts';
 
 export interface SnapshotParts {
   /** The editor's file as the laptop has it, and the names of all files. */
@@ -9,6 +9,8 @@ export interface SnapshotParts {
     readonly names: readonly string[];
     readonly read: { readonly key: string; readonly text: string | undefined } | undefined;
   };
+  /** The open close-up, and what it was asked for. */
+  readonly closeUp?: { readonly subject: string; readonly view: PictureView };
   /** The texts of an incident, which takes a worker to load. */
   readonly incident?: { readonly title: string | undefined; readonly step: StepWords | undefined };
 }

@@ -4,7 +4,7 @@
  */
 import type { ControlGroup } from '../../lib/controls.ts';
 import type { VisitorRequest, VisitorTarget } from '../../lib/traffic/visitors.ts';
-import type { Activity, LessonPane, RootCause } from '../../worker/protocol.ts';
+import type { Activity, RootCause, SubjectView } from '../../worker/protocol.ts';
 import { Slot } from '../state/slot.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 
@@ -15,8 +15,15 @@ export interface GuideStep {
   readonly key: string;
   /** False during the task's setup. */
   readonly hasBegun: boolean;
-  readonly view: LessonPane | undefined;
-  readonly hasDiagram: boolean;
+}
+
+/** An answer to the open prediction. */
+export interface GuidePick {
+  readonly id: string;
+  readonly text: string;
+  /** The keys of the objects whose shapes stand for it. */
+  readonly keys: readonly string[];
+  readonly choose: () => void;
 }
 
 export interface Guide {
@@ -25,6 +32,11 @@ export interface Guide {
   /** Whether to ignore the drafts that earlier releases stored without a task's name. */
   readonly ignoresSharedDrafts?: boolean;
   readonly step?: GuideStep | undefined;
+  /** Chooses the main view, and sizes the panes. That of a first step is known before its setup. */
+  readonly subject?: SubjectView | undefined;
+  readonly isAboutFile?: boolean;
+  /** Defined while a prediction can be answered in the picture. */
+  readonly picks?: readonly GuidePick[] | undefined;
   /** Changes when the side panel has something new to read. */
   readonly news?: string;
   readonly isSolved?: boolean;
@@ -47,6 +59,8 @@ export interface Guide {
   readonly helpLevel: HelpLevel;
   /** The causes of problems that the views may mark. */
   readonly causes: readonly RootCause[];
+  /** Whether a close-up must not mark what is wrong. */
+  readonly hidesCauses?: boolean;
   /** Whether broken references, or the calls behind a failed request, would give the answer away. */
   readonly hidesExtras?: boolean;
   readonly hidesUpstreams?: boolean;

@@ -10,6 +10,8 @@ export interface TextLine {
   readonly text: string;
   /** The id of its box. */
   readonly id?: string | undefined;
+  /** The key of the object that it describes. */
+  readonly key?: string | undefined;
 }
 
 /** Returns a line for each box, then for each link, then for each moment. */
@@ -32,12 +34,12 @@ export function textFormOf(
   /** A row that has boxes keeps its texts beside them. */
   function linesOf(item: Item, depth: number): TextLine[] {
     if (item.type !== 'group' || !itemsIn(item).some(isBox))
-      return [{ depth, text: wordsOf(item) }];
+      return [{ depth, text: wordsOf(item), id: item.id, key: keyIn(item) }];
     if (!item.frame) return item.items.flatMap((each) => linesOf(each, depth));
     const inner = item.items.filter((each) => itemsIn(each).some(isBox));
     const own: Group = { ...item, items: item.items.filter((each) => !inner.includes(each)) };
     return [
-      { depth, text: wordsOf(own), id: item.id },
+      { depth, text: wordsOf(own), id: item.id, key: keyIn(own) },
       ...inner.flatMap((each) => linesOf(each, depth + 1)),
     ];
   }
@@ -60,5 +62,7 @@ export function textFormOf(
     ...[...first.links.map(describe), ...sentences].map((text) => ({ depth: 0, text })),
   ];
 }
+
+const keyIn = (item: Item): string | undefined => itemsIn(item).find(({ key }) => key)?.key;
 
 const isBox = (item: Item): boolean => item.type === 'group' && item.frame !== undefined;

@@ -4,14 +4,19 @@ import type { Frame } from '../../lib/picture/picture.ts';
 import { dotPitch, type PictureLayout, type Shape } from '../../lib/picture/shapes.ts';
 import { fonts, type Size } from '../../lib/picture/text-size.ts';
 import { hueOf } from '../text.ts';
+import { fadeIn, fadeOut } from './motion.ts';
 
-export interface DrawOptions {
-  /** During a replay: the moment that is playing, and those still to come. */
-  readonly replay?:
-    | { readonly current: string | undefined; readonly later: ReadonlySet<string> }
-    | undefined;
-  /** The ids of the shapes to highlight. */
-  readonly highlighted?: ReadonlySet<string> | undefined;
+export interface Marks {
+  /** During a replay: the ids of the moments that are still to come. */
+  readonly later?: ReadonlySet<string>;
+  /** The ids of the shapes that are pointed at, and of those that are selected or cued. */
+  readonly highlighted?: ReadonlySet<string>;
+  readonly selected?: ReadonlySet<string>;
+}
+
+export interface DrawOptions extends Marks {
+  /** Whether shapes move, enter and leave gradually. */
+  readonly isAnimated?: boolean;
 }
 
 type Element = Selection<SVGGElement, unknown, null, undefined>;
@@ -29,6 +34,18 @@ const radii: Readonly<Record<Frame, number>> = {
 const isDrawn = ({ type, part }: Shape): boolean =>
   type !== 'group' || (part.frame ?? part.key ?? part.names ?? part.field) !== undefined;
 
+export const radiusOf = (shape: Shape): number =>
+  shape.type === 'group' ? radii[shape.part.frame ?? 'card'] : 5;
+
+/** Returns the position of a picture's corner, which centres it in its room. */
+export const originOf = (
+  { width, height, scale }: PictureLayout,
+  room: Size,
+): { x: number; y: number } => ({
+  x: Math.max(0, Math.round((room.width - width * scale) / 2)),
+  y: Math.max(0, Math.round((room.height - height * scale) / 2)),
+});
+
 export function drawPicture(
   svg: SVGSVGElement,
   layout: PictureLayout,
@@ -36,20 +53,25 @@ export function drawPicture(
   options: DrawOptions = {},
 ): void {
   const { scale } = layout;
-  const width = Math.max(room.width, layout.width * scale);
-  const height = Math.max(room.height, layout.height * scale);
-  const [left, top] = [(width - layout.width * scale) / 2, (height - layout.height * scale) / 2];
+  const { isAnimated = false } = options;
+  const origin = originOf(layout, room);
+  // New elements have no transitions.
+  if (!isAnimated) svg.replaceChildren();
   select(svg)
     .classed('subject-picture', true)
-    .attr('width', width)
-    .attr('height', height)
+    .attr('width', Math.max(room.width, layout.width * scale))
+    .attr('height', Math.max(room.height, layout.height * scale))
     .selectChildren('g')
     .data([layout])
     .join('g')
-    .style('transform', `translate(${Math.round(left)}px, ${Math.round(top)}px) scale(${scale})`)
-    .selectChildren<SVGGElement, Shape>('g')
+    .style('transform', `translate(${origin.x}px, ${origin.y}px) scale(${scale})`)
+    .selectChildren<SVGGElement, Shape>('[data-shape]')
     .data(layout.shapes.filter(isDrawn), ({ type, id }) => `${type} ${id}`)
-    .join('g')
+    .join(
+      (enter) => enter.append('g').call((added) => isAnimated && added.nodes().forEach(fadeIn)),
+      undefined,
+      (exit) => exit.nodes().forEach(fadeOut),
+    )
     .attr('class', (shape) => classesOf(shape, options))
     .attr('data-shape', ({ id }) => id)
     .attr('data-owner', ({ owner }) => owner ?? null)
@@ -57,9 +79,16 @@ export function drawPicture(
     .each((shape, index, nodes) => drawShape(select(nodes[index] as SVGGElement), shape));
 }
 
-function classesOf(shape: Shape, { replay, highlighted }: DrawOptions): string {
+/** Changes the marks of a drawn picture. */
+export function markShapes(svg: SVGSVGElement, marks: Marks): void {
+  select(svg)
+    .selectAll<SVGGElement, Shape>('[data-shape]')
+    .attr('class', (shape) => classesOf(shape, marks));
+}
+
+function classesOf(shape: Shape, { later, highlighted, selected }: Marks): string {
   const { type, part, id, addedIn, removedIn } = shape;
-  const isLater = (moment: string | undefined): boolean => replay?.later.has(moment ?? '') === true;
+  const isLater = (moment: string | undefined): boolean => later?.has(moment ?? '') === true;
   return [
     `is-${type}`,
     type === 'group' && `frame-${part.frame ?? 'none'}`,
@@ -68,7 +97,7 @@ function classesOf(shape: Shape, { replay, highlighted }: DrawOptions): string {
     part?.tone && `tone-${part.tone}`,
     isLater(addedIn) && 'is-later',
     removedIn && !isLater(removedIn) && (part?.removedIn ? 'is-removed' : 'in-removed'),
-    addedIn && addedIn === replay?.current && 'is-playing',
+    selected?.has(id) && 'is-selected',
     highlighted?.has(id) && 'is-highlighted',
   ]
     .filter(Boolean)
@@ -91,13 +120,13 @@ function drawShape(element: Element, shape: Shape): void {
       .text(text);
   switch (shape.type) {
     case 'group':
-      rectangles(radii[shape.part.frame ?? 'card']);
+      rectangles(radiusOf(shape));
       return;
     case 'text': {
       const { style, names } = shape.part;
       const [key = '', value = ''] = (names?.[0] ?? shape.text).split('=');
       element.style('--pair', () => (style === 'pair' ? `var(--hue-${hueOf(key, value)})` : null));
-      rectangles(5);
+      rectangles(radiusOf(shape));
       label(shape.text)
         .attr('font-size', fonts[style].size)
         .classed('is-mono', fonts[style].isMono);

@@ -17,6 +17,7 @@
   import { suggestedAddresses } from '../../workspace/browser/suggested-addresses.svelte.ts';
   import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
+  import { shownPicture } from '../../workspace/picture/shown.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shownRequest } from '../../learning/failed-request/shown-request.svelte.ts';
@@ -48,6 +49,10 @@
   let presenter = $state.raw<PresenterState | undefined>();
   onPresenterState((now) => {
     presenter = now;
+    // Each message is a copy, and an equal picture must not be drawn again.
+    if (JSON.stringify(now.closeUp) !== JSON.stringify(shownPicture.closeUp))
+      shownPicture.closeUp = now.closeUp;
+    shownPicture.playing = now.playing;
     help.relayed = now.causes;
     shownRequest.current = now.request;
     Object.assign(chartState, now.chart);
@@ -145,6 +150,8 @@
         bind:this={mainPane}
         view={presenter?.view ?? 'nodes'}
         diagram={presenter?.diagram}
+        closeUp={shownPicture.closeUp}
+        browserWidth={presenter?.isBrowserBeside ? '30vw' : ''}
         isReadOnly
       />
       {@render mirrored('main', 1)}

@@ -8,6 +8,7 @@ import { selection } from '../../state/selection.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import { panes } from '../../workspace/layout/panes.svelte.ts';
+import { shownPicture } from '../../workspace/picture/shown.svelte.ts';
 import { help } from '../../learning/diagnosis/help.svelte.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { wholeUpdateOf } from '../../session/view-snapshot.ts';
@@ -145,6 +146,9 @@ class Audience {
         isConsoleSplit: settings.isConsoleSplit,
         view: shownDiagram.enlarged ? 'diagram' : view,
         diagram: shownDiagram.enlarged ?? shownDiagram.current,
+        closeUp: shownPicture.closeUp,
+        playing: shownPicture.playing,
+        isBrowserBeside: panes.browserWidth > 0,
         failure: shownFailure.current,
         addresses: suggestedAddresses.current,
       },

@@ -11,6 +11,7 @@ import type {
   UpdateMessage,
 } from '../../../worker/protocol.ts';
 import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
+import type { OpenCloseUp } from '../../workspace/picture/shown.svelte.ts';
 import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { ChartState } from '../../workspace/traffic/chart-state.svelte.ts';
 import type { MirroredPart } from './mirror.ts';
@@ -29,7 +30,11 @@ export interface PresenterState {
   readonly isAtEnd: boolean;
   /** The key that the presenter's pointer is over. */
   readonly hovered: string | undefined;
-  readonly view: LessonPane;
+  readonly view: LessonPane | 'close-up';
+  readonly closeUp: OpenCloseUp | undefined;
+  /** The number that the close-up's replay has reached. */
+  readonly playing: number | undefined;
+  readonly isBrowserBeside: boolean;
   readonly chart: ChartState;
   /** The failed request whose path the views draw. */
   readonly request: VisitorRequest | undefined;

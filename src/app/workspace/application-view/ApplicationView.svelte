@@ -92,7 +92,7 @@
     const model = withVersionColours(withCpuSigns(world.model), versionColours());
     const shown = new Set([
       ...opened,
-      ...cued.keys.flatMap((key) => objectOf(key)?.namespace ?? []),
+      ...cued.all.flatMap((key) => objectOf(key)?.namespace ?? []),
     ]);
     return {
       graph: buildGraph(model, {
@@ -186,7 +186,7 @@
   const followed = $derived(
     selection.focused ??
       selection.selected ??
-      cued.keys[0] ??
+      cued.all[0] ??
       (isReadOnly ? selection.hovered : undefined),
   );
   $effect(() => {

@@ -24,7 +24,7 @@
   const rings = $derived.by(() => {
     const all = [...layout.sections, ...layout.glyphs];
     // The Pods of a ReplicaSet stand for it while it has no box.
-    const cues = cued.keys.flatMap((key) =>
+    const cues = cued.all.flatMap((key) =>
       all.some((glyph) => glyph.key === key) ? key : [...highlightedPods(key, world.model)],
     );
     const chosen = new Set([selection.selected, selection.focused, ...cues]);

@@ -34,7 +34,10 @@
 
   let {
     onmenu,
+    isIdle = false,
   }: {
+    /** Whether a close-up has its place, and its own text form. */
+    isIdle?: boolean;
     onmenu: (key: string, at: { x: number; y: number }) => void;
   } = $props();
 
@@ -93,7 +96,7 @@
       hovered,
       focused,
       ...expanded,
-      ...cued.keys,
+      ...cued.all,
       ...cpuSigns(),
       JSON.stringify(versionColours()),
     ].join();
@@ -116,7 +119,7 @@
     if (world.model.cards.size > 0) void loadCardArea();
     setupOverlay.loadIfNeeded(world.model);
     const overlay = setupOverlay.module?.overlay();
-    const viewState = { selected, hovered, focused, expanded, cardArea, overlay, cued: cued.keys };
+    const viewState = { selected, hovered, focused, expanded, cardArea, overlay, cued: cued.all };
     const unit = unitOf(width, height, fontSize);
     const room = { width: width / unit, height: height / unit };
     const special = fleetView.moduleFor(world.model) ?? clustersView.moduleFor(world.model);
@@ -423,6 +426,7 @@
     !hasManyPods &&
     !isSlowDevice}
   class:plain={!shows('components')}
+  class:outdated={drawn === ''}
   class:far={isFar}
   aria-label={i18n.current.stage}
   bind:this={host}
@@ -470,7 +474,7 @@
       </div>
     {/if}
   </div>
-  <Lazy load={() => import('./ClusterTree.svelte')} {onmenu} onzoom={zoomTo} />
+  {#if !isIdle}<Lazy load={() => import('./ClusterTree.svelte')} {onmenu} onzoom={zoomTo} />{/if}
   {#if visited && width > 0}
     {#await import('../visitor-flows/VisitorOverlay.svelte') then { default: VisitorOverlay }}
       {#if visited}<VisitorOverlay drawn={visited} camera={position} />{/if}

@@ -6,6 +6,7 @@
   import { nameOf } from '../actions/subject.ts';
   import { world } from '../../state/world.svelte.ts';
   import Menu from '../../ui/Menu.svelte';
+  import { panes } from '../layout/panes.svelte.ts';
 
   interface Props {
     at: { x: number; y: number };
@@ -20,6 +21,9 @@
   const items = $derived([
     { text: i18n.current.inspect, run: () => selection.select(key) },
     { text: i18n.current.zoomTo, run: () => onzoom(key) },
+    ...(panes.offersCloseUp(key)
+      ? [{ text: i18n.current.views['close-up'], run: () => panes.openCloseUp(key) }]
+      : []),
     ...actionsFor(key, world.model, i18n.current)
       .map((each) => ({ text: each.text, isDangerous: !!each.isBreaking, run: () => onact(each) }))
       .toSorted((a, b) => Number(a.isDangerous) - Number(b.isDangerous)),

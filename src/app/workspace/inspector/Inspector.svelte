@@ -8,6 +8,7 @@
   import type { Action } from '../actions/actions.ts';
   import { actionsFor } from '../actions/actions.ts';
   import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
+  import { panes } from '../layout/panes.svelte.ts';
   import { workspaceParts } from '../parts.ts';
   import { chartChoices } from '../statecharts/choices.svelte.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
@@ -137,6 +138,11 @@
       </div>
       <h2 tabindex="-1">{name}</h2>
     </div>
+    {#if panes.offersCloseUp(key)}<Button
+        icon="magnify"
+        label={i18n.current.views['close-up']}
+        onclick={() => panes.openCloseUp(key)}
+      />{/if}
     <Button icon="fit" label={i18n.current.zoomTo} onclick={() => onzoom(key)} />
     {@render children?.()}
     <Button

@@ -64,6 +64,8 @@
   class:keyboard={keyboard.isOpen}
   style:--main={stack && `${stack.main}px`}
   class:maximised={panes.maximised}
+  class:tall-editor={panes.layout.isEditorTall}
+  class:one-row={!isNarrow() && !areas.console}
   class:editing={areas.main === 'editor'}
   style:--panel="{sizes.panel.size}px"
   style:--editor="{sizes.editor.size}px"
@@ -121,7 +123,16 @@
       auto;
     grid-template-columns: var(--panel) var(--editor) minmax(0, 1fr) var(--inspector);
   }
-  .maximised {
+  .tall-editor {
+    grid-template-areas:
+      'top top top top'
+      'panel editor main inspector'
+      'panel editor bar inspector'
+      'panel editor chart inspector'
+      'panel editor console inspector'
+      'panel editor help inspector';
+  }
+  .one-row {
     grid-template-rows: auto minmax(0, 1fr) auto var(--presented-chart, var(--chart)) 0 auto;
   }
   main {

@@ -1,20 +1,37 @@
 <script lang="ts">
   /** The editor's switch, and the tabs that choose what the main pane shows. */
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import { shownDiagram } from '../diagrams/shown.svelte.ts';
   import MaximiseButton from './MaximiseButton.svelte';
-  import { MAIN_VIEWS, panes } from './panes.svelte.ts';
+  import { MAIN_VIEWS, type MainView, panes } from './panes.svelte.ts';
   import { shows } from './controls.ts';
 
+  /** The selected object, if the tab "Close-up" opens it. A step's own picture comes first. */
+  const selected = $derived.by(() => {
+    const key = selection.selected;
+    return key !== undefined && !panes.hasStepPicture && panes.offersCloseUp(key) ? key : undefined;
+  });
+
+  function isOffered(view: MainView): boolean {
+    if (view === 'diagram') return panes.hasDiagram;
+    if (view === 'nodes' || view === panes.main) return true;
+    return view === 'close-up' ? panes.hasCloseUp || selected !== undefined : shows(view);
+  }
+
+  /** A tab that comes and goes with the selection is at the end, so that the others stay in place. */
   const views = $derived(
-    MAIN_VIEWS.filter((view) =>
-      view === 'diagram'
-        ? panes.hasDiagram
-        : view === 'nodes' || view === 'close-up' || view === panes.main || shows(view),
+    MAIN_VIEWS.filter(isOffered).sort((a, b) =>
+      panes.hasStepPicture ? Number(b === 'close-up') - Number(a === 'close-up') : 0,
     ),
   );
+
+  function choose(view: MainView): void {
+    if (view === 'close-up' && selected !== undefined) panes.openCloseUp(selected);
+    else panes.choose(view);
+  }
 
   function toggleEditor(): void {
     if (panes.isShown('editor')) panes.closeEditor();
@@ -40,7 +57,7 @@
     label={i18n.current.paneNames.main}
     idPrefix="tab"
     panelId="pane-main"
-    onselect={(view) => panes.choose(view)}
+    onselect={choose}
   >
     {#snippet children(view)}
       {i18n.current.views[view]}

@@ -1,5 +1,13 @@
 /** Decides which panes are shown, and in which area of the page's grid. */
-import { type ChartSize, type PaneSizes, paneSizes, type Shares, type Size } from './pane-sizes.ts';
+import {
+  browserWidthIn,
+  type ChartSize,
+  type MainContent,
+  type PaneSizes,
+  paneSizes,
+  type Shares,
+  type Size,
+} from './pane-sizes.ts';
 import { phoneAreas, phoneLayout, type PhoneWishes, type Stack } from './phone-layout.ts';
 
 export const PANES = ['panel', 'editor', 'main', 'console', 'inspector'] as const;
@@ -10,6 +18,10 @@ export interface Wishes {
   readonly hasEditor: boolean;
   readonly hasInspector: boolean;
   readonly hasTask: boolean;
+  readonly content?: MainContent | undefined;
+  readonly isAboutFile?: boolean;
+  /** Whether the user has asked for the browser beside the close-up. */
+  readonly needsBrowser?: boolean;
   readonly isTerminalEditing?: boolean;
   readonly isEditingCode?: boolean;
   readonly isDemo?: boolean;
@@ -26,6 +38,8 @@ export type Areas = Readonly<Partial<Record<Pane, Pane | undefined>>>;
 export interface Layout {
   readonly areas: Areas;
   readonly sizes: PaneSizes;
+  /** Whether the editor has the window's height, beside the playback bar and the console. */
+  readonly isEditorTall?: boolean;
   /** Whether a phone has room only for the chart's headline: beside the editor or the keyboard, or in landscape. */
   readonly isChartCramped: boolean;
   /** Set while a phone shows a task together with its console. */
@@ -35,6 +49,8 @@ export interface Layout {
 /** The widths in pixels that two and three panes need side by side, next to the lesson panel. */
 const TWO_PANES = 700;
 const THREE_PANES = 1280;
+/** The least width of the playback bar and the console beside the editor. */
+const BESIDE_TALL_EDITOR = 540;
 
 export function layoutFor(window: Size, wishes: Wishes): Layout {
   const { hasPanel, shares = {}, phone } = wishes;
@@ -50,11 +66,20 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     isEditingCode: wishes.isEditingCode,
     isDemo: wishes.isDemo,
     chart: wishes.chart,
+    content: wishes.content,
+    hasTask: wishes.hasTask,
     shares,
   });
-  return phone
-    ? phoneLayout(window, wishes, areas, sizes)
-    : { areas, sizes, isChartCramped: false };
+  if (phone) return phoneLayout(window, wishes, areas, sizes);
+  const { content, isAboutFile, needsBrowser, isTerminalEditing } = wishes;
+  if (areas.editor && needsBrowser && !isTerminalEditing && browserWidthIn(sizes.main.width) === 0)
+    return layoutFor(window, { ...wishes, hasEditor: false });
+  const isEditorTall =
+    areas.editor !== undefined &&
+    content !== undefined &&
+    isAboutFile === true &&
+    sizes.main.width >= BESIDE_TALL_EDITOR;
+  return { areas, sizes, isEditorTall, isChartCramped: false };
 }
 
 /** A lesson's task stays beside a maximised pane, and so do the details of a clicked object. */
@@ -73,17 +98,19 @@ function maximisedAreas(wishes: Wishes): Areas | undefined {
 
 /** Without room for all, the inspector replaces the sandbox's panel, or a lesson's editor. */
 function desktopAreas(
-  { hasPanel, hasEditor, hasInspector, hasTask, isDemo }: Wishes,
+  { hasPanel, hasEditor, hasInspector, hasTask, isDemo, content }: Wishes,
   room: number,
 ): Areas {
   const isInPanel =
     hasInspector && hasPanel && room < (hasTask || isDemo ? TWO_PANES : THREE_PANES);
   const inspector = hasInspector && !isInPanel ? 'inspector' : undefined;
   const editor = hasEditor && (!inspector || room >= THREE_PANES) ? 'editor' : undefined;
+  const main = editor && room < TWO_PANES ? editor : content === 'none' ? 'console' : 'main';
   return {
     ...(hasPanel && { panel: isInPanel ? 'inspector' : 'panel' }),
-    ...(room >= TWO_PANES ? { editor, main: 'main' } : { main: editor ?? 'main' }),
-    console: 'console',
+    editor: main === 'editor' ? undefined : editor,
+    main,
+    console: main === 'console' ? undefined : 'console',
     inspector,
   };
 }

@@ -7,6 +7,7 @@
  *                  | visitors' chart    |
  *                  | console            |
  */
+import { pictureRooms } from '../../../lib/picture/rooms.ts';
 
 export interface Size {
   readonly width: number;
@@ -22,7 +23,13 @@ export type Shares = Readonly<Partial<Record<SizedPane, number | undefined>>>;
 /** The visitors' chart is only a headline, shares with a console in use, or takes an idle console's room. */
 export type ChartSize = 'folded' | 'shared' | 'large';
 
+/** What the main pane is sized for, if not the cluster: a close-up, one with its sentences, or nothing. */
+export type MainContent = 'picture' | 'explained-picture' | 'none';
+
 export interface Arrangement {
+  readonly content?: MainContent | undefined;
+  /** Whether the panel has a task's text. */
+  readonly hasTask?: boolean;
   readonly chart?: ChartSize | undefined;
   readonly hasPanel: boolean;
   readonly hasEditor: boolean;
@@ -51,6 +58,9 @@ export interface PaneSizes extends Readonly<Record<SizedPane, Extent>> {
 
 export const TOP_BAR_HEIGHT = 40;
 export const PLAYBACK_BAR_HEIGHT = 46;
+/** The rows below a close-up's drawing. */
+export const PICTURE_BAR_HEIGHT = 28;
+export const EXPLANATION_HEIGHT = 40;
 /** The console's character cell, and the room around its text for padding, scrollbar and buttons. */
 export const CONSOLE_CELL: Size = { width: 8, height: 18 };
 export const CONSOLE_FRAME: Size = { width: 62, height: 10 };
@@ -63,7 +73,12 @@ const SMALLEST = {
   mainHeight: 120,
   barWidth: 380,
   consoleRows: 3,
+  rowsBelowPicture: 8,
+  browser: 300,
 };
+/** A task's panel grows to this width, as far as it leaves the other width to the panes beside it. */
+const TASK_PANEL = 400;
+const BESIDE_TASK = 966;
 export const FEW_ROWS = 5;
 export const FOLDED_CHART = 25;
 /** The least height of a chart with readable axes, and the part of it that the console gives. */
@@ -89,6 +104,8 @@ export function paneSizes(
     isEditingCode,
     isDemo,
     chart,
+    content,
+    hasTask,
     shares = {},
   }: Arrangement,
 ): PaneSizes {
@@ -100,18 +117,27 @@ export function paneSizes(
   const forMiddle = Math.max(SMALLEST.barWidth, SMALLEST.mainWidth + forEditor);
   const forSides = width - forMiddle;
   const forInspector = hasInspector ? SMALLEST.inspector : 0;
+  const leastPanel = hasTask ? clamp(width - BESIDE_TASK, 290, TASK_PANEL) : 290;
   const panel = hasPanel
-    ? extent('panel', clamp(0.2635 * width, 290, 460), SMALLEST.panel, forSides - forInspector)
+    ? extent(
+        'panel',
+        clamp(0.2635 * width, leastPanel, 460),
+        SMALLEST.panel,
+        forSides - forInspector,
+      )
     : CLOSED;
   const inspector = hasInspector
     ? extent('inspector', clamp(0.25 * width, 300, 400), forInspector, forSides - panel.size)
     : CLOSED;
   const rest = width - panel.size - inspector.size;
   const editorShare = isEditingCode ? 0.49 : 0.4075;
+  const widestEditor = content ? Math.min(680, rest - pictureRooms.shared.width) : 680;
   const editor = hasEditor
     ? extent(
         'editor',
-        isTerminalEditing ? clamp(0.66 * rest, 320, 860) : clamp(editorShare * rest, 320, 680),
+        isTerminalEditing
+          ? clamp(0.66 * rest, 320, 860)
+          : clamp(editorShare * rest, 320, widestEditor),
         forEditor,
         rest - SMALLEST.mainWidth,
       )
@@ -121,7 +147,10 @@ export function paneSizes(
   const usual = consoleHeight(isTerminalEditing || isDemo ? FEW_ROWS : consoleRows(height));
   const console = extent(
     'console',
-    chart ? forChart + Math.max(usual - CHART_FROM_CONSOLE, consoleHeight(FEW_ROWS)) : usual,
+    Math.min(
+      chart ? forChart + Math.max(usual - CHART_FROM_CONSOLE, consoleHeight(FEW_ROWS)) : usual,
+      roomBelow(content, belowBars, forChart),
+    ),
     forChart + consoleHeight(SMALLEST.consoleRows),
     belowBars - SMALLEST.mainHeight,
   );
@@ -135,6 +164,21 @@ export function paneSizes(
     chart: chart ? chartHeight(chart, console.size) : 0,
   };
 }
+
+/** Returns the most that the console and the chart may take, so that a close-up keeps its height. */
+function roomBelow(content: MainContent | undefined, height: number, forChart: number): number {
+  if (content === undefined || content === 'none') return Infinity;
+  const around = PICTURE_BAR_HEIGHT + (content === 'picture' ? 0 : EXPLANATION_HEIGHT);
+  const rest = height - pictureRooms.full.height - around - forChart;
+  const rows = Math.floor((rest - CONSOLE_FRAME.height) / CONSOLE_CELL.height);
+  return forChart + consoleHeight(Math.max(rows, forChart ? FEW_ROWS : SMALLEST.rowsBelowPicture));
+}
+
+/** Returns the browser's part of a main pane that it shares with a close-up, or 0 if both do not fit. */
+export const browserWidthIn = (width: number): number =>
+  width < pictureRooms.phone.width + SMALLEST.browser
+    ? 0
+    : clamp(width - pictureRooms.shared.width, SMALLEST.browser, 0.38 * width);
 
 function chartHeight(size: ChartSize, room: number): number {
   if (size === 'folded') return FOLDED_CHART;

@@ -13,10 +13,12 @@ import { shownDiagram } from '../diagrams/shown.svelte.ts';
 import { claimFocus } from '../../ui/focus.ts';
 import { otherFormatOf } from '../editor/format.ts';
 import type { EditorRequest } from '../editor/request.ts';
-import { guide } from '../guide.ts';
+import { nameOf } from '../actions/subject.ts';
+import { guide, offersAids } from '../guide.ts';
+import { type CloseUpTarget, hasCloseUp } from '../picture/target.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
 import { chartState, hasChart, isChartFolded } from '../traffic/chart-state.svelte.ts';
-import type { ChartSize } from './pane-sizes.ts';
+import { browserWidthIn, type ChartSize, type MainContent } from './pane-sizes.ts';
 import { layoutFor, type Pane, PANES } from './pane-areas.ts';
 import { canStack, type PhoneTab } from './phone-layout.ts';
 import { keyboard } from './keyboard.svelte.ts';
@@ -24,11 +26,11 @@ import { keyboard } from './keyboard.svelte.ts';
 export type MainView = LessonPane | 'close-up' | 'events';
 
 export const MAIN_VIEWS: readonly MainView[] = [
-  'close-up',
   'nodes',
   'application',
   'browser',
   'events',
+  'close-up',
   'diagram',
 ];
 
@@ -51,10 +53,14 @@ class Panes {
   mayEditorTakeFocus = (): boolean => false;
   #phoneTab = $state<PhoneTab>('panel');
   #isOutputAbove = $state(false);
-  /** The view of `?view=`. It holds until the user chooses another, or goes on to another step. */
+  /** The view of `?view=`, or an object's close-up. It holds until the user chooses another, or goes on to another step. */
   #linked = $state(parseView(pageOptions.view));
   /** A view that an action opened for the moment, such as the browser for an address. */
   #opened = $state<MainView | undefined>();
+  /** The object whose close-up is open, in place of the step's picture. */
+  closeUpTarget = $state.raw<CloseUpTarget | undefined>();
+  /** Whether the user wants the browser beside the close-up. Undefined leaves it to the subject. */
+  wantsBrowser = $state<boolean | undefined>();
   #followed: { task: string | undefined; hasBegun: boolean } | undefined;
 
   readonly #step = $derived.by(holdWhileScrubbing(() => guide.current.step));
@@ -62,12 +68,35 @@ class Panes {
   readonly step = $derived(this.#step?.key ?? '');
   readonly hasPanel = $derived(!settings.isReaderFolded && !this.isPresenting);
 
-  readonly main = $derived.by((): MainView => {
+  readonly subject = $derived.by(holdWhileScrubbing(() => guide.current.subject));
+  readonly #isAboutFile = $derived.by(holdWhileScrubbing(() => guide.current.isAboutFile === true));
+  readonly #allowsCloseUps = $derived(offersAids.current && guide.current.helpLevel !== 'none');
+  readonly hasStepPicture = $derived(this.subject?.show === 'picture');
+  readonly hasCloseUp = $derived(
+    this.#allowsCloseUps && (this.hasStepPicture || this.closeUpTarget !== undefined),
+  );
+
+  readonly #view = $derived.by((): MainView | 'none' => {
     const { stepView, sandboxView } = settings;
     const chosen = stepView?.step === this.step ? parseView(stepView.view) : undefined;
-    const usual = this.#step ? this.#step.view : (parseView(sandboxView) ?? viewOfStart());
-    const views = [this.#opened, this.#linked, chosen, usual];
-    return views.find((view) => view && (view !== 'diagram' || this.hasDiagram)) ?? 'nodes';
+    const usual = this.subject?.show ?? parseView(sandboxView) ?? viewOfStart();
+    const views = [
+      this.#opened,
+      this.#linked,
+      chosen,
+      usual === 'picture' ? 'close-up' : usual,
+    ] as const;
+    const exists = (view: string): boolean =>
+      view === 'diagram' ? this.hasDiagram : view !== 'close-up' || this.#allowsCloseUps;
+    return views.find((view) => view && exists(view)) ?? 'nodes';
+  });
+  readonly main: MainView = $derived(this.#view === 'none' ? 'nodes' : this.#view);
+
+  /** A step keeps its sizes while another view is shown. */
+  readonly #content = $derived.by((): MainContent | undefined => {
+    if (this.#view === 'none' && !this.isPresenting) return 'none';
+    if (this.closeUpTarget) return 'explained-picture';
+    return this.hasStepPicture ? 'picture' : undefined;
   });
 
   readonly #chart = $derived.by(
@@ -85,6 +114,9 @@ class Panes {
 
   readonly #wishes = $derived({
     chart: this.#chart,
+    content: this.#content,
+    isAboutFile: this.#isAboutFile && !this.isPresenting,
+    needsBrowser: this.wantsBrowser === true && this.main === 'close-up',
     hasPanel: this.hasPanel,
     hasEditor: this.isEditorOpen,
     hasInspector: selection.selected !== undefined,
@@ -102,8 +134,28 @@ class Panes {
     layoutFor({ width: innerWidth.current ?? 0, height: innerHeight.current ?? 0 }, this.#wishes),
   );
 
+  /** Whether the browser fits beside the close-up, if the editor and the inspector make way. */
+  readonly canShowBrowserBeside = $derived.by(() => {
+    const { main, editor, inspector } = this.layout.sizes;
+    return (
+      this.main === 'close-up' &&
+      !isNarrow() &&
+      browserWidthIn(main.width + editor.size + inspector.size) > 0
+    );
+  });
+  /** The width in pixels of the browser beside the close-up, or 0. */
+  readonly browserWidth = $derived(
+    this.canShowBrowserBeside && (this.wantsBrowser ?? this.subject?.beside === 'browser')
+      ? browserWidthIn(this.layout.sizes.main.width)
+      : 0,
+  );
+
+  get hasUsedBrowser(): boolean {
+    return this.wantsBrowser !== undefined || this.subject?.beside === 'browser';
+  }
+
   get hasStepDiagram(): boolean {
-    return this.#step?.hasDiagram === true;
+    return this.subject?.diagram !== undefined;
   }
 
   get hasDiagram(): boolean {
@@ -146,6 +198,7 @@ class Panes {
       if (!this.isShown(pane)) this.closeEditor();
     } else if (pane === 'editor') {
       if (!this.isShown(pane)) selection.select(undefined);
+      if (!this.isShown(pane)) this.wantsBrowser = false;
     } else {
       this.#phoneTab = pane;
       if (isNarrow()) chartState.hasDetails = false;
@@ -155,16 +208,49 @@ class Panes {
 
   /** Shows a view until the next step, or the next change of the cluster by a button. */
   show(view: MainView): void {
+    if (view === 'browser' && this.canShowBrowserBeside) {
+      this.wantsBrowser = true;
+      this.reveal('main');
+      if (this.browserWidth === 0) selection.select(undefined);
+      if (this.browserWidth > 0) return;
+    }
     this.#opened = view;
     this.reveal('main');
+  }
+
+  toggleBrowser(): void {
+    if (this.browserWidth > 0) this.wantsBrowser = false;
+    else this.show('browser');
+  }
+
+  offersCloseUp(key: string): boolean {
+    void world.version;
+    return this.#allowsCloseUps && hasCloseUp(key, world.model);
+  }
+
+  /** Shows an object's close-up. It stays until the next step or session. */
+  openCloseUp(key: string): void {
+    if (key !== this.closeUpTarget?.key)
+      this.closeUpTarget = { key, name: nameOf(key, world.model) };
+    this.choose('close-up');
+  }
+
+  chooseForm(form: CloseUpTarget['form']): void {
+    this.closeUpTarget &&= { ...this.closeUpTarget, form };
+  }
+
+  closeCloseUp(): void {
+    if (this.closeUpTarget && this.#linked === 'close-up') this.#linked = undefined;
+    this.closeUpTarget = this.wantsBrowser = undefined;
   }
 
   /** Shows the view that the user chose, and remembers it for this step or for the sandbox. */
   choose(view: MainView): void {
     this.#linked = this.#opened = undefined;
     const isForSelection = view === 'diagram' && !this.hasStepDiagram;
-    if (guide.current.step && !isForSelection) settings.stepView = { step: this.step, view };
-    else if (isClusterView(view)) settings.sandboxView = view;
+    if (view === 'close-up' && (this.closeUpTarget || !this.hasStepPicture)) this.#linked = view;
+    else if (guide.current.step && !isForSelection) settings.stepView = { step: this.step, view };
+    else if (isClusterView(view) && !this.subject) settings.sandboxView = view;
     else this.#opened = view;
     this.reveal('main');
   }
@@ -172,7 +258,7 @@ class Panes {
   /** Returns to the view that shows the effect of a change. */
   showEffect(): void {
     if (this.#opened !== 'diagram') this.#opened = undefined;
-    if (this.maximised !== 'console') this.reveal('main');
+    if (this.maximised !== 'console' && this.#content !== 'none') this.reveal('main');
   }
 
   /** Called when nothing has a diagram any more, so that the next one does not open by itself. */
@@ -230,6 +316,7 @@ class Panes {
       this.closeEditor();
     } else if (!before.hasBegun) return;
     this.#linked = this.#opened = undefined;
+    this.closeCloseUp();
     selection.select(undefined);
     this.#isOutputAbove = false;
     this.#phoneTab = 'panel';

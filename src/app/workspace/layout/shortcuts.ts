@@ -73,5 +73,5 @@ export const takesText = (element: Element): boolean =>
 export const keepsFocus = (element: Element): boolean =>
   takesText(element) ||
   element.closest(
-    'select, label, [role=tab], #pane-console .text, .terminal-tabs, aside [role=tabpanel], [data-view=events], [data-view=browser], [role=slider], [role=separator]',
+    'select, label, [role=tab], #pane-console .text, .terminal-tabs, aside [role=tabpanel], [data-view=events], #pane-browser, [role=slider], [role=separator]',
   ) !== null;

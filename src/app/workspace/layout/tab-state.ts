@@ -9,6 +9,7 @@ import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
 import { type ChartState, chartState } from '../traffic/chart-state.svelte.ts';
+import type { CloseUpTarget } from '../picture/target.ts';
 import { panes } from './panes.svelte.ts';
 import { read, write } from '../../session/session-keeper.ts';
 import { collectSnapshotParts } from '../../session/snapshot-parts.ts';
@@ -27,6 +28,11 @@ interface TabState {
   readonly lines: readonly Line[];
   readonly order: readonly number[];
   readonly chart?: ChartState;
+  readonly closeUp?: {
+    readonly target: CloseUpTarget | undefined;
+    readonly isShown: boolean;
+    readonly wantsBrowser: boolean | undefined;
+  };
   readonly editor: { readonly isVisible: boolean; readonly path?: string | undefined };
 }
 
@@ -43,6 +49,11 @@ export function saveTabState(): void {
     lines: shell.all.map(({ editor }) => editor.line),
     order: shell.order,
     chart: { ...chartState },
+    closeUp: {
+      target: panes.closeUpTarget,
+      isShown: panes.main === 'close-up',
+      wantsBrowser: panes.wantsBrowser,
+    },
     editor: { isVisible: panes.isEditorOpen && world.openFiles.length === 0, path },
   };
   write('session', KEY, encodeChecked(state, FORMAT));
@@ -65,6 +76,9 @@ export function restoreTabState(key?: string, session?: SessionFile): void {
   // The session has changed: by these inputs, or in another tab.
   if (inputs !== state.inputs)
     heldInputs.dropped = state.inputs.filter((each) => !session || !hasInput(session, each));
+  panes.closeUpTarget = state.closeUp?.target;
+  panes.wantsBrowser = state.closeUp?.wantsBrowser;
+  if (state.closeUp?.target && state.closeUp.isShown) panes.choose('close-up');
   shell.order = state.order;
   Object.assign(chartState, state.chart);
   for (const [index, { text, cursor }] of state.lines.entries()) {

@@ -1,3 +1,4 @@
+import { messages as english } from '../../locales/en/close-up.ts';
 import { messages as englishWords } from '../../locales/en/picture-words.ts';
 import { translated } from '../../locales/i18n.svelte.ts';
 
@@ -5,4 +6,9 @@ import { translated } from '../../locales/i18n.svelte.ts';
 export const dictionary = translated(
   englishWords,
   import.meta.glob('../../locales/*/picture-words.ts', { eager: true }),
+);
+
+export const messages = translated(
+  english,
+  import.meta.glob('../../locales/*/close-up.ts', { eager: true }),
 );

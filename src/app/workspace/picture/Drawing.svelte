@@ -1,0 +1,192 @@
+<script lang="ts">
+  /** Lays a picture out for its box, draws it, and handles the pointer and the keyboard. */
+  import { untrack } from 'svelte';
+  import { layOutPicture } from '../../../lib/picture/layout.ts';
+  import type { Picture } from '../../../lib/picture/picture.ts';
+  import type { PictureLayout } from '../../../lib/picture/shapes.ts';
+  import { textFormOf } from '../../../lib/picture/text-form.ts';
+  import { drawPicture, type Marks, markShapes, originOf } from '../../../scene/picture/draw.ts';
+  import { tracePaths } from '../../../scene/picture/motion.ts';
+  import '../../../scene/picture/picture.css';
+  import { selection } from '../../state/selection.svelte.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { cued } from '../cluster-view/cued.svelte.ts';
+  import { awaitLongPress } from '../cluster-view/long-press.ts';
+  import type { GuidePick } from '../guide.ts';
+  import { highlightedShapes, pointAtShape, pointInPicture } from '../pointing/point-in-picture.ts';
+  import { dictionary, messages } from './messages.ts';
+  import { NewMoments } from './new-moments.ts';
+  import { shapeOfKey } from './pick-shapes.ts';
+  import PickButtons from './PickButtons.svelte';
+  import PictureTree from './PictureTree.svelte';
+  import { shownPicture } from './shown.svelte.ts';
+
+  interface Props {
+    picture: Picture;
+    scene: string;
+    title: string;
+    isStale: boolean;
+    isReadOnly: boolean;
+    picks: readonly GuidePick[] | undefined;
+    focusedLine: string | undefined;
+    onmenu: (key: string, at: { x: number; y: number }) => void;
+  }
+
+  let {
+    picture,
+    scene,
+    title,
+    isStale,
+    isReadOnly,
+    picks,
+    focusedLine = $bindable(),
+    onmenu,
+  }: Props = $props();
+
+  let host: HTMLElement;
+  let svg: SVGSVGElement;
+  let width = $state(0);
+  let height = $state(0);
+  let focused = $state<number>();
+
+  const room = $derived({ width, height });
+  const layout = $derived.by((): PictureLayout | undefined => {
+    if (width === 0 || height === 0) return undefined;
+    const placed = layOutPicture(picture, room, dictionary.current);
+    if (placed.fits || !isReadOnly) return placed;
+    // Nobody scrolls a figure or a projector's picture.
+    return { ...placed, fits: true, scale: Math.min(width / placed.width, height / placed.height) };
+  });
+  const lines = $derived(textFormOf(picture, dictionary.current));
+  const line = $derived(lines[focused ?? -1]);
+  const focusedShape = $derived(
+    line && (layout?.shapes.find(({ id }) => id === line.id) ?? shapeOfKey(line.key, layout))?.id,
+  );
+  const marks = $derived<Marks>({
+    later: new Set(
+      picture.moments
+        .filter(({ number }) => number > (shownPicture.playing ?? Infinity))
+        .map(({ id }) => id),
+    ),
+    highlighted: new Set([...highlightedShapes(layout), focusedShape ?? '']),
+    selected: new Set(
+      [selection.selected, ...cued.keys].flatMap((key) => shapeOfKey(key, layout)?.id ?? []),
+    ),
+  });
+
+  const newMoments = new NewMoments();
+  let drawnScene: string | undefined;
+  $effect(() => {
+    const isAnimated = drawnScene === scene && !settings.isMotionReduced;
+    drawnScene = layout && scene;
+    if (layout === undefined) return undefined;
+    drawPicture(svg, layout, room, { ...untrack(() => marks), isAnimated });
+    const happened = newMoments.take(picture.moments, performance.now());
+    if (isAnimated) tracePaths(svg, happened);
+    shownPicture.picture = picture;
+    shownPicture.layout = layout;
+    return () => (shownPicture.picture = shownPicture.layout = undefined);
+  });
+  $effect(() => markShapes(svg, marks));
+
+  const playingId = $derived(
+    picture.moments.find(({ number }) => number === shownPicture.playing)?.id,
+  );
+  $effect(() => {
+    if (playingId !== undefined && !settings.isMotionReduced) tracePaths(svg, [playingId]);
+  });
+
+  const focusedElement = (): Element | null =>
+    svg.querySelector(`[data-shape="${CSS.escape(focusedShape ?? '')}"]`);
+
+  $effect(() => {
+    if (line === undefined) return undefined;
+    focusedLine = line.text;
+    selection.focus(line.key);
+    untrack(() => {
+      pointAtShape(focusedShape, layout);
+      if (layout?.fits === false)
+        focusedElement()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    });
+    return () => {
+      focusedLine = undefined;
+      selection.focus(undefined);
+      pointAtShape(undefined, undefined);
+    };
+  });
+
+  const keyAt = ({ target }: Event): string | undefined =>
+    (target as Element).closest<SVGElement>('[data-owner]')?.dataset['owner'];
+
+  /** The first half of a double click opens the inspector, which moves the picture. */
+  function select(event: MouseEvent): void {
+    if (event.detail <= 1) selection.select(keyAt(event));
+  }
+
+  function openMenu(event: MouseEvent): void {
+    event.preventDefault();
+    const key = keyAt(event);
+    if (key !== undefined) onmenu(key, { x: event.clientX, y: event.clientY });
+  }
+
+  function openMenuByKey(key: string): void {
+    const box = (focusedElement() ?? host).getBoundingClientRect();
+    onmenu(key, { x: box.x + box.width / 2, y: box.y + box.height / 2 });
+  }
+</script>
+
+<div
+  class="picture-room"
+  class:scrolls={layout?.fits === false}
+  class:stale={isStale}
+  class:read-only={isReadOnly}
+  class:focused={line && !focusedShape}
+  bind:this={host}
+  bind:offsetWidth={width}
+  bind:offsetHeight={height}
+>
+  <!-- The tree offers the same content and actions to the keyboard and screen readers. -->
+  <svg
+    aria-hidden="true"
+    bind:this={svg}
+    onclick={select}
+    oncontextmenu={openMenu}
+    onpointerdown={awaitLongPress}
+    {@attach pointInPicture(() => layout)}
+  ></svg>
+  {#if lines.length > 0}
+    <PictureTree
+      {lines}
+      label={isReadOnly ? title : `${title}. ${messages.current.keys}`}
+      bind:focused
+      onmenu={isReadOnly ? undefined : openMenuByKey}
+    />
+  {/if}
+  {#if picks && layout}<PickButtons {picks} {layout} origin={originOf(layout, room)} />{/if}
+</div>
+
+<style>
+  .picture-room {
+    position: relative;
+    flex: 1;
+    contain: strict;
+    user-select: none;
+    -webkit-user-select: none;
+  }
+  .scrolls {
+    overflow: auto;
+  }
+  .focused {
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
+  }
+  .stale svg {
+    opacity: 0.15;
+  }
+  :is(.stale, .read-only) svg {
+    pointer-events: none;
+  }
+  svg :global([data-owner]) {
+    cursor: pointer;
+  }
+</style>

@@ -1,0 +1,28 @@
+/** Decides which objects offer a close-up, without waiting for the simulation. */
+import type { SceneModel } from '../../../scene/model.ts';
+import { isSystem } from '../../../scene/text.ts';
+import type { PictureView } from '../../../worker/protocol.ts';
+
+/** The object whose close-up the user has opened. */
+export interface CloseUpTarget {
+  readonly key: string;
+  readonly name: string;
+  readonly form?: PictureView['form'] | undefined;
+}
+
+export function hasCloseUp(key: string, { pods, owners, services, machines }: SceneModel): boolean {
+  const role = machines.get(key.replace(/^machine\//, ''))?.role;
+  return (
+    pods.has(key) ||
+    owners.has(key) ||
+    services.has(key) ||
+    role === 'worker' ||
+    role === 'control-plane'
+  );
+}
+
+/** Returns the object to show if a link asks for a close-up, but names none. */
+export const firstOwnObject = ({ pods, owners, services }: SceneModel): string | undefined =>
+  [...owners.values(), ...pods.values(), ...services.values()].find(
+    ({ namespace, name }) => !isSystem(namespace) && name !== 'kubernetes',
+  )?.uid;
