@@ -1,7 +1,18 @@
 import type { FormKeys } from '../subject.ts';
 
 export const objects: FormKeys = {
-  fields: ['summary', 'image', 'labels', 'selector', 'ports', 'address', 'node', 'pods', 'nesting'],
+  fields: [
+    'summary',
+    'image',
+    'labels',
+    'selector',
+    'ports',
+    'address',
+    'node',
+    'pods',
+    'nesting',
+    'checks',
+  ],
   defaultFields: ['summary', 'pods'],
   paths: ['apply'],
   moments: [
@@ -10,6 +21,7 @@ export const objects: FormKeys = {
     'created',
     'changed',
     'applied',
+    'updated',
     'deleted',
     'pods-added',
     'pods-removed',

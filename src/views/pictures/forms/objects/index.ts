@@ -1,18 +1,28 @@
-import { grid } from '../../../../lib/picture/items.ts';
+/** The general form: objects of any kind, with the fields that matter. */
 import { say } from '../../../../lib/picture/words/objects.ts';
-import { podsOf } from '../../../diagrams/builder.ts';
 import type { Form } from '../../form.ts';
-import { podBox } from '../../object-items.ts';
+import { arrangeCards } from './arrange-cards.ts';
+import { arrangeManifest } from './arrange-manifest.ts';
+import { momentsOf, readCards } from './cards.ts';
+import { readManifest } from './manifest.ts';
+import { arrangeNesting } from './nesting.ts';
 
 export const objects: Form = {
   title: say('title'),
-  appliesTo: () => false,
+  appliesTo: (context) => context.objects.length > 0,
   draw(context) {
-    const pods = context.objects.flatMap((object) => podsOf(object, context.observer));
-    const root = grid(
-      3,
-      pods.map((each) => podBox(each, context)),
-    );
-    return { arrangements: [{ root, links: [] }], moments: [] };
+    const cards = readCards(context);
+    const [first] = cards;
+    if (first && context.fields.has('nesting'))
+      return { arrangements: arrangeNesting(first, context), moments: [] };
+    const manifest = context.path === 'apply' ? readManifest(cards, context) : undefined;
+    return {
+      // If there is no room for the file, the objects are drawn alone.
+      arrangements: [
+        ...(manifest ? arrangeManifest(manifest, cards, context) : []),
+        ...arrangeCards(cards, context),
+      ],
+      moments: [...(manifest?.refusals ?? []), ...momentsOf(cards)],
+    };
   },
 };

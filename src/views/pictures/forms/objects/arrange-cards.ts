@@ -1,0 +1,127 @@
+/** Arranges cards in layers along their references, or in a grid. */
+import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
+import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import { say } from '../../../../lib/picture/words/objects.ts';
+import type { FormContext } from '../../form.ts';
+import { heading, outlineBox, partOf, shorten } from '../../object-items.ts';
+import { CardPainter, type Detail, keepBest, moreText, rankOf } from './card-items.ts';
+import type { Card } from './cards.ts';
+import { type Relation, relationsOf } from './relations.ts';
+
+export const details = {
+  full: { cards: 8, lines: 7, pods: 6, characters: 32, podNames: 'whole' },
+  medium: { cards: 6, lines: 4, pods: 6, characters: 22, podNames: 'end' },
+  small: { cards: 6, lines: 2, pods: 0, characters: 16, podNames: 'none' },
+  least: { cards: 2, lines: 1, pods: 0, characters: 12, podNames: 'none' },
+} as const satisfies Record<string, Detail>;
+
+/** Returns arrangements from wide to narrow, and then the same with less detail. */
+export function arrangeCards(cards: readonly Card[], context: FormContext): Arrangement[] {
+  return Object.values(details).flatMap((detail) => {
+    const shown = keepBest(cards, detail.cards, (card) => rankOf(card, context));
+    const relations = relationsOf(shown);
+    const count = shown.length + otherBoxes(context).length;
+    const widths = [
+      ...new Set([4, 3, 2, 1].map((most) => Math.ceil(count / Math.ceil(count / most)) || 1)),
+    ];
+    const hasLayers = relations.length > 0;
+    const flows = [
+      ...(hasLayers ? (['x', 'y'] as const) : []),
+      ...(hasLayers && detail.pods > 0 ? [] : widths),
+    ];
+    const hasPods = detail.pods > 0 && shown.some(({ pods }) => pods.length > 1);
+    return flows.flatMap((flow, index) =>
+      (hasPods && index === 0 ? [3, 2, 1] : [3]).map((podColumns) =>
+        placeCards(cards, new CardPainter(context, detail, podColumns), flow, relations),
+      ),
+    );
+  });
+}
+
+/** Returns the outlines, and the machines that have no card as a Node. */
+function otherBoxes({ outlines, machines, objects }: FormContext): Group[] {
+  const bare = machines.filter(
+    (name) => !objects.some(({ kind, metadata }) => kind === 'Node' && metadata.name === name),
+  );
+  return [
+    ...outlines.map((outline) => outlineBox(outline, { minHeight: 70 })),
+    ...bare.map((name) =>
+      box('machine', [text('name', shorten(name))], {
+        id: `machine/${name}`,
+        key: `machine/${name}`,
+        names: [name],
+      }),
+    ),
+  ];
+}
+
+/** @param flow the direction of the arrows, or the number of columns in a grid without arrows. */
+export function placeCards(
+  cards: readonly Card[],
+  painter: CardPainter,
+  flow: 'x' | 'y' | number,
+  relations: readonly Relation[],
+): Arrangement {
+  const { context, detail } = painter;
+  const shown = keepBest(cards, detail.cards, (card) => rankOf(card, context));
+  const layers = typeof flow === 'number' ? [] : layersOf(shown, relations);
+  const layerOf = (card: Card): number => layers.findIndex((layer) => layer.includes(card));
+  // Any other arrow would cross a card, so that reference is written out.
+  const arrows = relations.filter(({ from, to }) => layerOf(to) === layerOf(from) + 1);
+  const draw = (card: Card): Group => {
+    const written = relations.filter((each) => each.from === card && !arrows.includes(each));
+    return painter.card(
+      card,
+      written.map(({ to }) =>
+        row([
+          text('value', '→'),
+          ...heading(to.object).items.map((item) => ({ ...item, field: undefined })),
+        ]),
+      ),
+    );
+  };
+  const stacks = layers.map((layer) =>
+    (flow === 'x' ? column : row)(layer.map(draw), { keepsSize: true }),
+  );
+  const loose = [...shown.filter((card) => layerOf(card) < 0).map(draw), ...otherBoxes(context)];
+  const links = arrows.map(({ from, to, verb }): Link => {
+    const isAlone = arrows.filter((each) => layerOf(each.to) === layerOf(to)).length === 1;
+    return {
+      from: partOf(from.object, context).id,
+      to: partOf(to.object, context).id,
+      style: 'dashed',
+      tone: 'plain',
+      axis: flow === 'x' ? 'x' : 'y',
+      label: isAlone ? text('caption', say(verb)) : undefined,
+      addedIn: (from.createdAt ?? to.createdAt) === undefined ? undefined : 'created',
+    };
+  });
+  const items = [
+    stacks.length > 0 && (flow === 'x' ? row(stacks, { gap: 68 }) : column(stacks, { gap: 32 })),
+    loose.length > 0 && grid(flow === 'x' ? 4 : flow === 'y' ? 2 : flow, loose),
+    moreText(cards.length - shown.length),
+    stacks.length + loose.length === 0 && text('caption', say('nothing')),
+  ];
+  return { root: column(items, { gap: 12 }), links };
+}
+
+/** Returns the related cards, each in a layer after those that refer to it. */
+function layersOf(cards: readonly Card[], relations: readonly Relation[]): Card[][] {
+  const layers: Card[][] = [];
+  let left = cards.filter((card) => relations.some(({ from, to }) => from === card || to === card));
+  while (left.length > 0) {
+    const targets = new Set(
+      relations.filter(({ from }) => left.includes(from)).map(({ to }) => to),
+    );
+    const free = left.filter((card) => !targets.has(card));
+    // In a cycle, no card is free.
+    const layer = free.length > 0 ? free : left.slice(0, 1);
+    const sourceOf = (card: Card): number =>
+      layers
+        .at(-1)
+        ?.findIndex((each) => relations.some(({ from, to }) => from === each && to === card)) ?? 0;
+    layers.push(layer.toSorted((a, b) => sourceOf(a) - sourceOf(b)));
+    left = left.filter((card) => !layer.includes(card));
+  }
+  return layers;
+}

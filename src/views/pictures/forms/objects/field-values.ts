@@ -1,0 +1,108 @@
+/** Reads the fields of an object or a manifest as short lines. A manifest may have any value anywhere. */
+import { isObject, type JsonObject } from '../../../../lib/json.ts';
+import { pathsOf } from './named-fields.ts';
+
+type Keys = readonly (string | number)[];
+
+export interface FieldValue {
+  /** The same in each version of the object. */
+  readonly id: string;
+  readonly keys: Keys;
+  readonly label: string;
+  readonly value: string;
+  /** A `secret` is only compared, and never drawn. */
+  readonly type: 'text' | 'label' | 'image' | 'secret';
+}
+
+/** Fields that Kubernetes adds for itself. The applied configuration also has a Secret's values. */
+const internalKeys =
+  /^(managedFields|pod-template-hash|controller-revision-hash)$|\/(last-applied-configuration|metadata\.name)$/;
+const labelMaps = /^(labels|matchLabels|selector|nodeSelector)$/;
+/** Keys that say little without the key above them. */
+const vagueKeys = /^(name|key|value|kind|type|path|number|cpu|memory|storage|add|drop)$/;
+
+export function readFields(
+  object: { readonly kind?: unknown },
+  fields: Iterable<string>,
+): FieldValue[] {
+  const found = pathsOf(String(object.kind), fields).flatMap((path) => {
+    const keys = path.matchAll(/\[["']?([^\]]*?)["']?\]|[^.[]+/g);
+    return follow(
+      object,
+      [...keys].map(([plain, bracketed]) => bracketed ?? plain),
+      [],
+    );
+  });
+  return [...new Map(found.map((field) => [field.id, field])).values()].map((field) =>
+    object.kind === 'Secret' && !/^(metadata|type|kind|immutable)$/.test(String(field.keys[0]))
+      ? { ...field, type: 'secret' }
+      : field,
+  );
+}
+
+/** In a list, a key is an index, an item's name or type, or else a field of every item. */
+function follow(value: unknown, path: readonly string[], keys: Keys): FieldValue[] {
+  const [key, ...rest] = path;
+  if (key === undefined) return flatten(value, keys);
+  if (!Array.isArray(value))
+    return isObject(value) && Object.hasOwn(value, key)
+      ? follow(value[key], rest, [...keys, key])
+      : [];
+  return value.flatMap((item: unknown, index) => {
+    const names = isObject(item) && !(key in item) ? [item['name'], item['type']] : [];
+    const isNamed = ['*', String(index), ...names].includes(key);
+    return follow(item, isNamed ? rest : path, [...keys, index]);
+  });
+}
+
+function flatten(value: unknown, keys: Keys): FieldValue[] {
+  const [key = '', parent = ''] = keys.filter((each) => typeof each === 'string').toReversed();
+  if (value === undefined || value === null || internalKeys.test(key)) return [];
+  const field = { id: keys.join('.'), keys, label: key, type: 'text' } as const;
+  if (Array.isArray(value) && value.every((item) => typeof item !== 'object'))
+    return [{ ...field, value: value.join(/^(command|args)$/.test(key) ? ' ' : ', ') }];
+  if (Array.isArray(value)) return value.flatMap((item, index) => flatten(item, [...keys, index]));
+  if (isObject(value)) {
+    const [label, line] = (typeof keys.at(-1) === 'number' && itemLine(key, value)) || [];
+    if (typeof label === 'string' && typeof line === 'string') {
+      const name = label === key ? line : label;
+      return [{ ...field, id: [...keys.slice(0, -1), name].join('.'), label, value: line }];
+    }
+    const entries = Object.entries(value);
+    if (entries.length === 0 && /^emptyDir$|Selector$/.test(key))
+      return [{ ...field, value: '{}' }];
+    return entries.flatMap(([inner, each]) => flatten(each, [...keys, inner]));
+  }
+  const text = String(value);
+  if (labelMaps.test(parent))
+    return [{ ...field, label: parent, value: `${key}=${text}`, type: 'label' }];
+  if (key === 'image') return [{ ...field, value: text, type: 'image' }];
+  const needsParent = vagueKeys.test(key) && !/^(|spec|metadata|data)$/.test(parent);
+  return [{ ...field, label: needsParent ? `${parent}.${key}` : key, value: text }];
+}
+
+/** Returns the label and the value of a list item that people write on one line. */
+function itemLine(list: string, item: JsonObject): readonly unknown[] | undefined {
+  const textAt = (...path: string[]): string => follow(item, path, [])[0]?.value ?? '';
+  switch (list) {
+    case 'env':
+      return [item['name'], item['value']];
+    case 'conditions':
+      return [item['type'], item['status']];
+    case 'taints':
+    case 'tolerations':
+      return [
+        list,
+        `${textAt('key') || '*'}${textAt('value') && '='}${textAt('value')}:${textAt('effect')}`,
+      ];
+    case 'matchExpressions':
+      return [list, `${textAt('key')} ${textAt('operator')} ${textAt('values')}`];
+    case 'paths':
+      return [
+        item['path'],
+        `${textAt('backend', 'service', 'name')}:${textAt('backend', 'service', 'port')}`,
+      ];
+    default:
+      return undefined;
+  }
+}

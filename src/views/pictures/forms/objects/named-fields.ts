@@ -1,0 +1,59 @@
+/** The manifest paths that a named field, such as `image`, stands for. */
+
+const podSpecs = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec'];
+const inPodSpec = (path: string): string[] => podSpecs.map((spec) => `${spec}.${path}`);
+
+const namedFields: Readonly<Record<string, readonly string[]>> = {
+  image: inPodSpec('containers.image'),
+  labels: ['metadata.labels'],
+  selector: ['spec.selector', 'spec.podSelector'],
+  ports: [
+    'spec.ports.nodePort',
+    'spec.ports.port',
+    'spec.ports.targetPort',
+    ...inPodSpec('containers.ports.containerPort'),
+  ],
+  address: ['status.podIP', 'spec.clusterIP', 'status.loadBalancer.ingress.ip'],
+  node: ['spec.nodeName'],
+};
+
+const workload = ['spec.replicas', 'image'];
+const role = ['rules.resources', 'rules.verbs'];
+const binding = ['roleRef.name', 'subjects.name'];
+
+const summaries: Readonly<Record<string, readonly string[]>> = {
+  Pod: ['image'],
+  Deployment: workload,
+  ReplicaSet: workload,
+  StatefulSet: workload,
+  DaemonSet: workload,
+  Job: ['spec.completions', 'status.succeeded', 'status.failed'],
+  CronJob: ['spec.schedule', 'spec.suspend'],
+  Service: ['spec.type', 'selector', 'ports', 'spec.externalName'],
+  EndpointSlice: ['endpoints.addresses'],
+  Ingress: ['spec.rules.host', 'spec.rules.http.paths', 'spec.tls.secretName'],
+  Gateway: ['spec.gatewayClassName', 'spec.listeners.port'],
+  HTTPRoute: ['spec.hostnames', 'spec.rules.matches.path.value', 'spec.rules.backendRefs.name'],
+  ConfigMap: ['.data'],
+  Secret: ['.data', '.stringData'],
+  PersistentVolumeClaim: ['status.phase', 'spec.resources.requests', 'spec.storageClassName'],
+  PersistentVolume: ['status.phase', 'spec.capacity', 'spec.persistentVolumeReclaimPolicy'],
+  StorageClass: ['.provisioner', '.reclaimPolicy'],
+  Namespace: ['labels'],
+  Node: ['status.conditions[Ready]', 'spec.unschedulable', 'spec.taints'],
+  Role: role,
+  ClusterRole: role,
+  RoleBinding: binding,
+  ClusterRoleBinding: binding,
+  PriorityClass: ['.value'],
+  HorizontalPodAutoscaler: ['spec.minReplicas', 'spec.maxReplicas', 'status.desiredReplicas'],
+  CertificateSigningRequest: ['spec.signerName', 'status.conditions', 'status.certificate'],
+  CustomResourceDefinition: ['spec.names.kind', 'spec.scope', 'spec.versions.name'],
+};
+
+export const pathsOf = (kind: string, fields: Iterable<string>): string[] =>
+  [...fields].flatMap((field) => {
+    if (field === 'summary')
+      return pathsOf(kind, (Object.hasOwn(summaries, kind) && summaries[kind]) || ['.spec']);
+    return field.includes('.') ? field : (namedFields[field] ?? []);
+  });
