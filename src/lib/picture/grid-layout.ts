@@ -23,8 +23,8 @@ const paddings: Readonly<Record<Frame, readonly [number, number]>> = {
 const badgeRoom = badgeSize + 5;
 const shares = { start: 0, centre: 0.5, end: 1 } as const;
 
-const paddingOf = ({ frame }: Group): readonly [number, number] =>
-  frame ? paddings[frame] : [0, 0];
+const paddingOf = ({ frame, padding }: Group): readonly [number, number] =>
+  padding ?? (frame ? paddings[frame] : [0, 0]);
 
 function gapOf({ gap, items }: Group): readonly [number, number] {
   if (gap !== undefined) return typeof gap === 'number' ? [gap, gap] : gap;

@@ -71,6 +71,8 @@ export interface Group extends Part {
   readonly frame?: Frame | undefined;
   /** Pixels between cells: one number, or those between columns and between rows. */
   readonly gap?: number | readonly [number, number] | undefined;
+  /** Pixels inside its left and its top edge, if not those of its frame. */
+  readonly padding?: readonly [number, number] | undefined;
   /** Where its items lie if there is spare width, or height. Both default to the centre. */
   readonly align?: 'start' | 'end' | undefined;
   readonly verticalAlign?: 'start' | 'end' | undefined;
