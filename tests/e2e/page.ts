@@ -38,7 +38,9 @@ export async function openPage(page: Page, query = ''): Promise<void> {
 async function expectOpen(page: Page): Promise<void> {
   await expect(page.locator('[data-open=true]')).toBeAttached();
   await expect(
-    page.locator('[data-tree="machine/worker-1"], [data-tree="machine/member1-worker"]'),
+    page.locator(
+      '[data-tree="machine/worker-1"], [data-tree="machine/member1-worker"], .subject-picture',
+    ),
   ).toBeAttached();
   await expect(page.locator('div.screen')).toHaveAttribute('data-ready', 'true');
   await expect.poll(() => consoleText(page)).toContain('$');
@@ -183,7 +185,10 @@ export async function setSpeed(page: Page, speed: string): Promise<void> {
   await releaseClock(page, speed === 'explain' ? speed : Number(speed));
 }
 
-/** Returns the items of the cluster view's accessibility tree with this name. */
+/** Shows the node view in place of a step's picture, until the next step. */
+export const showNodes = (page: Page): Promise<void> => page.locator('#tab-nodes').click();
+
+/** Returns the items of the close-up's or the cluster view's accessibility tree with this name. */
 export const inClusterView = (page: Page, text: string | RegExp): Locator =>
   page.getByRole('treeitem', { name: text });
 

@@ -21,6 +21,7 @@ export function measureFirstPod(root: string, bareMs: number): Promise<readonly 
       await page.keyboard.type('kubectl run web --image=nginx\n');
       await page
         .locator('[data-tree]', { hasText: /^\s*Pod web.*1\/1 Running/ })
+        .or(page.locator('.subject-picture .frame-pod.tone-ready'))
         .waitFor({ state: 'attached', timeout: 120_000 });
       times.push(performance.now() - start);
       await context.close();

@@ -20,7 +20,7 @@ const file = { type: 'file', path: 'nginx-deployment.yaml', text: 'kind: Deploym
 /** A selector and a text for each part. They also fit commit 63f09cf5. */
 type Parts = Readonly<Record<string, readonly [selector: string, text: string]>>;
 const commonParts: Parts = {
-  picture: ['.stage svg text', 'worker-1'],
+  picture: [':is(.stage, .close-up) svg text', 'worker-1'],
   console: ['.xterm-rows', 'learner@'],
   typing: ['.xterm-rows', letter],
   open: ['[data-open=true]', ''],

@@ -1,5 +1,6 @@
 /** The ways to start, and the actions. An action works in any state: it first makes what it needs. */
 import { advance } from '../page.ts';
+import { useCloseUp } from './close-up.ts';
 import { addChapter } from './files.ts';
 import { askForHelp, useStandIn } from './help.ts';
 import { names } from './names.ts';
@@ -81,6 +82,11 @@ export const actions: Readonly<Record<string, Action>> = {
   compare: { weight: 1, run: time.compareWhatIf },
   visitors: { weight: 1, run: time.toggleVisitors },
   chart: { weight: 1, run: time.resizeChart },
+  'close-up': {
+    weight: 3,
+    variants: ['open', 'cluster', 'replay', 'browser', 'form', 'pick', 'close'],
+    run: useCloseUp,
+  },
   catalogue: { weight: 1, run: navigation.openCatalogue },
   path: { weight: 1, variants: ['run', 'exam', 'teach'], run: navigation.visitPath },
   dialog: { weight: 2, variants: ['help', 'stored-work'], run: navigation.visitDialog },

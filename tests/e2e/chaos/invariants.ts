@@ -10,6 +10,10 @@ export const invariants: Readonly<Record<string, (user: User) => Promise<boolean
     return !(await isShown(page.getByText(names.page((m) => m.saveBugReport))));
   },
 
+  async 'a close-up catches up with the shown time'({ page }) {
+    return !(await isShown(page.locator('.close-up[aria-busy=true]')));
+  },
+
   async 'a half-typed line stays'(user) {
     if (!user.halfLine) return true;
     const terminal = await readTerminal(user);

@@ -1,5 +1,6 @@
 /** Accessible names that match in both languages. */
 import { messages as enCatalogue } from '../../../src/app/locales/en/catalogue.ts';
+import { messages as enCloseUp } from '../../../src/app/locales/en/close-up.ts';
 import { messages as enConsole } from '../../../src/app/locales/en/console.ts';
 import { messages as enEditor } from '../../../src/app/locales/en/editor.ts';
 import { messages as enFiles } from '../../../src/app/locales/en/home-files.ts';
@@ -9,6 +10,7 @@ import { messages as enStarts } from '../../../src/app/locales/en/starting-point
 import { messages as enTraffic } from '../../../src/app/locales/en/traffic.ts';
 import { messages as enWhatIf } from '../../../src/app/locales/en/what-if.ts';
 import { messages as zhCatalogue } from '../../../src/app/locales/zh/catalogue.ts';
+import { messages as zhCloseUp } from '../../../src/app/locales/zh/close-up.ts';
 import { messages as zhConsole } from '../../../src/app/locales/zh/console.ts';
 import { messages as zhEditor } from '../../../src/app/locales/zh/editor.ts';
 import { messages as zhFiles } from '../../../src/app/locales/zh/home-files.ts';
@@ -30,6 +32,7 @@ function namesIn<Messages>(...languages: Messages[]): NameOf<Messages> {
 
 export const names = {
   catalogue: namesIn(enCatalogue, zhCatalogue),
+  closeUp: namesIn(enCloseUp, zhCloseUp),
   console: namesIn(enConsole, zhConsole),
   editor: namesIn(enEditor, zhEditor),
   files: namesIn(enFiles, zhFiles),

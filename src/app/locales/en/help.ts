@@ -44,6 +44,9 @@ export const messages = {
   settings: 'Settings',
   singleKeys: 'Single-key shortcuts in the cluster view',
   reduceMotion: 'Reduce motion',
+  closeUp: 'How to read a close-up',
+  closeUpLegend:
+    'A close-up shows a few objects. Numbers mark what the last action caused, and old values are struck out. “Play again” shows the numbers one by one, and “Whole cluster” shows where the objects are. To open one, click an object and choose “Close-up”.',
   legend: 'How to read the node view',
   legendRim:
     'A capsule is a Pod, with its name and status. All its containers share one IP address.',

@@ -43,6 +43,9 @@ export const messages: typeof english = {
   settings: '设置',
   singleKeys: '集群视图中的单键快捷键',
   reduceMotion: '减少动画',
+  closeUp: '如何看特写',
+  closeUpLegend:
+    '特写只画少数几个对象。编号标出上一次操作引起的变化，旧值带删除线。“重放”按编号逐项显示，“整个集群”显示这些对象的位置。点击一个对象，再选择“特写”即可打开。',
   legend: '节点视图图例',
   legendRim: '胶囊表示 Pod，写有它的名称和状态。里面的容器共用一个 IP 地址。',
   legendAnchor: '小方块表示容器。锚表示 pause 容器，它持有 Pod 的 IP 地址。',

@@ -139,6 +139,8 @@
   </nav>
   <div class="columns">
     <section>
+      <h3>{messages.closeUp}</h3>
+      <p>{messages.closeUpLegend}</p>
       <h3>{messages.legend}</h3>
       <ul>
         {#each LEGEND as [word, mark] (word)}

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
+import { pictureRooms } from '../../../lib/picture/rooms.ts';
 import { layoutFor, PANES } from './pane-areas.ts';
-import { CONSOLE_CELL, CONSOLE_FRAME } from './pane-sizes.ts';
+import {
+  browserWidthIn,
+  CONSOLE_CELL,
+  CONSOLE_FRAME,
+  EXPLANATION_HEIGHT,
+  PICTURE_BAR_HEIGHT,
+} from './pane-sizes.ts';
 
 const range = (from, to, step) =>
   Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step);
@@ -51,6 +58,51 @@ test('the chart and the console trade room, and the main pane stays as it is', (
     );
   };
   expect(firstBreaking({ chart: 'shared' }, isUsable)).toBeUndefined();
+});
+
+test.each([
+  ['full', {}],
+  ['full', { chart: 'large' }],
+  ['full', { chart: 'shared' }],
+  ['full', { content: 'explained-picture', hasTask: false, hasInspector: true }],
+  ['shared', { hasEditor: true, isAboutFile: true, chart: 'shared' }],
+  ['shared', { hasEditor: true, isEditingCode: true }],
+  ['shared', { hasInspector: true }],
+  ['shared', { needsBrowser: true }],
+  ['shared', { needsBrowser: true, hasEditor: true }],
+])('a close-up gets the %s room on a laptop or more: %j', (name, wishes) => {
+  const hasRoom = ({ sizes: { main } }, { width, height }) => {
+    if (width < laptop.width || height < laptop.height) return true;
+    const browser = wishes.needsBrowser ? browserWidthIn(main.width) || Infinity : 0;
+    const below = PICTURE_BAR_HEIGHT + (wishes.content ? EXPLANATION_HEIGHT : 0);
+    return (
+      main.width - browser >= pictureRooms[name].width &&
+      main.height - below >= pictureRooms[name].height
+    );
+  };
+  const all = { ...lesson, content: 'picture', ...wishes };
+  expect(hasRoom(layoutFor(laptop, all), laptop)).toBe(true);
+  expect(firstBreaking(all, hasRoom)).toBeUndefined();
+});
+
+test('a close-up leaves a wide panel and 11 rows, and the user’s sizes come first', () => {
+  const { sizes } = layoutFor(laptop, { ...lesson, content: 'picture' });
+  expect([sizes.panel.size, rowsOf(sizes)]).toEqual([400, 11]);
+  const shares = { panel: 0.5, console: 0.6 };
+  const chosen = layoutFor(laptop, { ...lesson, content: 'picture', shares }).sizes;
+  expect([chosen.panel.size, chosen.console.size]).toEqual([683, 390]);
+});
+
+test('a step’s file gets the full height, and without a picture so does the console', () => {
+  const editing = { ...lesson, hasEditor: true, isAboutFile: true, content: 'picture' };
+  expect(layoutFor(laptop, editing).isEditorTall).toBe(true);
+  expect(layoutFor(laptop, { ...editing, isAboutFile: false }).isEditorTall).toBe(false);
+  expect(layoutFor({ width: 1024, height: 700 }, editing).isEditorTall).toBe(false);
+  expect(layoutFor(laptop, { ...editing, content: 'none' }).areas).toEqual({
+    panel: 'panel',
+    editor: 'editor',
+    main: 'console',
+  });
 });
 
 test('a larger window has more rows', () => {

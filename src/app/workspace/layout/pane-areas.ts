@@ -1,6 +1,6 @@
 /** Decides which panes are shown, and in which area of the page's grid. */
 import {
-  browserWidthIn,
+  PICTURE_AND_BROWSER,
   type ChartSize,
   type MainContent,
   type PaneSizes,
@@ -72,7 +72,7 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
   });
   if (phone) return phoneLayout(window, wishes, areas, sizes);
   const { content, isAboutFile, needsBrowser, isTerminalEditing } = wishes;
-  if (areas.editor && needsBrowser && !isTerminalEditing && browserWidthIn(sizes.main.width) === 0)
+  if (areas.editor && needsBrowser && !isTerminalEditing && sizes.main.width < PICTURE_AND_BROWSER)
     return layoutFor(window, { ...wishes, hasEditor: false });
   const isEditorTall =
     areas.editor !== undefined &&

@@ -174,6 +174,9 @@ function roomBelow(content: MainContent | undefined, height: number, forChart: n
   return forChart + consoleHeight(Math.max(rows, forChart ? FEW_ROWS : SMALLEST.rowsBelowPicture));
 }
 
+/** The width at which neither is cramped. */
+export const PICTURE_AND_BROWSER = pictureRooms.shared.width + SMALLEST.browser;
+
 /** Returns the browser's part of a main pane that it shares with a close-up, or 0 if both do not fit. */
 export const browserWidthIn = (width: number): number =>
   width < pictureRooms.phone.width + SMALLEST.browser

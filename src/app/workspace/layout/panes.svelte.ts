@@ -18,7 +18,12 @@ import { guide, offersAids } from '../guide.ts';
 import { type CloseUpTarget, hasCloseUp } from '../picture/target.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
 import { chartState, hasChart, isChartFolded } from '../traffic/chart-state.svelte.ts';
-import { browserWidthIn, type ChartSize, type MainContent } from './pane-sizes.ts';
+import {
+  browserWidthIn,
+  type ChartSize,
+  type MainContent,
+  PICTURE_AND_BROWSER,
+} from './pane-sizes.ts';
 import { layoutFor, type Pane, PANES } from './pane-areas.ts';
 import { canStack, type PhoneTab } from './phone-layout.ts';
 import { keyboard } from './keyboard.svelte.ts';
@@ -145,7 +150,9 @@ class Panes {
   });
   /** The width in pixels of the browser beside the close-up, or 0. */
   readonly browserWidth = $derived(
-    this.canShowBrowserBeside && (this.wantsBrowser ?? this.subject?.beside === 'browser')
+    this.canShowBrowserBeside &&
+      (this.wantsBrowser ?? this.subject?.beside === 'browser') &&
+      (!this.layout.areas.editor || this.layout.sizes.main.width >= PICTURE_AND_BROWSER)
       ? browserWidthIn(this.layout.sizes.main.width)
       : 0,
   );
