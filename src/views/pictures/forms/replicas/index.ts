@@ -1,18 +1,39 @@
-import { grid } from '../../../../lib/picture/items.ts';
+/** Self-healing: what a ReplicaSet wants and finds, and who corrects the difference. */
+import { itemsIn } from '../../../../lib/picture/items.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
-import { podsOf } from '../../../diagrams/builder.ts';
 import type { Form } from '../../form.ts';
-import { podBox } from '../../object-items.ts';
+import { readActors } from './actors.ts';
+import { arrangeCounts } from './arrange-counts.ts';
+import { arrangeRevisions } from './arrange-revisions.ts';
+import { isWorkload, readFacts, setUidOf } from './facts.ts';
+import { momentsOf } from './moments.ts';
+import { rolloutOf } from './rollout.ts';
 
 export const replicas: Form = {
   title: say('title'),
-  appliesTo: () => false,
-  draw(context) {
-    const pods = context.objects.flatMap((object) => podsOf(object, context.observer));
-    const root = grid(
-      3,
-      pods.map((each) => podBox(each, context)),
+  appliesTo: (context) =>
+    context.objects.some((each) => isWorkload(each) || setUidOf(each, context) !== undefined),
+  async draw(context) {
+    const { fields } = context;
+    const facts = readFacts(context);
+    const { deployment, showsRevisions, tallies } = facts;
+    const actors = fields.has('controller') ? await readActors(facts, context) : [];
+    const rollout = showsRevisions && fields.has('rollout') ? rolloutOf(facts) : undefined;
+    const arrangements =
+      showsRevisions && deployment
+        ? arrangeRevisions({ ...facts, deployment, rollout }, actors, context)
+        : arrangeCounts(facts, actors, context);
+    // The fields decide what is drawn, and only that is numbered.
+    const badges = new Set(
+      arrangements
+        .slice(0, 1)
+        .flatMap(({ root, links }) => [...itemsIn(root), ...links].map(({ badge }) => badge)),
     );
-    return { arrangements: [{ root, links: [] }], moments: [] };
+    const moments = momentsOf(
+      facts,
+      rollout,
+      tallies.some(({ holder }) => holder.object.kind === 'ReplicaSet'),
+    );
+    return { arrangements, moments: moments.filter(({ id }) => badges.has(id)) };
   },
 };
