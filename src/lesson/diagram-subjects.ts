@@ -31,7 +31,7 @@ const namedSubjects: readonly string[] = ['machine', 'component', 'controller'];
 
 /** Parses `pvc/data` or `machine/worker-1`. Returns undefined for `{name}` or an unknown kind. */
 export function parseSubject(target: string): ObjectName | undefined {
-  const [type = '', name] = target.split('/');
+  const [type = '', name] = target.split(/[/ ]/);
   const kind = namedSubjects.includes(type) ? type : resolveKindName(type);
   return kind === undefined || name === undefined ? undefined : { kind, name };
 }

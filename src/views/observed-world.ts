@@ -18,3 +18,19 @@ export interface ObservedWorld {
   readonly machines: ReadonlyMap<string, Machine>;
   queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined>;
 }
+
+/** Returns a world whose observer has only one cluster's objects. Without a name, returns the whole. */
+export function inCluster(whole: ObservedWorld, cluster: string | undefined): ObservedWorld {
+  if (cluster === undefined) return whole;
+  const { definition, machines, now, epoch, lesson } = whole;
+  const observer = whole.observer.forCluster(cluster);
+  return {
+    definition,
+    observer,
+    machines,
+    now,
+    epoch,
+    lesson,
+    queryMachine: whole.queryMachine.bind(whole),
+  };
+}

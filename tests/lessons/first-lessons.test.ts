@@ -4,7 +4,7 @@ import { timedCheck } from '../../src/cli/lesson/timed-check.ts';
 
 const ids = ['what-is-kubernetes', 'your-first-manifest', 'your-first-pod', 'drills/taint-a-node'];
 
-it.each(ids)('%s passes the quick gates', (id) => {
+it.each(ids)('%s passes the quick gates', async (id) => {
   const options = { seeds: 0, hasMutants: false, usesCache: false };
-  expect(timedCheck('lessons', id, options).problems).toEqual([]);
+  expect((await timedCheck('lessons', id, options)).problems).toEqual([]);
 });

@@ -236,7 +236,7 @@ describe("the lessons' pictures", () => {
   ])('of the steps "%s", shows step %i', (names, index) => {
     const steps = names
       .split(' ')
-      .map((id) => ({ id, pane: id === 'diagram' ? id : 'nodes' }) as const);
+      .map((id) => ({ id, subject: { show: id === 'diagram' ? id : 'nodes' } }) as const);
     expect(picturedStep(steps)).toBe(index);
   });
 });

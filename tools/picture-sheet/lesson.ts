@@ -1,33 +1,21 @@
 /** `npm run pictures -- FOLDER ID[/STEP]…` plays lessons, and draws each step's picture before and after its action. */
 import { readerOf } from '../../src/cli/lesson/folder.ts';
-import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
+import { checkSubjects } from '../../src/cli/lesson/subjects/check-subjects.ts';
+import { playPictures } from '../../src/cli/lesson/subjects/play-pictures.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
-import { queryPicture } from '../../src/views/pictures/query.ts';
 import { type SheetRow, writeSheets } from './sheet.ts';
 
 async function picturesOf(id: string, only: string | undefined): Promise<SheetRow[]> {
   const { value: source, problems } = readLesson(readerOf('lessons'), id);
   if (source === undefined) throw new Error(JSON.stringify(problems, undefined, 2));
-  const learner = new HelpedLearner(source);
-  const [solution] = Object.values(source.proofs.solutions);
-  const rows: SheetRow[] = [];
-  learner.setUp();
-  for (const { id: step } of source.lesson.steps) {
-    const look = async (when: string): Promise<void> => {
-      const view = (only ?? step) === step && (await queryPicture(learner.observed, {}));
-      if (view) rows.push({ name: `${step} ${when}`, picture: view.picture });
-    };
-    learner.begin(step);
-    learner.wait(2_000);
-    await look('before');
-    learner.act(solution?.[step] ?? []);
-    if (only !== undefined) await look('during');
-    learner.until(() => learner.isSolved, source.proofs.waits[step] ?? 0);
-    learner.wait(3_000);
-    await look('after');
-    if (step === only) break;
-  }
-  return rows;
+  const played = await playPictures(source, only);
+  for (const { cause } of checkSubjects(source, played, { isOwn: false, isPartial: true }).problems)
+    console.log(`G19 ${cause}`);
+  const times =
+    only === undefined ? (['before', 'after'] as const) : (['before', 'during', 'after'] as const);
+  return played.flatMap((each) =>
+    times.map((time) => ({ name: `${each.step.id} ${time}`, picture: each[time] })),
+  );
 }
 
 const [folder, ...targets] = process.argv.slice(2);

@@ -42,7 +42,8 @@ export const lessonPictures: readonly Picture[] = folder.ids('lessons').map((id)
     const index = picturedStep(steps);
     await playLesson(held, url, source, index + 1);
     await held.advance(2_000);
-    await showView(page, steps[Math.max(index, 0)]?.pane ?? 'nodes');
+    const { show = 'nodes' } = steps[Math.max(index, 0)]?.subject ?? {};
+    await showView(page, show === 'picture' ? 'close-up' : show === 'none' ? 'nodes' : show);
     await held.waitUntilDrawn();
   },
 }));

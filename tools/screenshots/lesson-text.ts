@@ -4,14 +4,14 @@ import { plainText } from '../../src/lesson/plain-text.ts';
 import type { Block } from '../../src/lesson/words.ts';
 import type { LessonLanguage } from '../../src/lib/languages.ts';
 
-/** Returns each step's pane, file, task, questions, cues and explanation. */
+/** Returns each step's subject, file, task, questions, cues and explanation. */
 export function lessonText({ lesson, words }: LessonModule, language: LessonLanguage): string {
   const { title, steps } = words[language];
-  const sections = lesson.steps.map(({ id, pane = 'nodes', diagram, open }, index) => {
+  const sections = lesson.steps.map(({ id, subject, open }, index) => {
     const { task = [], predict, questions = {}, cues = {}, done = [] } = steps[id] ?? {};
     const shown = [
-      `pane: ${pane}`,
-      diagram && `diagram: ${diagram.show}`,
+      `subject: ${subject?.show === 'picture' ? subject.form : (subject?.show ?? 'nodes')}`,
+      subject?.diagram && `diagram: ${subject.diagram.show}`,
       open && `editor: ${open}`,
     ];
     const asked = [...(predict ? [predict] : []), ...Object.values(questions)];

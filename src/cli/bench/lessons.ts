@@ -9,10 +9,12 @@ const folder = 'lessons';
 const options = { seeds: 0, hasMutants: true, usesCache: false };
 
 /** Checks all lessons in sequence, on one core and without the cache. */
-export function measureLessonChecks(bareMs: number): readonly Measurement[] {
+export async function measureLessonChecks(bareMs: number): Promise<readonly Measurement[]> {
   const read = readerOf(folder);
   const { lessons } = contentsOf(folder);
-  const seconds = median(lessons.map((id) => timedCheck(folder, id, options).seconds));
+  const durations: number[] = [];
+  for (const id of lessons) durations.push((await timedCheck(folder, id, options)).seconds);
+  const seconds = median(durations);
   const words = lessons.flatMap((id) => {
     const { value } = readLesson(read, id);
     return value === undefined ? [] : [textBeforeFirstAction(value, 'en')];

@@ -19,7 +19,7 @@ export async function checkAll(
 ): Promise<void> {
   const threads = Math.min(ids.length, maxThreads, availableParallelism());
   if (threads < 2) {
-    for (const id of ids) onVerdict(id, timedCheck(folder, id, options));
+    for (const id of ids) onVerdict(id, await timedCheck(folder, id, options));
     return;
   }
   const left = [...ids];

@@ -9,5 +9,5 @@ export interface CheckTask {
 }
 
 parentPort?.on('message', ({ folder, id, options }: CheckTask) => {
-  parentPort?.postMessage(timedCheck(folder, id, options));
+  void timedCheck(folder, id, options).then((verdict) => parentPort?.postMessage(verdict));
 });

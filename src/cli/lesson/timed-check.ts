@@ -8,6 +8,7 @@ import { isPractice } from '../../lesson/exam/check/check-practice.ts';
 import { isIncident } from '../../lesson/incident/selection.ts';
 import { noCache } from '../../lesson/check/play-cache.ts';
 import { checkRestore } from '../../worker/restore/check-restore.ts';
+import { runSubjectGate } from './subjects/run-subject-gate.ts';
 import { descriptions } from '../descriptions.ts';
 
 /** The options of a check as plain data, which can be sent to another thread. */
@@ -24,16 +25,16 @@ export interface TimedVerdict extends Verdict {
   readonly seconds: number;
 }
 
-export function timedCheck(
+export async function timedCheck(
   root: string,
   id: string,
   { usesCache, ...options }: FolderCheckOptions,
-): TimedVerdict {
+): Promise<TimedVerdict> {
   const startedAt = performance.now();
   const cache = usesCache && !isPractice(id) && !isIncident(id) ? new FilePlayCache(id) : noCache;
   const folder = new LessonFolder(root);
   const problems = folder.duplicates((each) => each.id === id);
-  const verdict =
+  const verdict: Verdict =
     problems.length > 0
       ? { problems, solutions: 0, rejects: 0 }
       : checkById(folder.read, folder.ids('courses'), id, {
@@ -41,5 +42,16 @@ export function timedCheck(
           cache,
           checkRestore: (source, findings) => checkRestore(source, findings, descriptions),
         });
-  return { ...verdict, seconds: (performance.now() - startedAt) / 1_000 };
+  const hasSubjects =
+    verdict.problems.length === 0 &&
+    !options.isRestoreOnly &&
+    folder.read(`${id}/lesson.yaml`) !== undefined;
+  const subjects = hasSubjects ? await runSubjectGate(folder, id, options.step, cache) : undefined;
+  const warnings = [...(verdict.warnings ?? []), ...(subjects?.warnings ?? [])];
+  return {
+    ...verdict,
+    ...subjects,
+    ...(warnings.length > 0 && { warnings }),
+    seconds: (performance.now() - startedAt) / 1_000,
+  };
 }

@@ -3,7 +3,7 @@ import { type SourceLocation, type Problem, formatProblem, Problems } from '../r
 import { houseGates } from './house-rules.ts';
 
 export type Gate =
-  `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18}`;
+  `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18 | 19}`;
 
 export interface GateFinding extends Problem {
   /** Defaults to G1: the files are invalid. */
@@ -22,6 +22,9 @@ export interface CheckOutcome {
 export type Waivers = Readonly<
   Record<string, { readonly place: SourceLocation; readonly reason: string }>
 >;
+
+/** G19 needs the views, so it runs after the other gates and checks its own waivers. */
+export const isSubjectWaiver = (waiver: string): boolean => waiver.startsWith('G19 ');
 
 interface Note {
   readonly gate: Gate;
@@ -48,15 +51,31 @@ export class Findings extends Problems {
    * @param subject the subject that a waiver must name. Without it, the finding cannot be waived.
    */
   report(gate: Gate, place: SourceLocation, cause: string, subject?: string, way?: string): void {
-    const waiver = `${gate} ${subject ?? ''}`;
+    this.addTo(
+      houseGates.includes(gate) ? this.breachList : this,
+      { gate, ...(way === undefined ? {} : { way }) },
+      place,
+      cause,
+      subject,
+    );
+  }
+
+  private addTo(
+    list: Problems,
+    note: Note,
+    place: SourceLocation,
+    cause: string,
+    subject: string | undefined,
+  ): void {
+    const waiver = `${note.gate} ${subject ?? ''}`;
     if (subject !== undefined && waiver in this.waivers) {
       this.waived.add(waiver);
       return;
     }
     const message = subject === undefined ? cause : `${cause} (or waive: {${waiver}: why})`;
     const key = formatProblem({ ...place, cause: message });
-    if (!this.notes.has(key)) this.notes.set(key, { gate, ...(way === undefined ? {} : { way }) });
-    (houseGates.includes(gate) ? this.breachList : this).add(place, message);
+    if (!this.notes.has(key)) this.notes.set(key, note);
+    list.add(place, message);
   }
 
   override addBreach(place: SourceLocation, cause: string): void {
@@ -64,9 +83,8 @@ export class Findings extends Problems {
   }
 
   /** Reports the breach of a house rule that belongs to a gate. */
-  reportBreach(gate: Gate, place: SourceLocation, cause: string): void {
-    this.notes.set(formatProblem({ ...place, cause }), { gate });
-    this.addBreach(place, cause);
+  reportBreach(gate: Gate, place: SourceLocation, cause: string, subject?: string): void {
+    this.addTo(this.breachList, { gate }, place, cause, subject);
   }
 
   /** Returns a reporter that attributes all findings to `gate`. */
@@ -75,9 +93,9 @@ export class Findings extends Problems {
   }
 
   /** Reports unused waivers, which could hide a later problem. */
-  checkWaivers(): void {
+  checkWaivers(isChecked: (waiver: string) => boolean = () => true): void {
     for (const [waiver, { place }] of Object.entries(this.waivers)) {
-      if (this.waived.has(waiver)) continue;
+      if (this.waived.has(waiver) || !isChecked(waiver)) continue;
       this.addBreach(place, `the waiver "${waiver}" is unused: remove it`);
     }
   }

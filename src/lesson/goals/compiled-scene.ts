@@ -14,11 +14,12 @@ export interface CompiledScene {
     readonly when: CompiledExpression | undefined;
   }[];
   readonly subject: StepSubject;
+  readonly outlines: ReadonlyMap<string, readonly string[]>;
 }
 
 export function compileScene(
   scope: LessonScope,
-  { camera = [], faults = [], subject = wholeCluster }: Step,
+  { camera = [], faults = [], subject = wholeCluster, outlines = {} }: Step,
 ): CompiledScene {
   const compiled = (expression: string | undefined): CompiledExpression | undefined =>
     expression === undefined ? undefined : scope.compile(expression);
@@ -32,5 +33,6 @@ export function compileScene(
     })),
     faults: faults.map((fault) => ({ fault, when: compiled(fault.when) })),
     subject,
+    outlines: new Map(Object.entries(outlines)),
   };
 }

@@ -193,18 +193,18 @@ describe('a step', () => {
   test('reports its cues, its due faults and its cost', () => {
     const progress = watched.begin({
       goals: [solved],
-      camera: [
-        {
-          ...{
-            id: 'grows',
-            when: 'size(pods) > 0',
+      camera: [{ id: 'grows', when: 'size(pods) > 0', speed: 5, pauseOn: 'size(pods) > 1' }],
+      subject: {
+        show: 'nodes',
+        focus: [
+          {
+            cue: 'grows',
             view: 'near',
-            speed: 5,
-            pauseOn: 'size(pods) > 1',
+            follow: 'deploy/web',
+            highlight: ['{web}', 'machine/worker-1'],
           },
-          ...{ follow: 'deploy/web', highlight: ['{web}', 'machine/worker-1'] },
-        },
-      ],
+        ],
+      },
       faults: [
         { when: 'size(pods) > 0', fault: 'kill-pause {web}' },
         { afterMs: 60_000, fault: 'power-off worker-1' },
@@ -243,9 +243,13 @@ describe('a step', () => {
 
   test('a cue highlights the Pods of the followed object, including new ones', () => {
     watched.run('kubectl expose deployment web --port=80');
-    const cue = { id: 'cue', when: 'true', view: 'all', depth: 'pods', highlight: [] } as const;
+    const focus = { cue: 'cue', view: 'all', depth: 'pods', highlight: [] } as const;
     const all = ['deploy/web', 'svc/web', 'machine/worker-1', 'svc/kubernetes'].map((follow) =>
-      watched.begin({ goals: [open], camera: [{ ...cue, follow }] }),
+      watched.begin({
+        goals: [open],
+        camera: [{ id: 'cue', when: 'true' }],
+        subject: { show: 'nodes', focus: [{ ...focus, follow }] },
+      }),
     );
     const marked = () => all.map(({ view }) => view.cue?.highlight.length);
     expect(marked()).toEqual([2, 2, 2, 0]);

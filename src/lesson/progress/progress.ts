@@ -32,7 +32,7 @@ import {
   dependsOn,
 } from '../goals/pseudo-kinds.ts';
 import type { LookUp } from '../goals/scope.ts';
-import { subjectView } from '../subject/subject-view.ts';
+import { isPicture, subjectView } from '../subject/subject-view.ts';
 import { StepProgress } from './step-progress.ts';
 import { UsedCommands } from '../goals/used-commands.ts';
 import { Variables } from '../goals/variables.ts';
@@ -109,6 +109,15 @@ export class Progress {
   /** Undefined during a setup. */
   get currentStep(): StepProgress | undefined {
     return this.preparing ? undefined : this.steps.at(-1);
+  }
+
+  /** The step whose subject is shown: the last that began, unless that keeps an earlier one's. */
+  get picturedStep(): StepProgress | undefined {
+    return (
+      this.steps.findLast(
+        ({ step: { scene } }) => !(isPicture(scene.subject) && scene.subject.isKept),
+      ) ?? this.steps.at(-1)
+    );
   }
 
   /** When the current step was solved. */
@@ -247,6 +256,7 @@ export class Progress {
       this.isReady = until.value(this.variables.lookUp) === true;
     }
     for (const step of this.steps) step.evaluate(at, kind);
+    this.picturedStep?.scene.followNames();
     this.invalidateView();
   }
 
@@ -456,7 +466,10 @@ export class Progress {
           ...(effort === undefined ? {} : { effort }),
         };
       }),
-      ...(current && { step: current.step.id, subject: subjectView(current.step.scene.subject) }),
+      ...(current && {
+        step: current.step.id,
+        subject: subjectView(this.picturedStep?.scene.subject, this.picturedStep !== current),
+      }),
       ...(current?.isShown === true ? { isShown: true } : {}),
       ...(current?.isGivenUp === true && { isGivenUp: true }),
       ...(restored && { earned }),

@@ -1,14 +1,19 @@
-/** Tracks the automatic events of a step: camera cues and scripted faults. */
+/** Tracks a step's subject, and its automatic events: cues and scripted faults. */
 import type { Ms } from '../../kernel/index.ts';
 import type { CompiledScene } from '../goals/compiled-scene.ts';
 import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { parseSubject, type ResolvedDiagram } from '../diagram-subjects.ts';
-import type { CueView, ObjectName, ScriptedFault } from '../lesson.ts';
+import type { CueView, ObjectName, ScriptedFault, StepSubject } from '../lesson.ts';
+import { isPicture, wholeCluster } from '../subject/subject-view.ts';
+import { lessonNameOf, type ObjectTarget } from '../subject/target.ts';
 import type { CompiledExpression } from '../goals/scope.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
-import { podsOfTarget, resolveTarget } from './targets.ts';
+import { fillTarget, podsOfTarget, resolveTarget } from './targets.ts';
 
 export class StepScene {
+  readonly subject: StepSubject;
+  /** The uids that each `{name}` of the subject has had in this step. */
+  private readonly namedUids = new Map<string, Set<string>>();
   private readonly scene: CompiledScene;
   private readonly begunAt: Ms;
   private readonly context: GoalContext;
@@ -23,6 +28,30 @@ export class StepScene {
     this.scene = scene;
     this.begunAt = begunAt;
     this.context = context;
+    const { subject, outlines } = scene;
+    const targets = isPicture(subject) ? subject.of : [];
+    for (const target of targets.filter(lessonNameOf)) this.namedUids.set(target, new Set());
+    this.followNames();
+    const isEmpty =
+      [...outlines.values()].flat().length === 0 &&
+      targets.every((target) => this.resolve(target).length === 0);
+    this.subject = isPicture(subject) && subject.isDerived && isEmpty ? wholeCluster : subject;
+  }
+
+  /** Notes the objects that the subject's names stand for, since a name forgets a deleted one. */
+  followNames(): void {
+    for (const [target, uids] of this.namedUids)
+      for (const { uid } of this.resolve(target)) if (uid !== undefined) uids.add(uid);
+  }
+
+  /** Returns the uids that a target of the form `{name}` has had. */
+  uidsOf(target: string): ReadonlySet<string> {
+    return this.namedUids.get(target) ?? new Set();
+  }
+
+  /** Returns undefined for a `{name}` alone, and while a name in the target has no value. */
+  parse(target: string): ObjectTarget | undefined {
+    return fillTarget(target, this.context);
   }
 
   /** Evaluates whatever depends on a kind, or everything if no kind is given. */

@@ -54,9 +54,9 @@ export function matchesTarget({ kind, metadata }: ApiObject, target: ObjectTarge
   );
 }
 
-/** Returns the Pods in `default` that a machine runs, a Service selects, or another object owns. */
+/** Returns the Pods that a Service selects or another object owns, or those in `default` that a machine runs. */
 export function podsOfTarget(
-  { kind, name, uid }: ObjectName,
+  { kind, name, uid, namespace: own = namespace }: ObjectName,
   { state }: GoalContext,
 ): ObjectName[] {
   const target = state.objects.get(uid ?? '');
@@ -75,14 +75,14 @@ export function podsOfTarget(
     return selector.every(([key, value]) => pod.metadata.labels?.[key] === value);
   };
   return [...objectsOf('Pod')]
-    .filter((pod) => pod.metadata.namespace === namespace && belongs(pod))
+    .filter((pod) => pod.metadata.namespace === own && belongs(pod))
     .map(nameOf);
 }
 
 /** Converts the value of a lesson's name to a target. A string names a machine. */
 function toTarget(value: unknown): ObjectName | undefined {
   if (typeof value === 'string') return value === '' ? undefined : { kind: 'machine', name: value };
-  return value === null || value === undefined ? undefined : nameOf(value as ApiObject);
+  return (value as Partial<ApiObject> | null)?.metadata ? nameOf(value as ApiObject) : undefined;
 }
 
 const nameOf = ({ kind, metadata: { name, namespace: where, uid } }: ApiObject): ObjectName => ({

@@ -1,6 +1,9 @@
 /** Checks a lesson's references: names in braces, and the steps, goals and hints in its tests. */
+import { clusterNamesOf, worldByName } from '../../world/definition.ts';
 import { actionText } from '../course.ts';
-import type { Step } from '../lesson.ts';
+import type { Lesson, Step } from '../lesson.ts';
+import { isPicture } from '../subject/subject-view.ts';
+import { parseTarget } from '../subject/target.ts';
 import { keyedEditions } from './earlier-goals.ts';
 import type { LessonFile } from './lesson-file.ts';
 import { namesIn } from './names.ts';
@@ -15,6 +18,7 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
   for (const step of lesson.steps) {
     checkNeeds(step, places, problems);
     checkStep(step, lesson.names, places, problems);
+    checkPictureKeys(step, lesson, places, problems);
   }
   const checkActions = (actions: readonly PlacedAction[], id: string): void => {
     const asking = lesson.steps
@@ -93,6 +97,58 @@ function checkStep(
       problems,
     );
   }
+}
+
+/** Checks the targets in `subject`, `outline` and `pick`, and that the last two have a picture. */
+function checkPictureKeys(
+  { id, subject, outlines = {}, predict }: Step,
+  lesson: Lesson,
+  places: LessonFile['places'],
+  problems: Problems,
+): void {
+  const check = (
+    key: string,
+    targets: readonly string[],
+    place = subjectPlace(places, id),
+  ): void => {
+    if (!isPicture(subject) && targets.length > 0)
+      problems.add(
+        place,
+        `"${key}" needs a picture: give step "${id}" a subject such as {of: pods}`,
+      );
+    for (const target of targets) checkTarget(target, place, lesson, problems);
+  };
+  if (isPicture(subject) && !subject.isKept && !subject.isDerived) check('subject', subject.of);
+  for (const [goal, targets] of Object.entries(outlines)) {
+    const place = places.get(`${id}/outline/${goal}`);
+    if (place) check('outline', targets, place);
+  }
+  check('pick', Object.values(predict?.pick ?? {}).flat(), places.get(`${id}/pick`));
+}
+
+function checkTarget(
+  text: string,
+  place: SourceLocation,
+  lesson: Lesson,
+  problems: Problems,
+): void {
+  checkNames(text, place, lesson.names, problems);
+  const [target, world] = [parseTarget(text), worldByName(lesson.world.name)];
+  if (typeof target === 'string' || world === undefined || namesIn(text).length > 0) return;
+  const expect = (noun: string, name: string | undefined, known: readonly string[]): void => {
+    if (name !== undefined && !known.includes(name))
+      problems.add(
+        place,
+        `the world ${world.name} has no ${noun} "${name}"${suggestName(name, known)}`,
+      );
+  };
+  expect('cluster', target.cluster, clusterNamesOf(world));
+  if (target.kind === 'machine')
+    expect(
+      'machine',
+      target.name,
+      world.machines.map(({ name }) => name),
+    );
 }
 
 /** Returns where a step's subject is declared, or else the step's location. */

@@ -3,6 +3,7 @@ import { reconcilers } from '../../k8s/controllers/list.ts';
 import { chartsByComponent, chartsOfSubject, controllerByKind } from '../chart-subjects.ts';
 import { diagramSubjects, parseSubject } from '../diagram-subjects.ts';
 import type { Cue, CueFocus, DiagramKind, ScriptedFault, StepDiagram } from '../lesson.ts';
+import { parseTarget } from '../subject/target.ts';
 import { readFault } from './proofs.ts';
 import type { YamlPart } from './yaml-part.ts';
 import { readVisitorsAction } from './visitors-part.ts';
@@ -80,7 +81,9 @@ function readChartChoice(target: string, of: YamlPart, chart: YamlPart | undefin
 
 function readTarget(part: YamlPart): string {
   const text = part.text();
-  if (text !== '' && !/^(\{\w+\}|[a-z]+\/[\w.{}-]+)$/.test(text)) {
+  const flagged = /^\S+\/\S+ -/.test(text) ? parseTarget(text) : undefined;
+  if (typeof flagged === 'string') part.report(`"${text}" is not a valid target: ${flagged}`);
+  else if (flagged === undefined && text !== '' && !/^(\{\w+\}|[a-z]+\/[\w.{}-]+)$/.test(text)) {
     part.report(
       `"${text}" is not an item in the cluster view: write deploy/web, machine/worker-1 or {name}`,
     );

@@ -67,7 +67,10 @@ export function readStep(
   const goals = goalParts.map((each) => read(each, 'goal', readGoal));
   const outlines = writtenGoals.flatMap((each, i) => {
     const outline = each.get('outline');
-    return outline ? [[goals[i]?.id ?? '', readOutline(outline)] as const] : [];
+    if (outline === undefined) return [];
+    const goal = goals[i]?.id ?? '';
+    places.set(`${id}/outline/${goal}`, outline.place);
+    return [[goal, readOutline(outline)] as const];
   });
   const earlierParts = earlierGoalParts(fields.earlierGoals, goalParts);
   const earlierGoals = earlierParts.map((parts, i) =>

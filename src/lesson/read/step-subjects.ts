@@ -1,7 +1,9 @@
 /** Decides each step's subject. The keys `pane`, `diagram` and `reveal`, and a cue's camera, are other ways to write one. */
 import type { LearnerAction } from '../course.ts';
 import type { Lesson, Step, StepSubject, SubjectExtras } from '../lesson.ts';
-import { isPicture } from '../subject/subject-view.ts';
+import { deriveSubject } from '../subject/derive-subject.ts';
+import { outlinesOf } from '../subject/outlines.ts';
+import { isPicture, wholeCluster } from '../subject/subject-view.ts';
 import { readCueFocus } from './scene-parts.ts';
 import { readExtras, readSubject } from './subject-part.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -22,21 +24,29 @@ export function withSubjects(
   solution: Readonly<Record<string, readonly LearnerAction[]>> = {},
 ): Step[] {
   const inherited = readDeclared(lessonParts);
+  let previous: StepSubject | undefined;
   return lesson.steps.map((step, i) => {
     const parts = stepParts[i] ?? {};
     const own = readDeclared(parts);
     const extras = readStepExtras(parts, own);
-    const subject = {
-      ...(own ?? inherited ?? defaultSubject(extras, solution[step.id])),
+    const keeps = step.questions !== undefined && Object.keys(extras).length === 0;
+    const kept = keeps && isPicture(previous) ? { ...previous, isKept: true as const } : undefined;
+    const subject: StepSubject = {
+      ...(own ?? kept ?? inherited ?? defaultSubject(lesson, step, extras, solution[step.id])),
       ...extras,
     };
+    previous = subject;
     if (subject.show === 'diagram' && subject.diagram === undefined) {
       (parts.pane ?? lessonParts.pane)?.report(
         `step "${step.id}" has no diagram to show: give it "diagram", or another "pane"`,
       );
     }
     if (isPicture(subject) || subject.show === 'none') refuseCameraMoves(parts.camera);
-    return { ...step, subject };
+    return {
+      ...step,
+      subject,
+      ...(isPicture(subject) && { outlines: outlinesOf(lesson, step, subject) }),
+    };
   });
 }
 
@@ -64,12 +74,19 @@ function refuseCameraMoves(camera: YamlPart | undefined): void {
 }
 
 function defaultSubject(
-  { diagram }: SubjectExtras,
+  lesson: Lesson,
+  step: Step,
+  { diagram, reveal, focus }: SubjectExtras,
   solution: readonly LearnerAction[] = [],
 ): StepSubject {
   if (diagram !== undefined) return { show: 'diagram' };
   const work = solution.filter((action) => !('waitMs' in action || 'tell' in action));
-  return {
-    show: work.length > 0 && work.every((action) => 'visit' in action) ? 'browser' : 'nodes',
-  };
+  if (work.length > 0 && work.every((action) => 'visit' in action)) return { show: 'browser' };
+  if ((reveal ?? focus) !== undefined || work.some(actsOnMachine)) return wholeCluster;
+  return deriveSubject(lesson, step) ?? wholeCluster;
 }
+
+const actsOnMachine = (action: LearnerAction): boolean =>
+  'fault' in action
+    ? !action.fault.startsWith('kill-')
+    : 'command' in action && /\b(ssh|docker|drain)\s/.test(action.command);

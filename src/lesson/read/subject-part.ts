@@ -72,8 +72,9 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
   };
 }
 
-/** `spec.replicas`; a field at the top of a manifest is written `.data`. */
-const isManifestPath = (text: string): boolean => /^\S*\.\S+$/.test(text);
+/** `spec.replicas`, or a field at the top of a manifest. */
+const isManifestPath = (text: string): boolean =>
+  /^(\S*[.[]\S+|data|rules|subjects|roleRef|type)$/.test(text);
 
 /** Parses one target, or a list of them. */
 export const readTargets = (part: YamlPart): string[] =>

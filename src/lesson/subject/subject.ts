@@ -83,6 +83,10 @@ export interface SubjectView extends Partial<
 export interface PictureSubject extends SubjectExtras {
   readonly show: 'picture';
   readonly form: FormName;
+  /** Set if it comes from the step's goals. */
+  readonly isDerived?: true;
+  /** Set if a question-only step keeps the picture of the step before it, with its marks. */
+  readonly isKept?: true;
   /** Targets: see `target.ts`. */
   readonly of: readonly string[];
   readonly fields: readonly string[];

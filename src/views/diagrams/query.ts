@@ -1,6 +1,7 @@
 /** Chooses the diagram for the selection or the lesson's step, and builds it. */
 import { diagramSubjects, type ResolvedDiagram } from '../../lesson/diagram-subjects.ts';
 import type { DiagramKind } from '../../lesson/lesson.ts';
+import { inCluster } from '../observed-world.ts';
 import { contextOf } from '../queries/current-context.ts';
 import type { DiagramSource, DiagramSubject } from './builder.ts';
 import { builders } from './index.ts';
@@ -57,22 +58,13 @@ function sourceFor(
   source: DiagramSource,
   choice?: ChartChoice,
 ): DiagramSource {
-  const { definition, observer, machines, now, epoch, lesson } = source;
+  const { definition, observer } = source;
   if (definition.clusters === undefined) return source;
   const cluster =
     observer.clusterOf(subject?.object?.metadata.uid ?? subject?.name ?? '') ??
     choice?.owner?.cluster ??
     contextOf(source)?.cluster;
-  const queryMachine = source.queryMachine.bind(source);
-  return {
-    definition,
-    observer: observer.forCluster(cluster),
-    machines,
-    now,
-    epoch,
-    lesson,
-    queryMachine,
-  };
+  return inCluster(source, cluster);
 }
 
 function subjectOf(key: string, { observer }: DiagramSource): DiagramSubject | undefined {

@@ -10,5 +10,6 @@ export const messages: Wording<CommonWords> = {
   added: 'new',
   notReady: 'not ready',
   more: (count) => `+${count} more`,
+  alsoCreated: 'also created',
   goal: 'goal',
 };

@@ -10,5 +10,6 @@ export const messages: Wording<CommonWords> = {
   added: '新建',
   notReady: '未就绪',
   more: (count) => `另有 ${count} 个`,
+  alsoCreated: '还创建了',
   goal: '目标',
 };

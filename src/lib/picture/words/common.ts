@@ -11,6 +11,7 @@ export interface CommonWords {
   notReady: [];
   more: [count: number];
   goal: [];
+  alsoCreated: [];
 }
 
 export const say = phrasesOf<CommonWords>('common');

@@ -1,0 +1,58 @@
+/** Builds the close-up of a selected object or machine. */
+import { formKeys } from '../../lesson/subject/form-keys.ts';
+import type { FormName } from '../../lesson/subject/subject.ts';
+import { inCluster, type ObservedWorld } from '../observed-world.ts';
+import { forms } from './all-forms.ts';
+import { justAfter } from './change-log.ts';
+import { drawForm, drawsRequests } from './draw-form.ts';
+import type { FormContext } from './form.ts';
+import { lastActionAt } from './last-action.ts';
+import type { PictureRequest, PictureView } from './picture-view.ts';
+
+export async function closeUpOf(
+  key: string,
+  whole: ObservedWorld,
+  { form: preferred, hidesCauses = false }: PictureRequest,
+): Promise<PictureView | undefined> {
+  const { changeLog, objects } = whole.observer;
+  const start = whole.lesson ? justAfter(Math.min(whole.lesson.setupEndedAt, whole.now)) : 0;
+  const machines = /^machine\/([^/]+)$/.exec(key)?.slice(1) ?? [];
+  const deletion = objects.has(key) ? undefined : changeLog.deletionOf(key);
+  const object = objects.get(key) ?? deletion?.object;
+  const world = inCluster(
+    whole,
+    deletion?.clusterName ?? whole.observer.clusterOf(machines[0] ?? key),
+  );
+  const { observer } = world;
+  const contextFor = (name: FormName): FormContext => {
+    const {
+      defaultFields,
+      paths: [path],
+    } = formKeys[name];
+    return {
+      world,
+      observer,
+      objects: object ? [object] : [],
+      machines,
+      changes: changeLog.since(
+        lastActionAt(world, start, drawsRequests(name, path)),
+        observer.clusterName,
+      ),
+      hidesCauses,
+      outlines: [],
+      fields: new Set(defaultFields),
+      path,
+    };
+  };
+  const names = (Object.keys(forms) as FormName[]).filter((name) =>
+    forms[name].appliesTo(contextFor(name)),
+  );
+  const form = names.find((name) => name === preferred) ?? names[0];
+  return (
+    form && {
+      form,
+      forms: names.map((name) => ({ name, title: forms[name].title })),
+      picture: await drawForm(form, contextFor(form)),
+    }
+  );
+}

@@ -1,0 +1,23 @@
+/** The parts that the picture of a step and the close-up of an object share. */
+import type { FormName } from '../../lesson/subject/subject.ts';
+import type { Picture } from '../../lib/picture/picture.ts';
+import { forms } from './all-forms.ts';
+import type { FormContext } from './form.ts';
+
+export const drawsRequests = (form: FormName, path: string | undefined): boolean =>
+  form === 'overlay' || path === 'request' || path === 'browser';
+
+/** @param numbers the moments to number, in this order. By default, all in the order of time. */
+export async function drawForm(
+  name: FormName,
+  context: FormContext,
+  numbers?: readonly string[],
+): Promise<Picture> {
+  const { arrangements, moments } = await forms[name].draw(context);
+  const order = numbers ?? moments.toSorted((a, b) => a.at - b.at).map(({ id }) => id);
+  const numbered = order.flatMap((id, index) => {
+    const moment = moments.find((each) => each.id === id);
+    return moment ? { ...moment, number: index + 1 } : [];
+  });
+  return { title: forms[name].title, arrangements, moments: numbered };
+}

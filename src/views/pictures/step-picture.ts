@@ -1,0 +1,69 @@
+/** Builds the picture of a lesson's step. */
+import { helpLevelIn } from '../../lesson/help-level.ts';
+import { inCluster, type ObservedWorld } from '../observed-world.ts';
+import { justAfter } from './change-log.ts';
+import { drawForm, drawsRequests } from './draw-form.ts';
+import type { FormContext } from './form.ts';
+import { lastActionAt } from './last-action.ts';
+import { otherObjects } from './other-objects.ts';
+import type { PictureRequest, PictureView } from './picture-view.ts';
+import {
+  clusterOfTargets,
+  machinesOfTargets,
+  objectsOfTarget,
+  openOutlines,
+} from './step-objects.ts';
+import { withStrip } from './strip.ts';
+
+export async function pictureOfStep(
+  whole: ObservedWorld,
+  request: PictureRequest,
+): Promise<PictureView | undefined> {
+  const { lesson } = whole;
+  const step = lesson?.picturedStep;
+  const subject = step?.scene.subject;
+  if (!lesson || !step || subject?.show !== 'picture') return undefined;
+  const { form, of, fields, laterFields = [], path, numbers, selector } = subject;
+  const world = inCluster(whole, clusterOfTargets(of, step.scene, whole));
+  const { observer } = world;
+  const { changeLog, clusterName } = observer;
+  // The picture stays during the next step's setup, whose changes it must not mark.
+  const stepStart = justAfter(Math.min(Math.max(step.begunAt, lesson.setupEndedAt), world.now));
+  const start =
+    numbers && changeLog.isCompleteSince(stepStart)
+      ? stepStart
+      : lastActionAt(world, stepStart, drawsRequests(form, path));
+  const changes = changeLog.since(start, clusterName);
+  const stepChanges = start === stepStart ? changes : changeLog.since(stepStart, clusterName);
+  const isSolved = step.solvedAt !== undefined;
+  const isLater = isSolved || (step.step.prediction !== undefined && !step.isOpen);
+  const context: FormContext = {
+    world,
+    observer,
+    objects: [
+      ...new Set(
+        of.flatMap((target) =>
+          objectsOfTarget(target, step.scene, whole, { changes, stepChanges }),
+        ),
+      ),
+    ],
+    machines: machinesOfTargets(of, step.scene),
+    fields: new Set(isLater ? [...fields, ...laterFields] : fields),
+    path,
+    selector,
+    changes,
+    outlines: isSolved ? [] : openOutlines(step, stepChanges),
+    hidesCauses:
+      !isSolved &&
+      (request.hidesCauses ?? helpLevelIn(lesson.lesson, lesson.view) === 'on-request'),
+  };
+  const picture = await drawForm(form, context, numbers);
+  const everywhere = { ...context, world: whole, observer: whole.observer };
+  const othersBeside = otherObjects(lesson, step, everywhere);
+  const arrangements = withStrip(picture.arrangements, othersBeside, everywhere);
+  return {
+    form,
+    forms: [{ name: form, title: picture.title }],
+    picture: { ...picture, arrangements },
+  };
+}
