@@ -55,7 +55,7 @@ export const heading = (object: ApiObject): Group =>
 export const labelPair = (key: string, value: string, part?: Part): Text =>
   text('pair', shorten(`${key}=${value}`, 36), { names: [`${key}=${value}`], ...part });
 
-const tones: Readonly<Record<DisplayState, Tone>> = {
+export const tones: Readonly<Record<DisplayState, Tone>> = {
   pending: 'waiting',
   pulling: 'waiting',
   creating: 'waiting',

@@ -31,7 +31,7 @@ const uninformative = /^\W*\*\*\*|still could not|aborting|exiting/i;
 const logPrefix = /^[\d/:. TZ+-]{19,}(\[\w+\] \d+#\d+: )?/;
 
 /** Returns the log line that most likely says why a program failed. */
-function decisiveLine(lines: readonly string[]): string {
+export function decisiveLine(lines: readonly string[]): string {
   const telling = lines.filter((line) => /^\S/.test(line) && !uninformative.test(line));
   const at = telling.findLastIndex((line) => errorWords.test(line));
   // Redis prints the rejected setting on the line before its error.

@@ -110,7 +110,7 @@ export const placementView = ({ cluster }: Examination): FixedView =>
 export async function queryRun(
   pod: Pod,
   id: string | undefined,
-  { world, observer }: Examination,
+  { world, observer }: Pick<Examination, 'world' | 'observer'>,
 ): Promise<ContainerRun> {
   const details = await world.queryMachine(observer.machineOf(pod), {
     type: 'container-run',

@@ -1,18 +1,33 @@
-import { grid } from '../../../../lib/picture/items.ts';
+/** Pods on their nodes: how they get there, and what happens when a node fails. */
+import type { Arrangement } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
-import { podsOf } from '../../../diagrams/builder.ts';
 import type { Form } from '../../form.ts';
-import { podBox } from '../../object-items.ts';
+import { subjectPods } from '../../pod-history.ts';
+import { withShownMoments } from '../../shown-moments.ts';
+import { arrangeCluster } from './cluster.ts';
+import { type Facts, readFacts } from './facts.ts';
+import { momentsOf } from './moments.ts';
+import { arrangeStart } from './start.ts';
+import { arrangeWorkers } from './workers.ts';
 
 export const placement: Form = {
   title: say('title'),
-  appliesTo: () => false,
+  appliesTo: (context) =>
+    context.machines.some((name) => context.observer.nodeOn(name)) ||
+    context.objects.some(({ kind }) => kind === 'Node') ||
+    subjectPods(context).length > 0,
+
   draw(context) {
-    const pods = context.objects.flatMap((object) => podsOf(object, context.observer));
-    const root = grid(
-      3,
-      pods.map((each) => podBox(each, context)),
-    );
-    return { arrangements: [{ root, links: [] }], moments: [] };
+    const facts = readFacts(context);
+    return withShownMoments(arrange(facts), momentsOf(facts));
   },
 };
+
+function arrange(facts: Facts): Arrangement[] {
+  const { path, fields } = facts.context;
+  if (path === 'start') return arrangeStart(facts);
+  const isOverview = path
+    ? path !== 'reports'
+    : ['laptop', 'roles', 'images'].some((field) => fields.has(field));
+  return isOverview ? arrangeCluster(facts) : arrangeWorkers(facts);
+}

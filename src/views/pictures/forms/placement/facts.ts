@@ -1,0 +1,103 @@
+/** Collects what the form draws: nodes, Pods, a Service's endpoints, and the laptop's last request. */
+import type { ApiObject } from '../../../../api/object.ts';
+import type { EndpointSlice } from '../../../../api/types.gen.ts';
+import type { ApiReport } from '../../../../k8s/apiserver/active-request.ts';
+import type { Ms } from '../../../../kernel/index.ts';
+import { hasChanged } from '../../../../trace/command-history.ts';
+import type { PageView } from '../../../queries/browser-view.ts';
+import type { FormContext } from '../../form.ts';
+import { type NodeFacts, readGraceMs, readNodes } from './node-facts.ts';
+import { type PlacedPod, readPods } from './pod-facts.ts';
+
+export interface CommandFacts {
+  readonly at: Ms;
+  /** The first words after `kubectl`. */
+  readonly words: string;
+  /** Set if the answer is a list of objects. */
+  readonly list: { readonly at: Ms; readonly resource: string } | undefined;
+}
+
+export interface ServiceFacts {
+  readonly object: ApiObject;
+  /** The node of each ready endpoint. */
+  readonly nodes: readonly string[];
+  readonly countBefore: number;
+  readonly changedAt: Ms | undefined;
+}
+
+export interface Facts {
+  readonly context: FormContext;
+  readonly nodes: readonly NodeFacts[];
+  readonly pods: readonly PlacedPod[];
+  readonly graceMs: number;
+  readonly command: CommandFacts | undefined;
+  readonly page: PageView | undefined;
+  readonly service: ServiceFacts | undefined;
+}
+
+export function readFacts(context: FormContext): Facts {
+  const { observer, changes, path, fields } = context;
+  const nodes = readNodes(context);
+  // What happened to Pods before an unplanned failure, such as a rollout, is not its result.
+  const failures = nodes.flatMap(({ failedAt, node }) =>
+    node?.spec?.unschedulable ? [] : (failedAt ?? []),
+  );
+  const page = path === 'request' ? observer.paneView('browser')?.browser?.page : undefined;
+  return {
+    context,
+    nodes,
+    pods: readPods(
+      context,
+      failures.length > 0 ? observer.changeLog.since(Math.min(...failures)) : changes,
+    ),
+    graceMs: readGraceMs(context),
+    command: path === 'command' || path === 'start' ? readCommand(context) : undefined,
+    page: page && page.at >= changes.start ? page : undefined,
+    service: fields.has('endpoints') ? readService(context) : undefined,
+  };
+}
+
+/** Reads the last kubectl command that changed something, or else the last that reached the cluster. */
+function readCommand({ observer, changes }: FormContext): CommandFacts | undefined {
+  const typed = observer.actions.commands.all.filter(({ at }) => at >= changes.start);
+  const sent = typed.flatMap((command, index) => {
+    const [program = '', ...words] = command.text.trim().split(/\s+/);
+    if (!/^(kubectl|k)$/.test(program) || command.status) return [];
+    const end = typed[index + 1]?.at ?? Infinity;
+    const entry = observer.history.apiReports.findLast(({ at }) => at >= command.at && at < end);
+    return entry ? { command, words, entry } : [];
+  });
+  const last = sent.findLast(({ command }) => hasChanged(command)) ?? sent.at(-1);
+  if (last === undefined) return undefined;
+  const { verb, resource } = (last.entry.record as unknown as ApiReport).attributes;
+  return {
+    at: last.command.at,
+    words: last.words.slice(0, 2).join(' '),
+    list:
+      verb === 'list' && last.words.includes('get') ? { at: last.entry.at, resource } : undefined,
+  };
+}
+
+function readService({ objects, observer, changes }: FormContext): ServiceFacts | undefined {
+  const object = objects.find(({ kind }) => kind === 'Service');
+  if (object === undefined) return undefined;
+  const slices = [...observer.cluster.of<EndpointSlice>('EndpointSlice').values()].filter(
+    ({ metadata: { namespace, labels } }) =>
+      namespace === object.metadata.namespace &&
+      labels?.['kubernetes.io/service-name'] === object.metadata.name,
+  );
+  const nodesOf = (slice: ApiObject | undefined): string[] =>
+    ((slice as EndpointSlice | undefined)?.endpoints ?? []).flatMap(
+      ({ conditions, nodeName = '' }) => (conditions?.ready === false ? [] : nodeName),
+    );
+  return {
+    object,
+    nodes: slices.flatMap(nodesOf),
+    countBefore: slices.flatMap((slice) => nodesOf(changes.before(slice))).length,
+    changedAt: slices
+      .flatMap((slice) => changes.writesOf(slice))
+      .findLast(
+        ({ record, previous }) => nodesOf(record.object).join() !== nodesOf(previous).join(),
+      )?.at,
+  };
+}

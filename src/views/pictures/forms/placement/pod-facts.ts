@@ -1,0 +1,97 @@
+/** Reads the Pods of the picture, and what happened to each. */
+import { podCondition } from '../../../../api/kinds/pod/queries.ts';
+import type { OwnerReference } from '../../../../api/object.ts';
+import type { Pod } from '../../../../api/types.gen.ts';
+import type { Ms } from '../../../../kernel/index.ts';
+import { isSystemNamespace } from '../../../machine-views.ts';
+import { controllerOf } from '../../../observer/activity/draft.ts';
+import { normalizeImage } from '../../../observer/runtime.ts';
+import type { Changes } from '../../change-log.ts';
+import type { FormContext } from '../../form.ts';
+import { isDeleted } from '../../object-items.ts';
+import {
+  type ContainerHistory,
+  containerHistory,
+  emptyHistory,
+  podHistories,
+  type PodHistory,
+  subjectPods,
+} from '../../pod-history.ts';
+
+/** The fields of a container are those of the one that exited last, or else of the first. */
+export interface PlacedPod extends PodHistory, ContainerHistory {
+  readonly pod: Pod;
+  /** Empty until it is scheduled. */
+  readonly machine: string;
+  readonly containerIndex: number;
+  readonly image: string;
+  readonly pulledAt: Ms | undefined;
+  /** Its Deployment, or whatever else is at the top. */
+  readonly owner: OwnerReference | undefined;
+  readonly isGone: boolean;
+  readonly evictedBy: 'taint' | 'request' | undefined;
+  readonly isReplacement: boolean;
+}
+
+/** Returns the Pods, oldest first. A subject of only nodes has all of the user's Pods. */
+export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
+  const { observer, objects, machines } = context;
+  const isAboutNodes =
+    machines.length + objects.length > 0 && objects.every(({ kind }) => kind === 'Node');
+  const pods = isAboutNodes
+    ? [...observer.cluster.of('Pod').values(), ...changes.deleted].filter(
+        (object): object is Pod =>
+          object.kind === 'Pod' && !isSystemNamespace(object.metadata.namespace ?? ''),
+      )
+    : subjectPods(context);
+  const histories = podHistories(changes);
+  const pulls = changes.ofType('pull').filter(({ record }) => record.state === 'done');
+  const ownerOf = (pod: Pod): OwnerReference | undefined => {
+    const owner = observer.objects.get(controllerOf(pod)?.uid ?? '');
+    return (owner && controllerOf(owner)) ?? controllerOf(pod);
+  };
+  const ownersWithLoss = new Set(
+    pods.flatMap((pod) =>
+      histories.get(pod.metadata.uid)?.deletedAt ? (ownerOf(pod)?.uid ?? []) : [],
+    ),
+  );
+  const orderOf = ({ metadata }: Pod): string => `${metadata.creationTimestamp} ${metadata.name}`;
+
+  return pods
+    .filter((pod) => !isDeleted(pod, context) || histories.get(pod.metadata.uid)?.removedAt)
+    .toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
+    .map((pod) => {
+      const history = histories.get(pod.metadata.uid) ?? emptyHistory();
+      const exited = history.containers.findLast(({ record }) => record.state === 'exited');
+      const containerIndex = Math.max(
+        0,
+        pod.spec.containers.findIndex(({ name }) => name === exited?.record.name),
+      );
+      const { name = '', image = '' } = pod.spec.containers[containerIndex] ?? {};
+      const [machine, owner] = [observer.machineOf(pod), ownerOf(pod)];
+      const reason = podCondition(pod, 'DisruptionTarget')?.reason;
+      return {
+        ...history,
+        ...containerHistory(history, name),
+        pod,
+        machine,
+        containerIndex,
+        image,
+        owner,
+        pulledAt: pulls.find(
+          ({ at, record }) =>
+            at >= (history.createdAt ?? Infinity) &&
+            record.machine === machine &&
+            normalizeImage(record.image) === normalizeImage(image),
+        )?.at,
+        isGone: isDeleted(pod, context),
+        evictedBy:
+          reason === 'DeletionByTaintManager'
+            ? 'taint'
+            : reason === 'EvictionByEvictionAPI'
+              ? 'request'
+              : undefined,
+        isReplacement: history.createdAt !== undefined && ownersWithLoss.has(owner?.uid ?? ''),
+      };
+    });
+}

@@ -1,0 +1,240 @@
+/** Draws a Pod on its node. */
+import { toleratedSeconds } from '../../../../k8s/controllers/node-lifecycle/taint-eviction.ts';
+import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
+import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say } from '../../../../lib/picture/words/placement.ts';
+import {
+  heading,
+  outlineBox,
+  partOf,
+  podState,
+  shorten,
+  shortImage,
+  shortName,
+} from '../../object-items.ts';
+import type { Facts } from './facts.ts';
+import { type Density, moreText, paddingOf, podsOn, shownPods } from './folding.ts';
+import type { NodeFacts } from './node-facts.ts';
+import type { PlacedPod } from './pod-facts.ts';
+
+const unreachable = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
+
+export const containerId = ({ pod }: PlacedPod): string => `container/${pod.metadata.uid}`;
+
+export function podItem(
+  placed: PlacedPod,
+  node: NodeFacts | undefined,
+  facts: Facts,
+  density: Density,
+): Group {
+  const { pod, isGone, deletedAt, scheduledAt, isReplacement } = placed;
+  const { context } = facts;
+  const { fields } = context;
+  const isLeast = density.detail === 'least';
+  const hasContainer = fields.has('containers') && node !== undefined && !isGone;
+  const state = stateOf(placed, node, facts);
+  const addedIn =
+    isReplacement && !fields.has('scheduler') ? 'replaced' : scheduledAt ? 'scheduled' : undefined;
+  const isFlat = isLeast && !hasContainer;
+  const name = isFlat ? text('name', shorten(shortName(pod), 15)) : heading(pod);
+  const isUsual = state.text === 'Running' && (isLeast || hasContainer);
+  return box(
+    'pod',
+    [
+      grid(isFlat ? 2 : 1, [name, !isUsual && state], { gap: [7, 1] }),
+      hasContainer ? containerCard(placed, facts, density) : undefined,
+      ...(hasContainer || isGone || node?.fault === 'poweredOff'
+        ? []
+        : restartItems(placed, facts, density)),
+      fields.has('owners') && !isGone && ownerText(placed, density),
+    ],
+    {
+      ...partOf(pod, context),
+      tone: state.tone === 'accent' ? 'ready' : state.tone,
+      addedIn,
+      removedIn: isGone ? (deletedAt ? 'deleted' : 'removed') : undefined,
+      badge: deletedAt
+        ? 'deleted'
+        : isGone
+          ? 'removed'
+          : fields.has('scheduler')
+            ? undefined
+            : addedIn,
+      gap: hasContainer ? 4 : 1,
+      padding: hasContainer ? (isLeast ? [10, 6] : [14, 9]) : isLeast ? [12, 3] : [12, 6],
+    },
+  );
+}
+
+/** Says what really is the case, which on a failed node is not what the Pod's status says. */
+function stateOf(
+  placed: PlacedPod,
+  node: NodeFacts | undefined,
+  { context, nodes, pods }: Facts,
+): Text {
+  const { pod, isGone, deletedAt, evictedBy, createdAt, exit } = placed;
+  const { fields, observer } = context;
+  if (isGone)
+    return deletedAt
+      ? text('caption', evictedBy ? say('evicted') : common('deleted'), {
+          tone: 'quiet',
+          addedIn: 'deleted',
+        })
+      : text('caption', say('removed'), { tone: 'quiet', addedIn: 'removed' });
+  if (pod.metadata.deletionTimestamp)
+    return text('caption', 'Terminating', {
+      tone: 'warning',
+      addedIn: deletedAt ? 'deleted' : undefined,
+    });
+  if (node?.fault === 'poweredOff')
+    return text('caption', say('notRunning'), { tone: 'failed', addedIn: 'failed' });
+  const runs = observer.podViewOf(pod).containers.some(({ status }) => status === 'Running');
+  if (node?.fault === 'cableCut' || (node?.back?.how === 'reconnected' && !node.isReady))
+    return fields.has('restarts') && runs
+      ? text('caption', say('stillRunning'), { tone: 'ready' })
+      : text('caption', say('unreachable'), { tone: 'warning', addedIn: 'failed' });
+  const { tone, word } = podState(pod, context);
+  if (tone !== 'ready') return word;
+  if (createdAt)
+    return placed.isReplacement || !fields.has('containers')
+      ? text('caption', common('added'), { tone: 'accent' })
+      : word;
+  if (node?.back?.how === 'reconnected' && fields.has('restarts') && !exit)
+    return text('caption', say('keptRunning'), { tone: 'accent' });
+  const hasEmptyNode = nodes.some(
+    ({ name, back, isReady }) =>
+      back && isReady && pods.every((each) => each.isGone || each.machine !== name),
+  );
+  return hasEmptyNode
+    ? text('caption', say('stays'), { tone: 'accent', addedIn: 'removed' })
+    : word;
+}
+
+function containerCard(placed: PlacedPod, facts: Facts, density: Density): Group {
+  const { pod, image, containerIndex, startedAt } = placed;
+  const { name = '' } = pod.spec.containers[containerIndex] ?? {};
+  const runs =
+    facts.context.observer.runtime.get(pod.metadata.uid)?.containers.get(name)?.state === 'running';
+  const moment = startedAt ? 'started' : undefined;
+  return box(
+    runs ? 'card' : 'outline',
+    [
+      row([
+        text('caption', say('container')),
+        text('name', shorten(shortImage(image), 18), {
+          names: [image],
+          field: { path: `spec.containers.${containerIndex}.image` },
+        }),
+      ]),
+      ...restartItems(placed, facts, density),
+      moreText(pod.spec.containers.length - 1),
+    ],
+    {
+      id: containerId(placed),
+      names: ['container'],
+      tone: runs ? 'ready' : 'quiet',
+      addedIn: moment,
+      badge: moment,
+      padding: density.detail === 'full' ? [14, 8] : [14, 4],
+    },
+  );
+}
+
+function restartItems(
+  { pod, exit, restart }: PlacedPod,
+  { context }: Facts,
+  { detail }: Density,
+): Items {
+  const count = Math.max(
+    restart?.record.attempt ?? 0,
+    ...(pod.status?.containerStatuses ?? []).map(({ restartCount }) => restartCount),
+  );
+  const hasCrashed = exit?.record.exitCode !== 0;
+  return [
+    exit &&
+      text('title', say(hasCrashed ? 'crashed' : 'exited'), {
+        tone: hasCrashed ? 'failed' : 'quiet',
+        badge: 'exited',
+        addedIn: 'exited',
+      }),
+    restart &&
+      text('title', say('restarted'), { tone: 'ready', badge: 'restarted', addedIn: 'restarted' }),
+    context.fields.has('restarts') &&
+      detail !== 'least' &&
+      text('caption', say('restartCount', restart ? `${count - 1} → ${count}` : count), {
+        names: ['RESTARTS'],
+        addedIn: restart && 'restarted',
+      }),
+  ];
+}
+
+function ownerText({ owner }: PlacedPod, { detail }: Density): Text | false {
+  if (owner === undefined)
+    return text('caption', say('noOwner'), { tone: 'plain', names: ['owner'] });
+  return (
+    detail !== 'least' &&
+    text('caption', owner.kind, { key: owner.uid, names: [owner.name, 'owner'] })
+  );
+}
+
+/** Shows how long a node's Pods tolerate its taint, or else an unreachable node. Of several times, the shortest. */
+export function tolerationItem(node: NodeFacts, facts: Facts, { detail }: Density): Item | false {
+  const { fields, world } = facts.context;
+  if (!fields.has('tolerations')) return false;
+  const all = podsOn(node.name, facts);
+  const taints = node.taints.filter(({ effect }) => effect === 'NoExecute');
+  const secondsOf = ({ pod }: PlacedPod): number =>
+    toleratedSeconds(pod, taints.length > 0 ? taints : [unreachable]);
+  const expired = all.filter(({ evictedBy, deletedAt }) => evictedBy === 'taint' && deletedAt);
+  const staying = all.filter(({ pod, isGone }) => !isGone && !pod.metadata.deletionTimestamp);
+  const [first] = (expired.length > 0 ? expired : staying).toSorted(
+    (a, b) => secondsOf(a) - secondsOf(b),
+  );
+  if (first === undefined) return false;
+  const seconds = secondsOf(first);
+  const part = {
+    names: ['toleration', 'tolerations', 'tolerationSeconds'],
+    field: { path: 'spec.tolerations', uid: first.pod.metadata.uid },
+  };
+  if (expired.length > 0)
+    return text('caption', seconds > 0 ? say('tolerationOver', seconds) : say('noToleration'), {
+      ...part,
+      tone: 'accent',
+      badge: 'expired',
+      addedIn: 'deleted',
+    });
+  if (seconds === Infinity)
+    return text('caption', say('tolerationForever'), { ...part, tone: 'plain' });
+  if (taints.length === 0 || node.taintedAt === undefined || seconds === 0)
+    return text('caption', say('toleration', seconds), part);
+  const since = Math.max(node.taintedAt, first.scheduledAt ?? 0);
+  const left = Math.max(0, Math.ceil(seconds - (world.now - since) / 1000));
+  return grid(detail === 'full' ? 2 : 1, [
+    text('caption', say('tolerationLeft', left, seconds), { ...part, tone: 'warning' }),
+    { type: 'meter', share: left / seconds, width: 100, tone: 'warning' },
+  ]);
+}
+
+/** Returns the Pods that have no node, and the outlines of those that do not exist yet. */
+export function unplacedItem(facts: Facts, density: Density): Item | false {
+  const pods = podsOn('', facts).filter(({ isGone }) => !isGone);
+  const shown = shownPods(pods, facts, 1);
+  const outline = facts.context.outlines.find(({ kind }) => kind === 'Pod');
+  if (pods.length === 0)
+    return (
+      outline !== undefined &&
+      column([
+        outlineBox(outline, {
+          columns: 2,
+          padding: paddingOf(density) ?? [14, 5],
+          keepsSize: true,
+        }),
+      ])
+    );
+  return row([
+    ...shown.map((each) => podItem(each, undefined, facts, { ...density, detail: 'least' })),
+    moreText(pods.length - shown.length),
+    density.detail !== 'least' && text('caption', say('noNode')),
+  ]);
+}

@@ -1,0 +1,276 @@
+/** The workers side by side, below what the control plane believes about them, and above a Service. */
+import { box, changedValue, column, grid, row, text } from '../../../../lib/picture/items.ts';
+import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
+import { say } from '../../../../lib/picture/words/placement.ts';
+import { isNodeUnknown } from '../../../observer/machine-view.ts';
+import { heading, partOf, shorten } from '../../object-items.ts';
+import type { Facts, ServiceFacts } from './facts.ts';
+import {
+  type Density,
+  isNamed,
+  moreText,
+  paddingOf,
+  podsOn,
+  shownNodes,
+  shownPods,
+} from './folding.ts';
+import type { NodeFacts } from './node-facts.ts';
+import { faultText, markItems, nodeBox, nodeId, nodeName, statusItem } from './node-items.ts';
+import { podItem, tolerationItem, unplacedItem } from './pod-items.ts';
+
+const densities: readonly Density[] = [
+  { maxNodes: 4, maxPods: 6, podColumns: 3, detail: 'full' },
+  { maxNodes: 4, maxPods: 4, podColumns: 4, detail: 'tight' },
+  { maxNodes: 3, maxPods: 6, podColumns: 2, detail: 'tight' },
+  { maxNodes: 3, maxPods: 6, podColumns: 2, detail: 'least' },
+  { maxNodes: 3, maxPods: 5, podColumns: 1, detail: 'least' },
+  { maxNodes: 2, maxPods: 2, podColumns: 1, detail: 'least' },
+  { maxNodes: 2, maxPods: 1, podColumns: 1, detail: 'least' },
+  { maxNodes: 1, maxPods: 2, podColumns: 2, detail: 'least' },
+];
+
+/** The same for a node and its entry in the control plane, so that one is above the other. */
+const widths = { full: 380, tight: 270, least: 180 } as const;
+
+export const arrangeWorkers = (facts: Facts): Arrangement[] =>
+  densities.map((density) => arrange(facts, density));
+
+function arrange(facts: Facts, density: Density): Arrangement {
+  const { context, service } = facts;
+  const hasWorkers = facts.nodes.some(({ isControlPlane }) => !isControlPlane);
+  const hasReports = context.path === 'reports';
+  const all = facts.nodes.filter(
+    (node) =>
+      !node.isControlPlane ||
+      !hasWorkers ||
+      isNamed(node, facts) ||
+      podsOn(node.name, facts).length > 0,
+  );
+  const nodes = shownNodes(all, facts, density);
+  const hasScheduler = context.fields.has('scheduler') && !hasReports;
+  const layers = column(
+    [
+      hasReports && controlPlane(nodes, facts, density),
+      hasScheduler &&
+        box('card', [text('title', say('scheduler'))], { id: 'scheduler', names: ['scheduler'] }),
+      row(
+        nodes.map((node) => worker(node, facts, density)),
+        { gap: density.detail === 'full' ? 20 : 8 },
+      ),
+      service && serviceBox(service, facts),
+    ],
+    { gap: { full: 40, tight: 32, least: 27 }[density.detail] },
+  );
+  const rest = [
+    unplacedItem(facts, density),
+    all.length > nodes.length && text('caption', say('moreNodes', all.length - nodes.length)),
+  ];
+  return {
+    root: column([layers, rest.some(Boolean) && row(rest, { gap: 20 })], { gap: 6 }),
+    links: nodes.flatMap((node) => [
+      ...(hasReports && node.node ? [reportLink(node, facts, density)] : []),
+      ...(hasScheduler ? schedulerLinks(node, facts) : []),
+      ...(service ? serviceLinks(node, service, facts) : []),
+    ]),
+  };
+}
+
+function worker(node: NodeFacts, facts: Facts, density: Density): Group {
+  const { path, fields } = facts.context;
+  const pods = podsOn(node.name, facts);
+  const shown = shownPods(pods, facts, density.maxPods);
+  const isLeast = density.detail === 'least';
+  const fault = faultText(node);
+  const hasStatus = path !== 'reports' && fields.has('status');
+  const notes = [
+    moreText(pods.length - shown.length),
+    pods.every(({ isGone }) => isGone) &&
+      text('title', say('noPods'), {
+        tone: 'quiet',
+        addedIn: pods.length > 0 ? 'removed' : undefined,
+      }),
+  ];
+  return nodeBox(
+    node,
+    [
+      row(
+        [
+          isLeast && fault ? text('name', shorten(node.name, 18)) : nodeName(node),
+          fault ?? (hasStatus && statusItem(node)),
+        ],
+        { gap: 10, minHeight: 22 },
+      ),
+      fault && hasStatus && statusItem(node),
+      ...(path === 'reports' ? [] : markItems(node, facts, density)),
+      column(
+        [
+          shown.length > 0 &&
+            grid(
+              density.podColumns,
+              shown.map((each) => podItem(each, node, facts, density)),
+              { gap: isLeast ? [10, 4] : 9, keepsSize: true },
+            ),
+          ...notes,
+        ],
+        { grows: true },
+      ),
+      tolerationItem(node, facts, density),
+    ],
+    density,
+    { minWidth: widths[density.detail], grows: true },
+  );
+}
+
+function controlPlane(nodes: readonly NodeFacts[], facts: Facts, density: Density): Group {
+  const machines = facts.nodes.filter(({ isControlPlane }) => isControlPlane);
+  const [first] = machines;
+  const isDown = machines.length > 0 && machines.every(({ fault }) => fault);
+  const isLeast = density.detail === 'least';
+  const entries = nodes.map((node) =>
+    box(
+      'card',
+      [
+        row(
+          [
+            !(isLeast && node.readinessChangedAt) && text('value', shorten(node.name, 18)),
+            statusItem(node),
+          ],
+          { gap: 10, minHeight: 22 },
+        ),
+        !isDown && waitItem(node, facts, density),
+        ...markItems(node, facts, density),
+      ],
+      {
+        id: `entry/${node.name}`,
+        key: node.node?.metadata.uid,
+        names: [node.name],
+        grows: true,
+        gap: 1,
+        padding: [8, isLeast ? 2 : 5],
+        minWidth: widths[density.detail] - 10,
+      },
+    ),
+  );
+  return box(
+    'area',
+    [
+      row([
+        text('title', say('controlPlaneSees')),
+        first && (isDown || machines.length === 1) && faultText(first),
+      ]),
+      row(entries, { gap: 8 }),
+    ],
+    {
+      id: 'control-plane',
+      key: first && nodeId(first),
+      names: ['control-plane'],
+      tone: isDown ? 'failed' : undefined,
+      gap: isLeast ? 2 : 5,
+      padding: paddingOf(density) ?? [10, 7],
+    },
+  );
+}
+
+/** The time for which the control plane waits for a report. */
+function waitItem(node: NodeFacts, { context, graceMs }: Facts, { detail }: Density): Item | false {
+  const { reportedAt, silentAt, isReady, readinessChangedAt } = node;
+  if (reportedAt === undefined || silentAt === undefined) return false;
+  if (!isReady)
+    return (
+      readinessChangedAt !== undefined &&
+      isNodeUnknown(node.node) &&
+      text('caption', say('waited', graceMs / 1000), { tone: 'accent', addedIn: 'not-ready' })
+    );
+  return row([
+    text('caption', say('waits', graceMs / 1000), { tone: 'warning' }),
+    {
+      type: 'meter',
+      share: (context.world.now - reportedAt) / graceMs,
+      width: detail === 'least' ? 60 : 120,
+      tone: 'warning',
+    },
+  ]);
+}
+
+function reportLink(node: NodeFacts, { context }: Facts, { detail }: Density): Link {
+  const { fault, silentAt, reportedAt = 0, back } = node;
+  const ends = { from: nodeId(node), to: 'control-plane', axis: 'y' } as const;
+  if (!fault && silentAt === undefined) {
+    const label =
+      detail === 'least' ? say('reports') : say('reportsEvery', node.reportIntervalMs / 1000);
+    return {
+      ...ends,
+      style: 'path',
+      tone: 'ready',
+      label: text('caption', label),
+      addedIn: back && 'back',
+    };
+  }
+  const seconds = Math.floor((context.world.now - reportedAt) / 1000);
+  const moment = silentAt !== undefined && silentAt >= context.changes.start ? 'silent' : undefined;
+  const label = detail === 'least' ? say('noReports') : say('noReportFor', seconds);
+  return {
+    ...ends,
+    style: 'dashed',
+    tone: 'failed',
+    isBroken: true,
+    badge: moment,
+    addedIn: moment,
+    label: text('caption', label, { tone: 'failed' }),
+  };
+}
+
+function schedulerLinks(node: NodeFacts, facts: Facts): Link[] {
+  const count = podsOn(node.name, facts).filter(
+    ({ scheduledAt, isGone }) => scheduledAt && !isGone,
+  ).length;
+  const ends = { from: 'scheduler', to: nodeId(node), axis: 'y' } as const;
+  if (count > 0)
+    return [
+      {
+        ...ends,
+        style: 'path',
+        badge: 'scheduled',
+        addedIn: 'scheduled',
+        label: text('caption', say('newPods', count), { tone: 'accent' }),
+      },
+    ];
+  return node.isReady && !node.node?.spec?.unschedulable ? [{ ...ends, style: 'possible' }] : [];
+}
+
+function serviceBox({ object, nodes, countBefore }: ServiceFacts, { context }: Facts): Group {
+  const count = changedValue(
+    text('name', String(nodes.length), { badge: 'endpoints' }),
+    String(countBefore),
+    'endpoints',
+  );
+  return row(
+    [
+      heading(object),
+      row([text('caption', say('endpoints')), count], { names: ['endpoint', 'Endpoints'] }),
+    ],
+    { ...partOf(object, context), frame: 'virtual', tone: 'network', gap: 24, padding: [16, 4] },
+  );
+}
+
+function serviceLinks(
+  node: NodeFacts,
+  { object, nodes }: ServiceFacts,
+  { context }: Facts,
+): Link[] {
+  const count = nodes.filter((name) => name === node.node?.metadata.name).length;
+  if (count === 0) return [];
+  const tone = node.fault ? 'failed' : 'network';
+  const word = node.fault ? 'requestsFail' : count === nodes.length ? 'allRequests' : 'requests';
+  return [
+    {
+      from: partOf(object, context).id,
+      to: nodeId(node),
+      axis: 'y',
+      style: 'path',
+      tone,
+      isBroken: node.fault !== undefined,
+      label: text('caption', say(word), { tone }),
+    },
+  ];
+}

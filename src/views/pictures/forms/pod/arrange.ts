@@ -1,0 +1,145 @@
+/** Places the kubelet, the API server's record, the events and the log around a Pod. */
+import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
+import type { Phrase } from '../../../../lib/picture/phrase.ts';
+import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say } from '../../../../lib/picture/words/pod.ts';
+import type { FormContext } from '../../form.ts';
+import { heading, partOf, shorten } from '../../object-items.ts';
+import type { PodFacts } from './facts.ts';
+import { containerId, Inside, type InsideOptions } from './inside.ts';
+import { type Source, sourceCard } from './sources.ts';
+
+export interface Options extends InsideOptions {
+  /** The number of characters in a line of the events or the log. */
+  readonly lineLength: number;
+}
+
+export function arrange(
+  facts: PodFacts,
+  sources: readonly Source[],
+  context: FormContext,
+  options: Options,
+): Arrangement {
+  const { isTight, lineLength } = options;
+  const hasRecord = context.fields.has('record');
+  // Old boxes are on the left of the new ones, so the kubelet's arrows then come from the right.
+  const isKubeletFirst = hasRecord || sources.length > 0;
+  const hasKubelet =
+    context.fields.has('kubelet') &&
+    facts.view.node !== undefined &&
+    (options.hasKubelet || isKubeletFirst);
+  const inside = new Inside(facts, context, {
+    ...options,
+    hasKubelet,
+    hasOldBoxes: options.hasOldBoxes && !isKubeletFirst,
+  });
+  const podId = partOf(facts.pod, context).id;
+  const [only, second] = inside.containers;
+  const target = only && !second ? containerId(only) : podId;
+  const kubelet = hasKubelet && kubeletCard(facts, context);
+  const links = [...inside.links, ...(kubelet ? kubeletLinks(facts, target, context) : [])];
+  if (!isKubeletFirst) return { root: row([inside.box, kubelet], { gap: 100 }), links };
+
+  if (hasRecord)
+    links.push({ from: 'api-server', to: kubelet ? 'kubelet' : podId, style: 'dashed' });
+  const actors = grid(isTight ? 1 : 2, [hasRecord && recordCard(facts), kubelet], {
+    gap: [56, 28],
+  });
+  const top = row([actors, inside.box], { gap: isTight ? 84 : 110 });
+  for (const { type } of sources) {
+    if (type === 'events' && !kubelet) continue;
+    const [from, word] =
+      type === 'log' ? ([target, 'prints'] as const) : (['kubelet', 'records'] as const);
+    links.push({
+      from: from === target && inside.links.length > 0 ? podId : from,
+      to: type,
+      style: 'dashed',
+      axis: 'y',
+      label: text('caption', say(word)),
+    });
+  }
+  const below =
+    sources.length > 0 &&
+    row(
+      sources.map((source) => sourceCard(source, lineLength)),
+      { gap: 12 },
+    );
+  return { root: column([top, below], { gap: isTight ? 32 : 40 }), links };
+}
+
+function kubeletCard(
+  { view, containers }: PodFacts,
+  { world: { now }, fields }: FormContext,
+): Group {
+  const wait = containers.find((each) => each.look === 'backoff' && each.wait)?.wait;
+  const left = wait ? Math.max(0, wait.until - now) : 0;
+  return box(
+    'card',
+    [
+      text('title', 'kubelet'),
+      text('caption', say('onNode', shorten(view.node ?? '', 16)), { names: [view.node ?? ''] }),
+      wait &&
+        column([
+          space({ height: 4 }),
+          text('caption', say('backOff', Math.ceil(left / 1000)), { tone: 'warning' }),
+          { type: 'meter', share: left / (wait.until - wait.since), width: 90, tone: 'warning' },
+        ]),
+    ],
+    { id: 'kubelet', names: ['kubelet'], minWidth: fields.has('events') ? 125 : 110 },
+  );
+}
+
+function kubeletLinks(facts: PodFacts, target: string, { fields }: FormContext): Link[] {
+  const action = (to: string, label: Phrase, moment: string): Link => ({
+    from: 'kubelet',
+    to,
+    axis: 'x',
+    style: 'path',
+    label: text('caption', label, { tone: 'accent' }),
+    badge: moment,
+    addedIn: moment,
+  });
+  if (facts.stoppedAt !== undefined) return [action(target, say('stops'), 'stopped')];
+  if (facts.isGone || facts.isNodeOff) return [];
+  const has = (pattern: RegExp): boolean =>
+    facts.containers.some(({ status }) => pattern.test(status));
+  const word = has(/Pull/) ? 'pulls' : has(/CrashLoop/) ? 'restarts' : 'watches';
+  const hasNewPause =
+    facts.newPauseAt !== undefined && (fields.has('pause') || fields.has('address'));
+  return [
+    facts.containers.some(({ restart }) => restart)
+      ? action(target, say('restarts'), 'restarted')
+      : {
+          from: 'kubelet',
+          to: target,
+          axis: 'x',
+          style: 'dashed',
+          label: text('caption', say(word)),
+          isBroken: has(/ImagePull/),
+        },
+    ...(hasNewPause ? [action('network', say('replaces'), 'new-address')] : []),
+  ];
+}
+
+function recordCard({ pod, isGone, deletedAt }: PodFacts): Group {
+  const record = box(
+    'card',
+    [
+      text('caption', say('record')),
+      heading(pod),
+      (isGone || deletedAt !== undefined) &&
+        text('title', isGone ? common('deleted') : 'Terminating', { addedIn: 'deleted' }),
+    ],
+    {
+      id: 'record',
+      names: [pod.metadata.name],
+      badge: 'deleted',
+      removedIn: isGone ? 'deleted' : undefined,
+    },
+  );
+  return box('card', [text('title', say('apiServer')), record], {
+    id: 'api-server',
+    names: ['api-server'],
+  });
+}

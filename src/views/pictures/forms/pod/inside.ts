@@ -1,0 +1,313 @@
+/** Draws a Pod with its containers, above the pause container that they share. */
+import { box, changedValue, column, grid, row, text } from '../../../../lib/picture/items.ts';
+import type { Group, Item, Link } from '../../../../lib/picture/picture.ts';
+import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say } from '../../../../lib/picture/words/pod.ts';
+import type { FormContext } from '../../form.ts';
+import { heading, partOf, podState, shorten, shortImage, tones } from '../../object-items.ts';
+import type { ContainerFacts, PodFacts } from './facts.ts';
+
+export interface InsideOptions {
+  /** Whether a container that was replaced has a box of its own, beside the new one. */
+  readonly hasOldBoxes: boolean;
+  /** Whether the kubelet has a box and arrows. If not, the containers name it. */
+  readonly hasKubelet: boolean;
+  readonly maxContainers: number;
+  readonly isTight: boolean;
+}
+
+const oldWidth = 150;
+
+export const containerId = ({ name }: ContainerFacts): string => `container/${name}`;
+
+export class Inside {
+  /** The containers that there is room for. Those that fail or have changed are kept. */
+  readonly containers: readonly ContainerFacts[];
+  private readonly facts: PodFacts;
+  private readonly context: FormContext;
+  private readonly options: InsideOptions;
+  private readonly padding: Group['padding'];
+
+  constructor(facts: PodFacts, context: FormContext, options: InsideOptions) {
+    this.facts = facts;
+    this.context = context;
+    this.options = options;
+    this.padding = options.isTight ? [9, 5] : undefined;
+    const rankOf = ({ restart, exit, look, role }: ContainerFacts): number =>
+      restart ? 4 : tones[look] === 'failed' ? 3 : exit ? 2 : Number(role === 'container');
+    const kept = facts.containers
+      .toSorted((a, b) => rankOf(b) - rankOf(a))
+      .slice(0, options.maxContainers);
+    this.containers = facts.containers.filter((each) => kept.includes(each));
+  }
+
+  get box(): Group {
+    const { facts, context, containers, padding } = this;
+    const hidden = facts.containers.length - containers.length;
+    const cards = containers.flatMap((each) => [this.oldContainer(each), this.container(each)]);
+    return box(
+      'pod',
+      [
+        row(
+          [heading(facts.pod), this.note(), hidden > 0 && text('caption', common('more', hidden))],
+          { gap: 12 },
+        ),
+        column([row(cards), this.hasNetwork && row([this.oldPause(), this.network()])], {
+          gap: 20,
+        }),
+        facts.isGone &&
+          !facts.pod.metadata.ownerReferences?.length &&
+          text('title', say('notReplaced'), { addedIn: 'stopped' }),
+      ],
+      {
+        ...partOf(facts.pod, context),
+        tone: facts.isNodeOff ? 'quiet' : podState(facts.pod, context).tone,
+        removedIn: this.removedIn,
+        gap: padding ? 5 : 9,
+        padding: padding ? [10, 8] : [16, 12],
+      },
+    );
+  }
+
+  /** The lines from the running containers to the address that they share. */
+  get links(): Link[] {
+    if (!this.hasNetwork || this.facts.address === '' || this.facts.isGone) return [];
+    return this.containers
+      .filter(({ status }) => status === 'Running')
+      .map((each) => ({
+        from: containerId(each),
+        to: 'network',
+        style: 'relation',
+        axis: 'y',
+        tone: 'network',
+        addedIn: this.hasOldBox(each) ? 'restarted' : undefined,
+      }));
+  }
+
+  private get hasNetwork(): boolean {
+    return this.context.fields.has('address') || this.context.fields.has('pause');
+  }
+
+  private get removedIn(): string | undefined {
+    return this.facts.isGone ? 'stopped' : undefined;
+  }
+
+  private hasOldBox({ restart }: ContainerFacts): boolean {
+    return this.options.hasOldBoxes && restart !== undefined;
+  }
+
+  /** Says that the Pod is the same one, or else gives the state that no container shows. */
+  private note(): Item | false {
+    const { facts, context } = this;
+    const { word, tone } = podState(facts.pod, context);
+    if (facts.isGone || facts.view.look === 'terminating')
+      return {
+        ...word,
+        addedIn: 'deleted',
+        badge: context.fields.has('record') ? undefined : 'deleted',
+      };
+    if (facts.isNodeOff) return text('caption', say('nodeIsOff'), { tone: 'failed' });
+    if (facts.containers.some(({ restart }) => restart))
+      return text('title', say('samePod'), { tone: 'ready', addedIn: 'restarted' });
+    return (
+      tone !== 'ready' &&
+      !this.containers.some(({ status }) => status === facts.view.status) &&
+      word
+    );
+  }
+
+  private title({ role, name, path }: ContainerFacts): Item {
+    const items = [
+      text('caption', say(role)),
+      text('name', shorten(name, 18), { field: { path: `${path}.name` } }),
+    ];
+    return grid(this.containers.length > 1 && this.options.isTight ? 1 : 2, items);
+  }
+
+  private oldContainer(container: ContainerFacts): Item | false {
+    const removedIn = this.facts.killedPause ? 'restarted' : 'exited';
+    return (
+      this.hasOldBox(container) &&
+      box(
+        'card',
+        [
+          this.title(container),
+          text('title', say(this.facts.killedPause ? 'stopped' : 'exited'), { addedIn: removedIn }),
+        ],
+        {
+          id: `old/${container.name}`,
+          removedIn,
+          badge: this.exitBadge,
+          minWidth: oldWidth,
+          padding: this.padding,
+        },
+      )
+    );
+  }
+
+  /** After the pause container was killed, the exits are only a part of the restart. */
+  private get exitBadge(): string | undefined {
+    return this.facts.killedPause ? undefined : 'exited';
+  }
+
+  private container(container: ContainerFacts): Group {
+    const { name, image, path, look, status, role, exit, exitCode, restart, variables } = container;
+    const { fields } = this.context;
+    const { isGone, isNodeOff, stoppedAt } = this.facts;
+    const isNew = this.hasOldBox(container);
+    const isStopped = isGone || isNodeOff;
+    const tone = isStopped ? 'quiet' : tones[look];
+    const state = isStopped ? say('stopped') : look === 'running' ? common('notReady') : status;
+    const counts = [
+      !isStopped && exitCode !== undefined && text('caption', say('exitCode', exitCode), { tone }),
+      fields.has('restarts') && this.restarts(container),
+    ];
+    const term = {
+      container: [],
+      initContainer: ['init-container'],
+      sidecar: ['sidecar-container'],
+    }[role];
+    return box(
+      'card',
+      [
+        this.title(container),
+        row([
+          text('caption', say('image')),
+          text('value', shortImage(image), {
+            names: [image, 'image'],
+            field: { path: `${path}.image` },
+          }),
+        ]),
+        fields.has('env') &&
+          variables.length > 0 &&
+          row([text('caption', 'env'), text('value', shorten(variables.join(' '), 20))], {
+            names: ['env', ...variables],
+            field: { path: `${path}.env` },
+          }),
+        row([
+          isNew && text('title', common('added'), { tone: 'accent' }),
+          text('title', state, {
+            tone,
+            addedIn: this.removedIn,
+            badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
+          }),
+        ]),
+        counts.some(Boolean) && grid(this.containers.length > 1 ? 1 : 2, counts, { gap: [12, 3] }),
+        restart && this.actor('restarted'),
+      ],
+      {
+        id: containerId(container),
+        names: [name, 'container', ...term],
+        tone: isNew ? 'accent' : tone,
+        addedIn: isNew ? 'restarted' : undefined,
+        removedIn: this.removedIn,
+        badge: exit && !isNew ? this.exitBadge : undefined,
+        grows: true,
+        padding: this.padding,
+        minWidth: this.containers.length > 1 ? 0 : this.options.isTight ? 180 : 210,
+      },
+    );
+  }
+
+  private restarts({ restarts, restart }: ContainerFacts): Item {
+    const count = restart
+      ? text('value', `${restarts - 1} → ${restarts}`, { tone: 'accent', addedIn: 'restarted' })
+      : text('value', String(restarts));
+    return row([text('caption', say('restartCount')), count], { names: ['RESTARTS'] });
+  }
+
+  /** Takes the place of the kubelet's arrow. */
+  private actor(moment: string): Item | false {
+    const word = this.context.fields.has('kubelet') ? 'byKubelet' : 'startedAgain';
+    return (
+      !this.options.hasKubelet &&
+      text('caption', say(word), { tone: 'accent', badge: moment, addedIn: moment })
+    );
+  }
+
+  private get hasOldPause(): boolean {
+    return (
+      this.options.hasOldBoxes &&
+      this.context.fields.has('pause') &&
+      this.facts.newPauseAt !== undefined &&
+      this.containers.length === 1
+    );
+  }
+
+  private oldPause(): Item | false {
+    const removedIn = 'pause-killed';
+    return (
+      this.hasOldPause &&
+      box(
+        'card',
+        [
+          text('caption', say('pause')),
+          text('value', this.facts.killedPause?.address ?? '', { tone: 'network', removedIn }),
+          text('title', say('killed'), { addedIn: removedIn }),
+        ],
+        { id: 'old-pause', removedIn, badge: removedIn, minWidth: oldWidth, padding: this.padding },
+      )
+    );
+  }
+
+  private network(): Group {
+    const { killedPause, newPauseAt } = this.facts;
+    const { hasOldPause } = this;
+    const hasPause = this.context.fields.has('pause');
+    const isKilled = hasPause && killedPause !== undefined && !hasOldPause;
+    return box(
+      'card',
+      [
+        hasPause &&
+          row([
+            hasOldPause && text('title', common('added'), { tone: 'accent' }),
+            text('title', say('pause')),
+            isKilled && text('title', say('killed'), { tone: 'failed', addedIn: 'pause-killed' }),
+          ]),
+        this.context.fields.has('address') && this.address(),
+        newPauseAt !== undefined && this.actor('new-address'),
+      ],
+      {
+        id: 'network',
+        names: hasPause ? ['pause', 'pause-container'] : ['IP'],
+        tone: 'network',
+        addedIn: hasOldPause ? 'new-address' : undefined,
+        removedIn: this.removedIn,
+        badge: isKilled ? 'pause-killed' : undefined,
+        grows: true,
+        padding: this.padding,
+      },
+    );
+  }
+
+  private address(): Item {
+    const { address, killedPause, keptAddressAt, view } = this.facts;
+    if (address === '') return text('caption', say('noAddress'));
+    const before = killedPause?.address ?? address;
+    const value = text('focus', address, {
+      tone: before === address ? 'network' : 'accent',
+      names: [address, 'IP'],
+      field: { path: 'status.podIP' },
+      removedIn: this.removedIn,
+    });
+    const shown = this.hasOldPause ? value : changedValue(value, before, 'new-address');
+    const label = view.hostNetwork
+      ? say('nodeAddress')
+      : say(this.context.fields.has('pause') ? 'holdsAddress' : 'address');
+    return column([
+      text('caption', label),
+      row(
+        [
+          shown,
+          keptAddressAt !== undefined &&
+            text('title', say('sameAddress'), {
+              tone: 'ready',
+              badge: 'address-kept',
+              addedIn: 'address-kept',
+            }),
+        ],
+        { gap: 12 },
+      ),
+    ]);
+  }
+}

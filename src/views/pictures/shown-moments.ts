@@ -1,0 +1,20 @@
+/** For forms whose fields decide which of the things that happened are drawn. */
+import type { Ms } from '../../kernel/index.ts';
+import { itemsIn } from '../../lib/picture/items.ts';
+import type { Phrase } from '../../lib/picture/phrase.ts';
+import type { Arrangement, Moment } from '../../lib/picture/picture.ts';
+import type { Drawing } from './form.ts';
+
+/** Returns a moment, or none if it has not happened. */
+export const momentAt = (id: string, at: Ms | undefined, sentence: Phrase): Moment[] =>
+  at === undefined ? [] : [{ id, at, sentence }];
+
+/** Keeps the moments that have a badge in the first arrangement; of several with one id, the first. */
+export function withShownMoments(
+  arrangements: readonly Arrangement[],
+  moments: readonly Moment[],
+): Drawing {
+  const parts = arrangements.slice(0, 1).flatMap(({ root, links }) => [...itemsIn(root), ...links]);
+  const badges = new Set(parts.map(({ badge }) => badge));
+  return { arrangements, moments: moments.filter(({ id }) => badges.delete(id)) };
+}
