@@ -16,6 +16,12 @@ names:
   home: 'web.spec.nodeName'
 steps:
   - id: ask-for-one
+    subject:
+      show: placement
+      of: pods
+      fields: [laptop]
+      path: start
+      numbers: [stored, scheduled, started]
     predict:
       id: what-is-created
       done: 'web != null'
@@ -40,6 +46,11 @@ steps:
       - {id: hired-a-guard, when: 'size(deployments) > 0'}
     wait: 30s
   - id: kill-the-program
+    subject:
+      show: pod
+      of: pods
+      fields: [address, restarts, kubelet]
+      numbers: [exited, restarted, address-kept]
     predict:
       id: what-comes-back
       done: 'web.status.containerStatuses.exists(c, has(c.state.terminated))'
@@ -63,6 +74,11 @@ steps:
         when: 'typed.exists(t, t.matches("kubectl exec .*-- kill "))'
     wait: 30s
   - id: kill-the-sleeper
+    subject:
+      show: pod
+      of: pods
+      fields: [address, pause, restarts, kubelet]
+      numbers: [pause-killed, new-address, restarted]
     predict:
       id: what-stays
       done: 'events.exists(e, e.reason == "SandboxChanged" && !(e in start.events))'
@@ -88,6 +104,11 @@ steps:
       - {id: deleted-it-too-early, when: 'web == null'}
     wait: 60s
   - id: strike-it-off
+    subject:
+      show: pod
+      of: pods
+      fields: [pause, kubelet, record]
+      numbers: [deleted, stopped]
     predict:
       id: who-repairs-it
       done: 'start.pods.exists(s, !pods.exists(p, p.metadata.uid == s.metadata.uid))'
@@ -105,6 +126,11 @@ steps:
     wait: 60s
   - id: find-the-cause
     edition: 2
+    subject:
+      show: pod
+      of: pod/db
+      fields: [restarts, kubelet, events, log]
+      numbers: [events-read, log-read]
     setup:
       files: [db.yaml]
       run: ['kubectl delete deployments,pods --all', 'kubectl apply -f db.yaml']
@@ -119,6 +145,11 @@ steps:
     wait: 10s
   - id: your-turn
     edition: 2
+    subject:
+      show: pod
+      of: pod/orders
+      fields: [kubelet, env, events, log]
+      numbers: []
     setup:
       files: [orders.yaml]
       run: ['kubectl delete deployments,pods --all', 'kubectl apply -f orders.yaml']

@@ -16,6 +16,12 @@ names:
   busy: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp))[0].spec.nodeName'
 steps:
   - id: lights-out
+    subject:
+      show: placement
+      of: deploy/web
+      fields: [status]
+      path: reports
+      numbers: [failed, silent, not-ready]
     diagnosis: on-request
     predict:
       id: what-the-list-says
@@ -43,6 +49,11 @@ steps:
         when: 'nodes.exists(n, n.spec.unschedulable && machines[n.metadata.name].isOn)'
     wait: 90s
   - id: wait-or-act
+    subject:
+      show: placement
+      of: deploy/web
+      fields: [status, taints, tolerations]
+      numbers: [tainted, deleted, replaced]
     diagnosis: on-request
     predict:
       id: what-becomes-of-them
@@ -65,6 +76,11 @@ steps:
       - {id: not-the-sign, when: 'typed.exists(t, t.contains("uncordon")) && machines.exists(m, !machines[m].isOn)'}
     wait: 7m
   - id: lights-on
+    subject:
+      show: placement
+      of: deploy/web
+      fields: [status, taints]
+      numbers: [back, ready, removed]
     predict:
       id: who-lives-there
       done: 'machines.all(m, machines[m].isOn)'
@@ -84,6 +100,11 @@ steps:
         when: 'typed.exists(t, t.matches("kubectl (uncordon|delete node|drain) ")) && !machines[dead.metadata.name].isOn'
     wait: 60s
   - id: share-the-work
+    subject:
+      show: placement
+      of: deploy/web
+      fields: [scheduler]
+      numbers: []
     goals:
       - id: both-work
         cel: 'pods.exists(p, p.spec.nodeName == "worker-1" && p.status.containerStatuses.exists(c, c.ready)) && pods.exists(p, p.spec.nodeName == "worker-2" && p.status.containerStatuses.exists(c, c.ready))'
@@ -105,6 +126,11 @@ steps:
     wait: 60s
   - id: your-turn
     edition: 2
+    subject:
+      show: placement
+      of: deploy/shop
+      fields: [taints, tolerations]
+      numbers: [failed, tainted, expired]
     setup:
       apply: [shop.yaml]
       run:
