@@ -33,6 +33,10 @@ test.each([
   [{ version: 2 }, 'newer'],
   [{ session: { format: 'kubarium-session', version: 2 } }, 'newer'],
   [{ buttons: [button, button, button, button] }, 'tooManyButtons'],
+  [
+    { view: { kind: 'close-up', subject: '', step: { form: 'pod', of: 'pods', fields: [] } } },
+    'damaged',
+  ],
   [{ version: undefined }, 'damaged'],
   [{ session: null }, 'damaged'],
   [{ view: 'console' }, 'damaged'],

@@ -1,4 +1,5 @@
 /** Builds the close-up of a selected object or machine. */
+import type { ApiObject } from '../../api/object.ts';
 import { formKeys } from '../../lesson/subject/form-keys.ts';
 import type { FormName } from '../../lesson/subject/subject.ts';
 import { inCluster, type ObservedWorld } from '../observed-world.ts';
@@ -9,6 +10,15 @@ import type { FormContext } from './form.ts';
 import { lastActionAt } from './last-action.ts';
 import type { PictureRequest, PictureView } from './picture-view.ts';
 
+/** Returns the object that was created again after it had been deleted. */
+const namesakeOf = (
+  { kind, metadata: { name, namespace } }: ApiObject,
+  { observer }: ObservedWorld,
+): ApiObject | undefined =>
+  [...observer.cluster.of(kind).values()].find(
+    ({ metadata }) => metadata.name === name && metadata.namespace === namespace,
+  );
+
 export async function closeUpOf(
   key: string,
   whole: ObservedWorld,
@@ -18,12 +28,14 @@ export async function closeUpOf(
   const start = whole.lesson ? justAfter(Math.min(whole.lesson.setupEndedAt, whole.now)) : 0;
   const machines = /^machine\/([^/]+)$/.exec(key)?.slice(1) ?? [];
   const deletion = objects.has(key) ? undefined : changeLog.deletionOf(key);
-  const object = objects.get(key) ?? deletion?.object;
   const world = inCluster(
     whole,
     deletion?.clusterName ?? whole.observer.clusterOf(machines[0] ?? key),
   );
   const { observer } = world;
+  const object = deletion
+    ? (namesakeOf(deletion.object, world) ?? deletion.object)
+    : objects.get(key);
   const contextFor = (name: FormName): FormContext => {
     const {
       defaultFields,

@@ -2,7 +2,19 @@ import type { FormName } from '../../lesson/subject/subject.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
 import type { Picture } from '../../lib/picture/picture.ts';
 
+/** A step's subject that needs no lesson. Figures' links store it. */
+export interface DetachedSubject {
+  readonly form: FormName;
+  readonly of: readonly string[];
+  readonly fields: readonly string[];
+  readonly path?: string | undefined;
+  readonly selector?: string | undefined;
+  readonly cluster?: string | undefined;
+}
+
 export interface PictureRequest {
+  /** Takes the place of all other members. */
+  readonly subject?: DetachedSubject | undefined;
   /** An object's uid, or `machine/NAME`. Without it, the picture is the step's. */
   readonly of?: string | undefined;
   /** The form to show, if it applies to that object. */
@@ -16,4 +28,6 @@ export interface PictureView {
   /** All forms that apply to the subject, including `form`. */
   readonly forms: readonly { readonly name: FormName; readonly title: Phrase }[];
   readonly picture: Picture;
+  /** Set for a step's picture. */
+  readonly subject?: DetachedSubject;
 }

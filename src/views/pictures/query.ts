@@ -1,5 +1,6 @@
 import type { ObservedWorld } from '../observed-world.ts';
 import { closeUpOf } from './close-up.ts';
+import { detachedPicture } from './detached-picture.ts';
 import type { PictureRequest, PictureView } from './picture-view.ts';
 import { pictureOfStep } from './step-picture.ts';
 
@@ -9,6 +10,7 @@ export async function queryPicture(
   request: PictureRequest,
 ): Promise<PictureView | undefined> {
   if (world.lesson?.isCausingIncident) return undefined;
+  if (request.subject) return detachedPicture(request.subject, world);
   return request.of === undefined
     ? pictureOfStep(world, request)
     : closeUpOf(request.of, world, request);

@@ -2,6 +2,7 @@
 import { helpLevelIn } from '../../lesson/help-level.ts';
 import { inCluster, type ObservedWorld } from '../observed-world.ts';
 import { justAfter } from './change-log.ts';
+import { detachTargets } from './detached-picture.ts';
 import { drawForm, drawsRequests } from './draw-form.ts';
 import type { FormContext } from './form.ts';
 import { lastActionAt } from './last-action.ts';
@@ -64,6 +65,14 @@ export async function pictureOfStep(
   return {
     form,
     forms: [{ name: form, title: picture.title }],
+    subject: {
+      form,
+      of: detachTargets(of, step.scene),
+      fields: [...context.fields],
+      path,
+      selector,
+      cluster: clusterName,
+    },
     picture: { ...picture, arrangements },
   };
 }

@@ -10,7 +10,8 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
-  import { panes } from '../../workspace/layout/panes.svelte.ts';
+  import { type MainView, panes } from '../../workspace/layout/panes.svelte.ts';
+  import { shownPicture } from '../../workspace/picture/shown.svelte.ts';
   import ButtonFields from './ButtonFields.svelte';
   import { draft } from './draft.svelte.ts';
   import FigurePreview from './FigurePreview.svelte';
@@ -25,7 +26,7 @@
   const LONG_HISTORY_MINUTES = 15;
   const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
 
-  const views = new Map<'nodes' | 'application' | 'diagram', Figure['view']>([
+  const views = new Map<MainView, Figure['view']>([
     ['nodes', 'nodes'],
     ['application', 'application'],
   ]);
@@ -36,6 +37,11 @@
       subject: subjectOfKey(selection.selected, world.model),
       option,
     });
+  }
+  if (shownPicture.closeUp?.view) {
+    const { form, subject: step } = shownPicture.closeUp.view;
+    const subject = subjectOfKey(panes.closeUpTarget?.key ?? '', world.model);
+    views.set('close-up', { kind: 'close-up', subject, option: form, step });
   }
 
   let view = $state([...views.keys()].find((name) => name === panes.main) ?? 'nodes');

@@ -1,17 +1,20 @@
 <script lang="ts">
   /** A figure's view of the cluster. The pointer passes through it, so that the article scrolls. */
-  import type { DiagramKind } from '../../../worker/protocol.ts';
+  import type { DiagramKind, PictureView } from '../../../worker/protocol.ts';
   import { LiveQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
+  import type { OpenCloseUp } from '../../workspace/picture/shown.svelte.ts';
   import type { Figure } from './link.ts';
   import { keyOfSubject } from './lookups.ts';
 
   let { view }: { view: Figure['view'] } = $props();
 
+  const isCloseUp = $derived(typeof view !== 'string' && view.kind === 'close-up');
+
   const query = new LiveQuery({
-    about: () => typeof view !== 'string' && view,
+    about: () => typeof view !== 'string' && !isCloseUp && view,
     async ask(director, { kind, subject, option }): Promise<OpenDiagram | undefined> {
       const { diagrams } = await import('../../workspace/diagrams/index.ts');
       const selected = keyOfSubject(subject, world.model);
@@ -21,8 +24,31 @@
     intervalMs: 250,
   });
   const diagram = $derived(query.last);
-  /** While a diagram's subject does not exist, the nodes are shown. */
-  const shown = $derived(typeof view === 'string' ? view : diagram ? 'diagram' : 'nodes');
+
+  /** A close-up stays with its object when that is deleted. */
+  let lastKey: string | undefined;
+  const pictureQuery = new LiveQuery({
+    about: () => typeof view !== 'string' && isCloseUp && view,
+    async ask(director, { subject, option, step }): Promise<OpenCloseUp> {
+      lastKey = keyOfSubject(subject, world.model) ?? lastKey;
+      const request = { subject: step, of: lastKey, form: option as PictureView['form'] };
+      return {
+        view: await director.picture(request),
+        scene: String(world.resets),
+        isStale: false,
+        name: subject,
+      };
+    },
+    intervalMs: 250,
+  });
+  const closeUp = $derived(pictureQuery.current?.view && pictureQuery.current);
+
+  /** While the subject does not exist, the nodes are shown. */
+  const shown = $derived.by(() => {
+    if (typeof view === 'string') return view;
+    if (isCloseUp) return closeUp || pictureQuery.isStale ? 'close-up' : 'nodes';
+    return diagram ? 'diagram' : 'nodes';
+  });
 
   /** Stops the tree's keys for selecting and zooming, which a figure does not offer. */
   function filterKey(event: KeyboardEvent): void {
@@ -30,7 +56,7 @@
   }
 </script>
 
-<div onkeydowncapture={filterKey}><MainPane view={shown} {diagram} isReadOnly /></div>
+<div onkeydowncapture={filterKey}><MainPane view={shown} {diagram} {closeUp} isReadOnly /></div>
 
 <style>
   div {

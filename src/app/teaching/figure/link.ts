@@ -1,6 +1,6 @@
 /** A figure's stored form: `?figure#figure=`, and then its JSON, packed as in a share link. */
 import { isObject } from '../../../lib/json.ts';
-import type { Pace, SessionFile } from '../../../worker/protocol.ts';
+import type { DetachedSubject, Pace, SessionFile } from '../../../worker/protocol.ts';
 import { checkSession, isRefusal } from '../../session/check.ts';
 import { LINK_MAX, packText, unpackText, withoutEnd } from '../../session/share.ts';
 import { parseJson } from '../../storage/stored-value.ts';
@@ -18,10 +18,13 @@ export interface FigureButton {
 }
 
 export interface FigureDiagram {
+  /** A kind of diagram, or `close-up`, whose option is its form. */
   readonly kind: string;
   /** The result of `subjectOfKey`. */
   readonly subject: string;
   readonly option?: string | undefined;
+  /** The close-up of a lesson's step has this in place of `subject`. */
+  readonly step?: DetachedSubject | undefined;
 }
 
 export interface Figure {
@@ -82,9 +85,16 @@ const isListOf = <Item>(value: unknown, isItem: (item: unknown) => item is Item)
 const isPace = (value: unknown): value is Pace =>
   value === 'explain' || (typeof value === 'number' && value > 0 && value <= MAX_SPEED);
 
+const isStepSubject = (value: unknown): boolean =>
+  isObject(value) &&
+  isText(value['form']) &&
+  ['of', 'fields'].every((name) => isListOf(value[name], isText)) &&
+  ['path', 'selector', 'cluster'].every((name) => value[name] === undefined || isText(value[name]));
+
 const isView = (value: unknown): value is Figure['view'] =>
   isObject(value)
-    ? [value['kind'], value['subject'], value['option'] ?? ''].every(isText)
+    ? [value['kind'], value['subject'], value['option'] ?? ''].every(isText) &&
+      (value['step'] === undefined || isStepSubject(value['step']))
     : value === 'nodes' || value === 'application';
 
 const isButton = (value: unknown): value is FigureButton =>

@@ -10,12 +10,16 @@ export interface CloseUpTarget {
   readonly form?: PictureView['form'] | undefined;
 }
 
-export function hasCloseUp(key: string, { pods, owners, services, machines }: SceneModel): boolean {
+export function hasCloseUp(
+  key: string,
+  { pods, owners, services, cards, machines }: SceneModel,
+): boolean {
   const role = machines.get(key.replace(/^machine\//, ''))?.role;
   return (
     pods.has(key) ||
     owners.has(key) ||
     services.has(key) ||
+    (cards.has(key) && !key.includes('/')) ||
     role === 'worker' ||
     role === 'control-plane'
   );

@@ -1,0 +1,55 @@
+/** Builds a step's picture without its lesson, for a figure. */
+import type { StepScene } from '../../lesson/progress/step-scene.ts';
+import { matchesTarget } from '../../lesson/progress/targets.ts';
+import { formatTarget, parseTarget } from '../../lesson/subject/target.ts';
+import { inCluster, type ObservedWorld } from '../observed-world.ts';
+import { forms } from './all-forms.ts';
+import { drawForm, drawsRequests } from './draw-form.ts';
+import { lastActionAt } from './last-action.ts';
+import type { DetachedSubject, PictureView } from './picture-view.ts';
+
+/** Replaces the lesson's names in targets by what they name now. */
+export const detachTargets = (targets: readonly string[], scene: StepScene): string[] =>
+  targets
+    .flatMap((text) => [scene.parse(text) ?? scene.resolve(text)].flat())
+    .map((target) => formatTarget({ ...target, cluster: undefined }));
+
+/** The subject comes from a link, so it may name what this release or this world lacks. */
+export async function detachedPicture(
+  { form, of, fields, path, selector, cluster }: DetachedSubject,
+  whole: ObservedWorld,
+): Promise<PictureView | undefined> {
+  if (!Object.hasOwn(forms, form)) return undefined;
+  const world = inCluster(
+    whole,
+    whole.definition.clusters?.find(({ name }) => name === cluster)?.name,
+  );
+  const { observer } = world;
+  const changes = observer.changeLog.since(
+    lastActionAt(world, 0, drawsRequests(form, path)),
+    observer.clusterName,
+  );
+  const targets = of.map(parseTarget).filter((each) => typeof each !== 'string');
+  const objects = targets.flatMap((target) =>
+    [...observer.cluster.of(target.kind).values(), ...changes.deleted].filter((object) =>
+      matchesTarget(object, target),
+    ),
+  );
+  const machines = [
+    ...targets.flatMap(({ kind, name = '' }) => (kind === 'machine' ? name : [])),
+    ...objects.flatMap(({ kind, metadata }) => (kind === 'Node' ? metadata.name : [])),
+  ];
+  const picture = await drawForm(form, {
+    world,
+    observer,
+    objects: [...new Set(objects)],
+    machines: [...new Set(machines)],
+    fields: new Set(fields),
+    path,
+    selector,
+    changes,
+    outlines: [],
+    hidesCauses: false,
+  });
+  return { form, forms: [{ name: form, title: picture.title }], picture };
+}
