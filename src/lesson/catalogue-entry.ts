@@ -2,6 +2,7 @@
 import type { Bilingual, CatalogueEntry, CheatSheetEntry, LessonModule } from './course.ts';
 import { sentencesIn } from './plain-text.ts';
 import type { LessonWords, Span, Term } from './words.ts';
+import { addedStepsOf, wordsOfSteps } from './results/editions.ts';
 
 export function catalogueEntryOf(source: LessonModule): CatalogueEntry {
   const { lesson, words } = source;
@@ -18,7 +19,7 @@ export function catalogueEntryOf(source: LessonModule): CatalogueEntry {
     requires: lesson.requires ?? [],
     bullets: isChallenge ? [] : (lesson.bullets ?? []),
     steps: lesson.steps.map(({ id }) => id),
-    addedSteps: lesson.steps.filter(({ edition = 1 }) => edition > 1).map(({ id }) => id),
+    addedSteps: addedStepsOf(lesson),
     terms: isChallenge ? [] : termsOf(source).map(({ en, zh }) => ({ en: en.name, zh: zh.name })),
     commands: isChallenge ? [] : commandsOf(source),
   };
@@ -47,8 +48,10 @@ const isLink = (span: Span): span is Extract<Span, { link: string }> =>
   typeof span === 'object' && 'link' in span;
 
 /** Returns the glossary terms that a lesson writes in bold, in either language. */
-function termsOf({ words }: LessonModule): Bilingual<Term>[] {
-  const ids = new Set([...boldTermsIn(words.en), ...boldTermsIn(words.zh)]);
+function termsOf({ lesson, words }: LessonModule): Bilingual<Term>[] {
+  const ids = new Set(
+    [words.en, words.zh].flatMap((each) => boldTermsIn(wordsOfSteps(lesson, each))),
+  );
   return [...ids].flatMap((id) => {
     const en = words.en.terms?.[id] ?? words.zh.terms?.[id];
     return en === undefined ? [] : [{ en, zh: words.zh.terms?.[id] ?? en }];

@@ -67,6 +67,10 @@ export interface Lesson extends Syllabus {
   /** The narration has only the learner's own actions. */
   readonly narration?: 'own';
   readonly steps: readonly Step[];
+  /** The ids of each edition's steps. Set only if an edition has inserted or retired a step. */
+  readonly editions?: readonly (readonly string[])[];
+  /** The steps that only other editions have. */
+  readonly otherSteps?: readonly Step[];
 }
 
 /** A file that a setup writes and does not apply. */
@@ -105,6 +109,8 @@ export interface Step extends Permissions {
   readonly id: string;
   /** The edition of the lesson that added this step. Defaults to 1. */
   readonly edition?: number;
+  /** Set if it is retired: the last edition of the lesson that has it. */
+  readonly lastEdition?: number;
   readonly setup?: Setup;
   /** The manifest that the step is about: the editor opens it. Relative to the learner's home. */
   readonly open?: string;

@@ -17,6 +17,7 @@ import {
   type ReadFile,
   readLesson,
 } from './read/index.ts';
+import { allStepsOf } from './results/editions.ts';
 
 export interface LessonPack {
   readonly format: 'kubarium-lessons';
@@ -130,7 +131,7 @@ function parsePack(text: string): LessonPack | string {
 }
 
 function excessOf({ lesson, words }: LessonSource): string | undefined {
-  if (lesson.steps.length > maxSteps) return `the limit for a lesson is ${maxSteps} steps`;
+  if (allStepsOf(lesson).length > maxSteps) return `the limit for a lesson is ${maxSteps} steps`;
   const parts = [words.en, words.zh].flatMap(({ steps, terms: _, ...rest }) => [
     rest,
     ...Object.values(steps).flatMap(({ earlierEditions = [], ...today }) => [

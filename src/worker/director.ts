@@ -3,7 +3,7 @@
  * of the timeline and work for the `SessionRunner`.
  */
 import { timeResolution } from '../kernel/index.ts';
-import { editionOf } from '../lesson/results/editions.ts';
+import { editionOfSession } from '../lesson/results/editions.ts';
 import { solvedStepsOf } from '../lesson/results/result.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import {
@@ -357,7 +357,11 @@ export class SessionDirector extends DirectorQueries implements Director {
     const { lesson } = runner.timeline;
     const session = runner.timeline.session(runner.now);
     if (!lesson || !engine?.lesson || runner.seeking.isRunning) return { session };
-    return { session, reached: solvedStepsOf(engine.lesson.view), edition: editionOf(lesson) };
+    return {
+      session,
+      reached: solvedStepsOf(engine.lesson.view),
+      edition: editionOfSession(session, lesson),
+    };
   }
 
   async differences(): Promise<readonly SessionDifference[]> {

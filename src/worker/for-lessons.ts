@@ -12,7 +12,13 @@ export { compareResult } from '../lesson/results/compare-result.ts';
 export { type MarkComparison, marksDiffer, markStatusOf } from '../lesson/results/comparison.ts';
 export { englishMarkNotes, markNotes } from '../lesson/results/mark-notes.ts';
 export { CopyGroups } from '../lesson/results/copied-sessions.ts';
-export { editionOf, stepsOfEdition } from '../lesson/results/editions.ts';
+export {
+  addedStepsOf,
+  allStepsOf,
+  editionOfSession,
+  lessonInEdition,
+  stepsOfEdition,
+} from '../lesson/results/editions.ts';
 export {
   type DrillEntry,
   drillSet,

@@ -6,6 +6,7 @@ import {
   loadSolutions,
 } from '../../src/app/learning/library/lessons.ts';
 import { FIRST_LESSON } from '../../src/app/session/first-sessions.ts';
+import { allStepsOf } from '../../src/lesson/results/editions.ts';
 
 // The library of packs needs a browser: tests/e2e/packs.spec.ts tests it.
 vi.mock('../../src/app/learning/packs/library.svelte.ts', () => ({
@@ -18,7 +19,9 @@ it('the page can load every lesson of its courses', async () => {
     const { lesson, words } = await loadLesson(id);
     expect(lesson.id).toBe(id);
     expect(words.zh.title).toBe(title.zh);
-    const steps = lesson.steps.map((step) => step.id).toSorted();
+    const steps = allStepsOf(lesson)
+      .map((step) => step.id)
+      .toSorted();
     for (const solution of await loadSolutions(id))
       expect(Object.keys(solution).toSorted()).toEqual(steps);
   }

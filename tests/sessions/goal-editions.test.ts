@@ -21,6 +21,7 @@ import { acceptedReleases } from '../../src/lesson/lesson-world.ts';
 import { Problems, readLesson } from '../../src/lesson/read/index.ts';
 import { withEarlierValues } from '../../src/lesson/earlier-values.ts';
 import { minorOf } from '../../src/lib/kubernetes/releases.ts';
+import { allStepsOf } from '../../src/lesson/results/editions.ts';
 
 const read = readerOf('lessons');
 
@@ -42,7 +43,8 @@ function onEachRelease(part, world, linesOf) {
 
 function editionsOfLesson(id) {
   const source = valueOf(readLesson(read, id));
-  return onEachRelease(source.lesson, source.lesson.world, ({ steps, names }) =>
+  const whole = { ...source.lesson, steps: allStepsOf(source.lesson) };
+  return onEachRelease(whole, source.lesson.world, ({ steps, names }) =>
     steps.flatMap(({ id: step, goals, earlierGoals = [], questions = [] }) =>
       [...earlierGoals, goals].flatMap((edition, i) => {
         if (!isFrozen(source, step, i + 1)) return [];

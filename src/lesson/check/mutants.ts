@@ -53,6 +53,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
     found.set(id, { attempt, id, place, what, ...(value === undefined ? {} : { value }) });
   };
   for (const { id: step, goals } of compileLesson(lesson).steps) {
+    if (!lesson.steps.some(({ id }) => id === step)) continue;
     for (const solution of Object.values(proofs.solutions)) {
       const actions = solution[step] ?? [];
       for (const [number, action] of actions.entries()) {

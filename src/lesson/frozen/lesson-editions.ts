@@ -61,7 +61,9 @@ export function readLessonEditions(
     return { world, editions: editions.map((each) => ({ ...each, parsed: parse(each.goals) })) };
   });
   if (problems.found.length > 0) return source;
-  const own = new Map(lesson.steps.map(({ id }) => [id, ownEditions(source, id)]));
+  // An inserted step is frozen after those of earlier editions.
+  const byEdition = lesson.steps.toSorted((a, b) => (a.edition ?? 1) - (b.edition ?? 1));
+  const own = new Map(byEdition.map(({ id }) => [id, ownEditions(source, id)]));
   const { world, steps, unfrozen } = joinHistory(
     { world: lesson.world, steps: own },
     releases,

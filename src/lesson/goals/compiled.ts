@@ -7,6 +7,7 @@ import { PartCompiler } from './finding/frame.ts';
 import type { Hint, Lesson, Prediction, Quiz, Step } from '../lesson.ts';
 import { callKind, containerKind, lineKind, machineKind } from './pseudo-kinds.ts';
 import { type CompiledExpression, LessonScope } from './scope.ts';
+import { allStepsOf } from '../results/editions.ts';
 
 export interface CompiledLesson {
   readonly lesson: Lesson;
@@ -15,6 +16,7 @@ export interface CompiledLesson {
   readonly until: CompiledExpression | undefined;
   /** The lesson's names, in order: a later one may use earlier ones. */
   readonly names: readonly { readonly name: string; readonly expr: CompiledExpression }[];
+  /** The steps of all editions. */
   readonly steps: readonly CompiledStep[];
   /** Compiles the parts of an expression when a missed goal is examined. */
   readonly parts: PartCompiler;
@@ -68,7 +70,7 @@ export function compileLesson(lesson: Lesson): CompiledLesson {
     return { name, expr };
   });
   const until = lesson.setup.until === undefined ? undefined : scope.compile(lesson.setup.until);
-  const steps = lesson.steps.map((step) => compileStep(scope, step));
+  const steps = allStepsOf(lesson).map((step) => compileStep(scope, step));
   const kinds = new Set(scope.kinds);
   const allGoals = steps.flatMap(({ goals, earlierGoals }) => goals.concat(...earlierGoals));
   for (const goal of allGoals) for (const kind of goal.kinds) kinds.add(kind);

@@ -23,6 +23,8 @@ export interface LessonView {
   readonly isRestricted?: true;
   /** The targets of the lesson's own visitors. While there are any, the learner cannot change or add visitors. */
   readonly visitors?: readonly VisitorTarget[];
+  /** The edition of the lesson that has these steps, if it is not the newest. */
+  readonly lessonEdition?: number;
   /** The goals of the current step. */
   readonly goals: readonly GoalView[];
   /** The edition of those goals, if it is not the newest. */

@@ -45,6 +45,7 @@ import { actionText } from '../course.ts';
 import { VisitorTracker } from '../goals/visitors/visitor-tracker.ts';
 import { allowsVisitors, lockedTargets, countPeriodOf } from '../lesson-visitors.ts';
 import { changeOf } from '../../trace/command-history.ts';
+import { editionAfter, editionOf, lessonInEdition } from '../results/editions.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
@@ -53,6 +54,9 @@ export class Progress {
   /** Whether the lesson's setup is complete, so that its first step can start. */
   isReady: boolean;
   readonly isIncident: boolean;
+  /** The lesson, with the steps of the edition that the session follows. */
+  lesson: Lesson;
+  private edition: number;
   /** Increases whenever the view may have changed. */
   revision = 0;
   /** The variables as the goals of the current step see them, with `start`. */
@@ -87,6 +91,8 @@ export class Progress {
    */
   constructor(lesson: Lesson, cluster: ClusterState, openAt: Ms = 0) {
     this.isIncident = parseIncidentId(lesson.id) !== undefined;
+    this.edition = editionOf(lesson);
+    this.lesson = lessonInEdition(lesson, this.edition);
     this.openAt = openAt;
     this.cluster = cluster;
     this.compiled = compileLesson(lesson);
@@ -100,10 +106,6 @@ export class Progress {
   /** The reports that this lesson needs from the world: see `World.watch`. */
   get watch(): Watch | undefined {
     return this.compiled.watch;
-  }
-
-  get lesson(): Lesson {
-    return this.compiled.lesson;
   }
 
   /** Undefined during a setup. */
@@ -131,7 +133,7 @@ export class Progress {
   }
 
   get isTask(): boolean {
-    return this.compiled.lesson.kind === 'task';
+    return this.lesson.kind === 'task';
   }
 
   /** Sets the steps that the attempts of the `restore` move solve. The caller has verified them. */
@@ -221,7 +223,7 @@ export class Progress {
   }
 
   private restartVisitorCounts(at: Ms, step?: string): void {
-    this.countPeriod = countPeriodOf(this.compiled.lesson, step, at);
+    this.countPeriod = countPeriodOf(this.lesson, step, at);
     if (this.visitorTracker === undefined) return;
     this.visitorTracker.restart(this.countPeriod);
     this.variables.visitors = this.visitorTracker.update(at);
@@ -306,9 +308,11 @@ export class Progress {
   }
 
   private begin(at: Ms, id: string, edition: number | undefined): void {
-    const number = this.compiled.steps.findIndex((each) => each.id === id);
-    const newest = this.compiled.steps[number];
+    const newest = this.compiled.steps.find((each) => each.id === id);
     if (newest === undefined) return;
+    this.edition = editionAfter(this.lesson, [...this.steps.map((each) => each.step.id), id]);
+    this.lesson = lessonInEdition(this.lesson, this.edition);
+    const number = this.lesson.steps.findIndex((each) => each.id === id);
     const step = { ...newest, goals: newest.earlierGoals[(edition ?? 1) - 1] ?? newest.goals };
     const { cluster } = this;
     this.preparing = undefined;
@@ -392,13 +396,13 @@ export class Progress {
   /** Whether the current step accepts a learner's input. Lines have `forbiddenCommandIn`. */
   allows(input: Input): boolean {
     if (input.type !== 'visitors') return input.type !== 'stand-ins';
-    return allowsVisitors(input, this.compiled.lesson, this.steps.at(-1)?.step.id);
+    return allowsVisitors(input, this.lesson, this.steps.at(-1)?.step.id);
   }
 
   private get permissions(): Permissions {
     const { step, solvedAt } = this.steps.at(-1) ?? {};
     if (solvedAt !== undefined) return {};
-    return this.compiled.lesson.steps.find(({ id }) => id === step?.id) ?? {};
+    return this.lesson.steps.find(({ id }) => id === step?.id) ?? {};
   }
 
   /** The automatic hints that the current step has triggered, including those that are not shown. */
@@ -415,7 +419,7 @@ export class Progress {
   get setupEndedAt(): Ms {
     if (this.preparing !== undefined) return Infinity;
     const latest = this.steps.findLast((_, i) => {
-      const { apply = [], run = [] } = this.compiled.lesson.steps[i]?.setup ?? {};
+      const { apply = [], run = [] } = this.lesson.steps[i]?.setup ?? {};
       return i === 0 || apply.length + run.length > 0;
     });
     return latest?.begunAt ?? Infinity;
@@ -447,12 +451,13 @@ export class Progress {
     const questions = current?.questions ?? [];
     const { allow, deny } = this.permissions;
     const cue = current?.scene.cue;
-    const visitors = lockedTargets(this.compiled.lesson, current?.step.id);
+    const visitors = lockedTargets(this.lesson, current?.step.id);
     const earlierEdition = current ? current.step.earlierGoals.indexOf(current.step.goals) + 1 : 0;
     const faultTimes = steps.flatMap(({ scene }) => scene.faultTimes);
     return {
-      id: this.compiled.lesson.id,
-      steps: this.compiled.steps.map(({ id }) => {
+      id: this.lesson.id,
+      ...(this.edition < editionOf(this.lesson) && { lessonEdition: this.edition }),
+      steps: this.lesson.steps.map(({ id }) => {
         const step = steps.find((one) => one.step.id === id);
         const isPlayed = step !== undefined && restored?.played.includes(step) === true;
         const solvedAt = isPlayed && !earned.includes(id) ? undefined : step?.solvedAt;

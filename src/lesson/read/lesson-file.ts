@@ -10,6 +10,7 @@ import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import type { ReadBeside } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 import { readWorld, worldKeys } from './world-part.ts';
+import { findEditionProblem } from './step-editions.ts';
 
 export interface LessonFile {
   readonly lesson: Lesson;
@@ -60,10 +61,8 @@ export function readLessonFile(
   }
   const steps = fields.steps?.items().map((part) => readStep(part, places, readBeside)) ?? [];
   if (steps.length === 0) fields.steps?.report('a lesson needs at least one step');
-  const editions = steps.map(({ step }) => step.edition ?? 1);
-  if (editions.some((edition, i) => edition < (editions[i - 1] ?? 1))) {
-    fields.steps?.report('the steps of a later edition must come after those of an earlier one');
-  }
+  const editionProblem = findEditionProblem(steps.map(({ step }) => step));
+  if (editionProblem !== undefined) fields.steps?.report(editionProblem);
   const lesson: Lesson = {
     id: fields.id.id(),
     ...(kind === undefined ? {} : { kind }),

@@ -19,6 +19,7 @@ import { checkNames, checkReferences } from './references.ts';
 import { openText, type ReadFile } from './text.ts';
 import { readWordsFile, type WordsFile } from './words-file.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
+import { newestEdition } from './step-editions.ts';
 
 /** The result of parsing. `value` is set only if there are no problems. */
 export interface ParseResult<Value> {
@@ -66,7 +67,8 @@ function parseLesson(read: ReadFile, id: string): ParseResult<LessonSource> {
   const linked = (language: LessonLanguage): LessonWords =>
     linkTerms(editions.words[language], glossaries[source.onlyLanguage ?? language]);
   const words = { en: linked('en'), zh: linked('zh') };
-  return { value: { ...source, ...editions, words, goalParts: undefined }, problems: [] };
+  const lesson = newestEdition(editions.lesson);
+  return { value: { ...source, ...editions, lesson, words, goalParts: undefined }, problems: [] };
 }
 
 function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {

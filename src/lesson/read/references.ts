@@ -43,6 +43,8 @@ export function checkReferences({ lesson, proofs, places }: LessonFile, problems
     checkActions(run, id);
     const step = lesson.steps.find((each) => each.id === id);
     if (step === undefined) continue;
+    if (step.lastEdition !== undefined)
+      problems.add(place, `step "${id}" is retired, so its wrong attempts are not played`);
     for (const goal of fails)
       known(
         place,

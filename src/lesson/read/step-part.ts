@@ -36,6 +36,7 @@ export function readStep(
       ...taskKeys,
       'questions',
       'edition',
+      'lastEdition',
       'setup',
       'open',
       'hints',
@@ -98,6 +99,7 @@ export function readStep(
   const step = {
     id,
     ...(fields.edition && { edition: fields.edition.count() }),
+    ...(fields.lastEdition && { lastEdition: fields.lastEdition.count() }),
     ...(fields.setup && { setup: readSetup(fields.setup, places, readBeside, `${id}/`) }),
     ...(fields.open && { open: fields.open.text() }),
     ...(questions && { questions }),

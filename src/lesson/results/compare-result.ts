@@ -4,7 +4,14 @@ import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson } from '../lesson.ts';
 import { compareEditions, type MarkComparison } from './comparison.ts';
 import { isFromEarlierRelease } from './earlier-release.ts';
-import { editionOf, goalEditionsOf, newestGoalEdition } from './editions.ts';
+import {
+  allStepsOf,
+  editionOf,
+  editionOfSession,
+  goalEditionsOf,
+  isInEdition,
+  newestGoalEdition,
+} from './editions.ts';
 import { resultOf } from './result.ts';
 
 export interface LessonReplay {
@@ -22,12 +29,14 @@ export function compareResult(
   replay?: LessonReplay,
 ): MarkComparison {
   const result = resultOf(session);
-  const steps = lesson?.steps ?? [];
-  const edition = result?.edition ?? Infinity;
+  const steps = lesson ? allStepsOf(lesson) : [];
+  const edition = result?.edition ?? (lesson ? editionOfSession(session, lesson) : 1);
   const stepOf = (id: string) => steps.find((step) => step.id === id);
-  // Steps that were added after the result's edition count for neither mark.
-  const counts = (id: string): boolean =>
-    /^[\w-]{1,100}$/.test(id) && (stepOf(id)?.edition ?? 1) <= edition;
+  // Steps that the result's edition does not have count for neither mark.
+  const counts = (id: string): boolean => {
+    const step = stepOf(id);
+    return /^[\w-]{1,100}$/.test(id) && (step === undefined || isInEdition(step, edition));
+  };
   const stored = new Set(result?.reached.filter(counts));
   const counted = new Set(
     replay?.solved.filter(counts) ?? [...stored].filter((id) => !lesson || stepOf(id)),

@@ -2,7 +2,7 @@
 import type { SessionFile } from '../../session/session-file.ts';
 import { compareResult, type LessonReplay } from './compare-result.ts';
 import { type MarkComparison, markStatusOf } from './comparison.ts';
-import { editionOf, stepsOfEdition } from './editions.ts';
+import { allStepsOf, editionOf, editionOfSession, stepsOfEdition } from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
 import { resultOf } from './result.ts';
@@ -18,7 +18,7 @@ export interface Mark {
   /** Whether the learner gave up an incident before solving it. */
   readonly isGivenUp: boolean;
   readonly comparison: MarkComparison;
-  /** Set if the lesson has more steps now than in the edition that was taken. */
+  /** Set if the lesson has other steps now than in the edition that was taken. */
   readonly earlierEdition: number | undefined;
   /** The number of quiz questions that were answered, and how many first answers were right. */
   readonly questions: { readonly answered: number; readonly right: number } | undefined;
@@ -37,7 +37,7 @@ export function markOf(
   const replayed = markStatusOf(comparison) === 'unverified' ? undefined : replay?.solved;
   const reached = replayed ?? [...new Set(result?.reached)];
   const newest = lesson && editionOf(lesson);
-  const edition = result?.edition ?? newest ?? 1;
+  const edition = result?.edition ?? (lesson ? editionOfSession(session, lesson) : 1);
   const steps = lesson && stepsOfEdition(lesson, edition);
   return {
     solved: (steps ?? reached).filter((step) => reached.includes(step)).length,
@@ -51,8 +51,10 @@ export function markOf(
   };
 }
 
-function gradeFirstAnswers(session: SessionFile, { steps }: Lesson): Mark['questions'] {
-  const quizzes = steps.flatMap(({ quiz, questions = [] }) => (quiz ? [quiz] : questions));
+function gradeFirstAnswers(session: SessionFile, lesson: Lesson): Mark['questions'] {
+  const quizzes = allStepsOf(lesson).flatMap(({ quiz, questions = [] }) =>
+    quiz ? [quiz] : questions,
+  );
   const grades = quizzes.flatMap((quiz) => {
     const progress = new QuizProgress(quiz);
     for (const move of ownMoves(session)) {

@@ -6,7 +6,7 @@ import { isObject } from '../../lib/json.ts';
 import { currentRelease, firstRelease, isReleaseName } from '../../lib/release.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson } from '../lesson.ts';
-import { editionOf, goalEditionsOf } from './editions.ts';
+import { editionOfSession, goalEditionsOf } from './editions.ts';
 
 export interface LessonResult {
   /** The name that the learner entered; may be empty. */
@@ -32,7 +32,7 @@ export const resultVersions = (
   session: SessionFile,
   lesson: Lesson,
 ): Pick<LessonResult, 'edition' | 'release' | 'goalEditions'> => ({
-  edition: editionOf(lesson),
+  edition: editionOfSession(session, lesson),
   release: currentRelease,
   goalEditions: goalEditionsOf(session),
 });

@@ -6,7 +6,7 @@ import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
 import { isMove, mergeEntries, type TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Lesson, LessonMove, Setup } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
-import { beginMove } from '../../lesson/results/editions.ts';
+import { allStepsOf, beginMove } from '../../lesson/results/editions.ts';
 import { setupInputs, stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
 import { withEarlierValues } from '../../lesson/earlier-values.ts';
 import { inputsAtBegin } from '../../lesson/lesson-visitors.ts';
@@ -18,10 +18,10 @@ export const lessonSetupLimit: Ms = 15 * minute;
 export const pollInterval: Ms = 100;
 
 /** Whether the learner has started a step that still exists in this version of the lesson. */
-export const hasStartedLesson = (inputs: readonly TimelineEntry[], { steps }: Lesson): boolean =>
+export const hasStartedLesson = (inputs: readonly TimelineEntry[], lesson: Lesson): boolean =>
   inputs.some((played) => {
     const move = isMove(played) ? played.move : undefined;
-    return move?.do === 'begin' && steps.some(({ id }) => id === move.step);
+    return move?.do === 'begin' && allStepsOf(lesson).some(({ id }) => id === move.step);
   });
 
 /** Records the inputs that set up a new session's lesson, if it has one. */
@@ -88,7 +88,7 @@ async function setUpStep(
 ): Promise<boolean> {
   const { release } = engine.observer.definition;
   const own = timeline.lesson && withEarlierValues(timeline.lesson, timeline.lesson.world, release);
-  const setup = own?.steps.find(({ id }) => id === step)?.setup;
+  const setup = own && allStepsOf(own).find(({ id }) => id === step)?.setup;
   const { lesson } = engine;
   if (setup === undefined || lesson === undefined) return true;
   // A second click on Next must not run it again.

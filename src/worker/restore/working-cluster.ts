@@ -1,6 +1,6 @@
 /** Builds a working cluster for a step: a new world, on which a solution solves the earlier steps. */
 import type { LessonModule, Solutions } from '../../lesson/course.ts';
-import { beginMove } from '../../lesson/results/editions.ts';
+import { beginMove, lessonInEdition } from '../../lesson/results/editions.ts';
 import { goalTimeoutMs } from '../../lesson/solution-limits.ts';
 import { inputsOf } from '../../session/timeline-entry.ts';
 import { homeFilesOf } from '../../views/queries/console-queries.ts';
@@ -51,9 +51,10 @@ export function* buildWorkingCluster(
   const isShown = shown !== undefined;
   const isOld = isOutdated(timeline.world, written);
   const world = isOld && !isShown ? written.name : timeline.world;
-  const lesson = withEarlierValues(given.lesson, written, releaseOfWorld(world));
-  const context = { ...given, lesson };
   const view = engine.lesson?.view;
+  const taken = lessonInEdition(given.lesson, view?.lessonEdition);
+  const lesson = withEarlierValues(taken, written, releaseOfWorld(world));
+  const context = { ...given, lesson };
   const index = lesson.steps.findIndex(({ id }) => id === view?.step);
   const step = lesson.steps[index];
   if (view === undefined || step === undefined) return undefined;

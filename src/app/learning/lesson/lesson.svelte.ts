@@ -12,7 +12,13 @@ import type {
   StepCost,
   StepWords,
 } from '../../../worker/protocol.ts';
-import { isOutdated, plainText, withEarlierValues } from '../../../worker/for-lessons.ts';
+import {
+  addedStepsOf,
+  isOutdated,
+  lessonInEdition,
+  plainText,
+  withEarlierValues,
+} from '../../../worker/for-lessons.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { lifecycle, PLAYING_LAG_MS } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -45,7 +51,14 @@ class OpenLesson {
   /** Undefined during a setup, when the playback may still be that of the session before. */
   readonly #worldName = $derived(lifecycle.isSettingUp ? undefined : world.playback.world);
   readonly #release = $derived(this.#worldName && releaseOfWorld(this.#worldName));
-  readonly module = $derived(this.forSession(this.source));
+  readonly #edition = $derived(this.view?.lessonEdition);
+  readonly module = $derived(
+    this.forSession(
+      this.source && this.#edition
+        ? { ...this.source, lesson: lessonInEdition(this.source.lesson, this.#edition) }
+        : this.source,
+    ),
+  );
   readonly #newestWords = $derived.by(() => this.words?.steps[this.view?.step ?? '']);
   readonly #earlierEdition = $derived(this.view?.earlierEdition ?? 0);
   /** The step's texts, if it began with an earlier edition of its goals. */
@@ -149,12 +162,9 @@ class OpenLesson {
 
   /** Ids of the steps that were added since the learner finished this lesson, and are not solved. */
   get newSteps(): readonly string[] {
-    const { id = '', steps = [] } = this.module?.lesson ?? {};
-    if (!isFinished(id)) return [];
-    const reached = progress.stepsOf(id);
-    return steps.flatMap((step) =>
-      (step.edition ?? 1) > 1 && !reached.includes(step.id) ? [step.id] : [],
-    );
+    const open = this.module?.lesson;
+    if (open === undefined || !isFinished(open.id)) return [];
+    return addedStepsOf(open).filter((step) => !progress.stepsOf(open.id).includes(step));
   }
 
   /** The first lesson that this one builds on, and that the learner has not finished. */

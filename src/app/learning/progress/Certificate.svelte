@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A certificate to look at, print, and save as a file that can be verified. */
   import { onMount } from 'svelte';
-  import { plainText } from '../../../worker/for-lessons.ts';
+  import { allStepsOf, plainText } from '../../../worker/for-lessons.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import Icon from '../../ui/Icon.svelte';
@@ -24,7 +24,7 @@
 
   /** Steps have no titles, so each is named by its last goal about the cluster. */
   function titleOf(id: string): string {
-    const { goals = [] } = module.lesson.steps.find((step) => step.id === id) ?? {};
+    const { goals = [] } = allStepsOf(module.lesson).find((step) => step.id === id) ?? {};
     const goal = goals.findLast(({ answer, history }) => !answer && !history) ?? goals[0];
     const spans = text.steps[id]?.goals[goal?.id ?? ''];
     return spans === undefined

@@ -2,7 +2,7 @@
 import { currentRelease } from '../../../lib/release.ts';
 import {
   compareResult,
-  editionOf,
+  editionOfSession,
   type MarkComparison,
   markStatusOf,
 } from '../../../worker/for-lessons.ts';
@@ -87,5 +87,10 @@ async function countSteps(key: string, stored: StoredSession): Promise<void> {
   const { lesson } = (await fetchLesson(lessonOfKey(key) ?? '')) ?? {};
   if (lesson === undefined) return;
   const reached = await runTask('solvedSteps', [stored.session, lesson], REPLAY_TIMEOUT_MS);
-  await saveCount(key, { ...stored, reached, edition: editionOf(lesson), release: currentRelease });
+  await saveCount(key, {
+    ...stored,
+    reached,
+    edition: editionOfSession(stored.session, lesson),
+    release: currentRelease,
+  });
 }

@@ -3,7 +3,7 @@ import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { mount, unmount } from 'svelte';
 import {
   compareResult,
-  editionOf,
+  editionOfSession,
   type MarkComparison,
   markNotes,
   marksDiffer,
@@ -37,9 +37,9 @@ async function showCertificate(certificate: Certificate): Promise<void> {
 
 export async function showOwnCertificate(): Promise<void> {
   const { module } = lesson;
-  const { reached = [], edition } = (await workToHandIn()) ?? {};
-  if (module === undefined || reached.length === 0) return;
-  const steps = stepsOfEdition(module.lesson, edition ?? editionOf(module.lesson));
+  const { session, reached = [], edition } = (await workToHandIn()) ?? {};
+  if (module === undefined || session === undefined || reached.length === 0) return;
+  const steps = stepsOfEdition(module.lesson, edition ?? editionOfSession(session, module.lesson));
   void showCertificate({ module, steps, reached, date: new Date() });
 }
 

@@ -1,6 +1,8 @@
 /** The ids of finished lessons, stored in this browser. */
 import { storageKey } from '../../storage/profile.ts';
 import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
+import { solvedMovedSteps } from './moved-steps.ts';
+import { storedProgress } from './stored-progress.ts';
 
 const stored = new StoredValue<readonly string[]>({
   key: () => storageKey('kubarium.finished'),
@@ -8,9 +10,14 @@ const stored = new StoredValue<readonly string[]>({
   parse: parseStrings,
 });
 
-export const isFinished = (id: string): boolean => stored.current.includes(id);
+export const isFinished = (id: string): boolean => finishedIds().includes(id);
 
-export const finishedIds = (): readonly string[] => stored.current;
+export const finishedIds = (): readonly string[] => [
+  ...new Set([
+    ...stored.current,
+    ...solvedMovedSteps(storedProgress.current.steps).map(({ to }) => to),
+  ]),
+];
 
 export function markFinished(id: string): void {
   stored.update((ids) => (ids.includes(id) ? ids : [...ids, id]));

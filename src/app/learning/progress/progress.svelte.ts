@@ -2,14 +2,12 @@
  * The learner's progress, stored in this browser without an account. Lessons and steps are stored
  * by id: those that a later release removes are kept, and those that it adds are simply unsolved.
  */
-import { isObject } from '../../../lib/json.ts';
-import { storageKey } from '../../storage/profile.ts';
 import type { AddedDrill } from '../daily/added-drills.ts';
 import type { Card } from '../daily/cards.ts';
 import { reviews } from '../daily/reviews.svelte.ts';
 import type { Round } from '../daily/stored-reviews.ts';
 import { incidentHistory } from '../on-call/history.ts';
-import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
+import { parseStrings } from '../../storage/stored-value.ts';
 import { markFinished, finishedIds, forgetFinished } from './finished.svelte.ts';
 import {
   followedPathId,
@@ -17,18 +15,16 @@ import {
   parsePathId,
   resetFollowedPath,
 } from './followed-path.ts';
-
-const NAME_MAX = 80;
-
-export interface ReachedSteps {
-  readonly [lesson: string]: readonly string[];
-}
-
-export interface StoredProgress {
-  /** The learner's name. Empty if they gave none. */
-  readonly name: string;
-  readonly steps: ReachedSteps;
-}
+import { solvedMovedSteps, withoutSteps } from './moved-steps.ts';
+import {
+  NAME_MAX,
+  noProgress,
+  parseProgress,
+  type ReachedSteps,
+  stepsIn,
+  type StoredProgress,
+  storedProgress as stored,
+} from './stored-progress.ts';
 
 /** The progress file's fields for lessons and the daily review. */
 interface ExportedProgress extends StoredProgress {
@@ -39,17 +35,6 @@ interface ExportedProgress extends StoredProgress {
   readonly round: Round | undefined;
   readonly path: string | undefined;
 }
-
-const noProgress: StoredProgress = { name: '', steps: {} };
-
-const stored = new StoredValue<StoredProgress>({
-  key: () => storageKey('kubarium.progress'),
-  empty: noProgress,
-  parse: parseProgress,
-});
-
-const stepsIn = (steps: ReachedSteps, lesson: string): readonly string[] =>
-  (Object.hasOwn(steps, lesson) && steps[lesson]) || [];
 
 function addSteps(added: ReachedSteps): void {
   stored.update(({ name, steps }) => {
@@ -64,12 +49,16 @@ function addSteps(added: ReachedSteps): void {
 function clearLessons(isCleared: (lesson: string) => boolean): () => void {
   const select = (steps: ReachedSteps, wanted: boolean): ReachedSteps =>
     Object.fromEntries(Object.entries(steps).filter(([lesson]) => isCleared(lesson) === wanted));
-  const cleared = select(stored.read().steps, true);
+  const { steps: before } = stored.read();
+  const moved = solvedMovedSteps(before).filter(({ to }) => isCleared(to));
   const finished = finishedIds().filter(isCleared);
-  stored.update(({ name, steps }) => ({ name, steps: select(steps, false) }));
+  stored.update(({ name, steps }) => ({ name, steps: withoutSteps(select(steps, false), moved) }));
   forgetFinished(finished);
+  // A lesson stays finished when the one that its task came from is cleared.
+  for (const { to } of solvedMovedSteps(before)) if (!isCleared(to)) markFinished(to);
   return () => {
-    addSteps(cleared);
+    addSteps(select(before, true));
+    for (const { from, step } of moved) addSteps({ [from]: [step] });
     finished.forEach(markFinished);
   };
 }
@@ -121,16 +110,3 @@ export const progress = {
   /** Clears one lesson's progress. Returns a function that restores it. */
   resetLesson: (lesson: string): (() => void) => clearLessons((each) => each === lesson),
 };
-
-/** Reads the known fields of a stored value. Returns undefined if it is damaged. */
-function parseProgress(value: unknown): StoredProgress | undefined {
-  if (!isObject(value)) return undefined;
-  const { name, steps = {} } = value;
-  if (!isObject(steps)) return undefined;
-  return {
-    name: typeof name === 'string' ? name.slice(0, NAME_MAX) : '',
-    steps: Object.fromEntries(
-      Object.entries(steps).map(([id, ids]) => [id, parseStrings(ids) ?? []]),
-    ),
-  };
-}

@@ -70,6 +70,8 @@ export function goalTextOf({ lesson, step, goal = '', names }: Position): string
 
 /** Returns the number of the learner's step, from 1. */
 export function stepNumberOf({ lesson, step, solved, steps }: Position): number {
-  const index = moduleOf(lesson)?.lesson.steps.findIndex(({ id }) => id === step) ?? -1;
+  const { editions, steps: newest = [] } = moduleOf(lesson)?.lesson ?? {};
+  const taken = editions?.findLast((ids) => ids.length === steps && ids.includes(step));
+  const index = (taken ?? newest.map(({ id }) => id)).indexOf(step);
   return index < 0 ? Math.min(solved + 1, steps) : index + 1;
 }

@@ -17,6 +17,7 @@ import { findCommand } from '../../../programs/kubectl/find-command.ts';
 import type { Findings } from '../findings.ts';
 import { firstSolution } from '../attempts.ts';
 import { lessonLanguages } from '../../../lib/languages.ts';
+import { wordsOfSteps } from '../../results/editions.ts';
 
 const where = 'in this step, an earlier one, or a lesson under `requires`';
 
@@ -97,8 +98,8 @@ function readPrerequisite(
   if (source === undefined) return undefined;
   const value = {
     requires: source.lesson.requires ?? [],
-    en: introducedIn(textOf(source.words.en)),
-    zh: introducedIn(textOf(source.words.zh)),
+    en: introducedIn(textOf(wordsOfSteps(source.lesson, source.words.en))),
+    zh: introducedIn(textOf(wordsOfSteps(source.lesson, source.words.zh))),
   };
   cache.set(id, { text, glossaries, value });
   return value;

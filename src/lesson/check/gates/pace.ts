@@ -5,6 +5,7 @@ import type { LessonWords, StepWords } from '../../words.ts';
 import type { Findings } from '../findings.ts';
 import { checkpointName } from '../play-solution.ts';
 import type { PlayResults, StepResults } from '../play-all.ts';
+import { wordsOfSteps } from '../../results/editions.ts';
 
 /** The limit for a learner who makes no errors. Others need about half as long again. */
 const longestMinutes = 15;
@@ -36,7 +37,7 @@ export function estimateMinutes(
   results: StepResults,
 ): number {
   const [solution = {}] = Object.values(proofs.solutions);
-  const actions = Object.values(solution).flat().length;
+  const actions = lesson.steps.flatMap(({ id }) => solution[id] ?? []).length;
   const waits = lesson.steps.map(({ id, predict }) => {
     const end =
       results.get(checkpointName(id, predict === undefined ? 'acted' : 'foreseen'))?.at ?? 0;
@@ -44,7 +45,7 @@ export function estimateMinutes(
     return Math.min(longestWaitSeconds, ms / 1_000);
   });
   const seconds = actions * secondsPerAction + waits.reduce((sum, each) => sum + each, 0);
-  return countWords(words.en) / wordsPerMinute + seconds / 60;
+  return countWords(wordsOfSteps(lesson, words.en)) / wordsPerMinute + seconds / 60;
 }
 
 function countWords({ title, about, steps, end, recap }: LessonWords): number {
