@@ -55,6 +55,7 @@ test('an object’s close-up replays an action, and outlasts the inspector, a re
   });
 
   await test.step('the whole cluster marks the subject, and the same button leads back', async () => {
+    await page.keyboard.press('F6');
     await button(page, 'Whole cluster').press('Enter');
     await expect(page.locator('.stage [data-key^="cued "]').nth(2)).toBeVisible();
     await expect(button(page, 'Back to the close-up')).toBeFocused();
@@ -77,7 +78,7 @@ test('an object’s close-up replays an action, and outlasts the inspector, a re
   await advance(page, 5_000);
   await expect(drawing).toContainText('deleted');
   await page.locator('.timeline [role=slider]').press('Home');
-  await expect(closeUp).toContainText('web does not exist at this time.');
+  await expect(closeUp).toContainText('nothing to show of web at this time.');
   await button(page, 'Close this close-up').click();
   await expect(page.locator('.stage')).toBeVisible();
   expect(errors).toEqual([]);

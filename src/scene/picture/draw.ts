@@ -59,8 +59,8 @@ export function drawPicture(
   if (!isAnimated) svg.replaceChildren();
   select(svg)
     .classed('subject-picture', true)
-    .attr('width', Math.max(room.width, layout.width * scale))
-    .attr('height', Math.max(room.height, layout.height * scale))
+    .attr('width', layout.fits ? room.width : origin.x + layout.width * scale)
+    .attr('height', layout.fits ? room.height : origin.y + layout.height * scale)
     .selectChildren('g')
     .data([layout])
     .join('g')

@@ -8,7 +8,7 @@ import { pod } from './forms/pod/index.ts';
 import { replicas } from './forms/replicas/index.ts';
 import { service } from './forms/service/index.ts';
 
-/** A selection shows the first form that applies to it. */
+/** In the order in which an object's close-up offers them. */
 export const forms: Readonly<Record<FormName, Form>> = {
   pod,
   service,

@@ -10,6 +10,8 @@ import type { FormContext } from './form.ts';
 import { lastActionAt } from './last-action.ts';
 import type { PictureRequest, PictureView } from './picture-view.ts';
 
+const usualForms: readonly FormName[] = ['replicas', 'service', 'placement'];
+
 /** Returns the object that was created again after it had been deleted. */
 const namesakeOf = (
   { kind, metadata: { name, namespace } }: ApiObject,
@@ -59,7 +61,9 @@ export async function closeUpOf(
   const names = (Object.keys(forms) as FormName[]).filter((name) =>
     forms[name].appliesTo(contextFor(name)),
   );
-  const form = names.find((name) => name === preferred) ?? names[0];
+  // `pod` also applies to whatever has Pods, but is the first choice only for a Pod.
+  const usual = object?.kind === 'Pod' ? 'pod' : usualForms.find((name) => names.includes(name));
+  const form = [preferred, usual, ...names].find((name) => name && names.includes(name));
   return (
     form && {
       form,

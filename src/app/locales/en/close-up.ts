@@ -17,7 +17,7 @@ export const messages = {
   pick: 'Choose in the picture',
   pickOr: 'Choose in the picture, or:',
   guess: (option: string) => `Guess: ${option}`,
-  missing: (name: string) => `${name} does not exist at this time.`,
+  missing: (name: string) => `There is nothing to show of ${name} at this time.`,
   empty: 'Create a Pod, a Deployment or a Service to see its close-up.',
 };
 

@@ -18,6 +18,6 @@ export const messages: CloseUpMessages = {
   pick: '在图中选择',
   pickOr: '在图中选择，或：',
   guess: (option) => `猜：${option}`,
-  missing: (name) => `${name} 此刻不存在。`,
+  missing: (name) => `${name} 此刻没有可显示的内容。`,
   empty: '创建 Pod、Deployment 或 Service 后，这里会显示它的特写。',
 };

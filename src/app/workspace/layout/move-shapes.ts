@@ -43,6 +43,15 @@ function move({ box, elements }: DrawnObject, from: DOMRect): void {
   }
 }
 
+/** The rest of the new view appears gradually, so that the eye can follow what moves. */
+function fadeInOthers(pane: Element, moved: ReadonlySet<Element>): void {
+  const all = pane.querySelectorAll('.view:not([hidden]) svg :is([data-key], [data-shape])');
+  if (all.length > 2 * MAX_OBJECTS) return;
+  for (const element of all)
+    if (!moved.has(element))
+      element.animate([{ opacity: 0, offset: 0 }], { ...MOVE, easing: 'ease-in' });
+}
+
 /** Call this just before the pane changes its view. Returns a function that stops waiting for the new view. */
 export function moveShapes(
   pane: Element,
@@ -60,7 +69,9 @@ export function moveShapes(
     // The view's own transitions would hide the objects, or move them a second time.
     for (const animation of pane.getAnimations({ subtree: true }))
       if (animation instanceof CSSTransition) animation.finish();
-    for (const [key, object] of after()) move(object, (before.get(key) as DrawnObject).box);
+    const moved = after();
+    for (const [key, object] of moved) move(object, (before.get(key) as DrawnObject).box);
+    fadeInOthers(pane, new Set([...moved.values()].flatMap(({ elements }) => elements)));
   });
   return () => cancelAnimationFrame(frame);
 }
