@@ -88,6 +88,7 @@
     inset: 0;
     display: grid;
     place-items: center;
+    background: var(--paper);
     color: var(--quiet);
     font-size: var(--type-large);
     pointer-events: none;
