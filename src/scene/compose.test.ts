@@ -161,3 +161,19 @@ it.each([
 ])('the laptop’s screen breaks "%s" between words', (text, lines) => {
   expect(wrapWords(text, 12, 4)).toEqual(lines);
 });
+
+it('the laptop never lies on top of a node', () => {
+  for (let width = 320; width <= 1200; width += 40) {
+    for (const height of [260, 338, 560]) {
+      const { machines } = frameOf(midRollout(), [width, height]);
+      const laptop = machines.find((each) => each.machine.role === 'workstation')!;
+      const below = machines.filter(
+        (each) => each !== laptop && overlaps(each.box, { ...laptop.box, height }),
+      );
+      expect(
+        below.map(({ key }) => key),
+        `${width} x ${height}`,
+      ).toEqual([]);
+    }
+  }
+});

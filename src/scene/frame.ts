@@ -33,6 +33,8 @@ export interface SceneMessages {
   /** Labels a machine whose cable is cut. */
   readonly cut: string;
   readonly cordoned: string;
+  /** Says where the laptop is, in full and in short. */
+  readonly outside: readonly [string, string];
   /** Labels a Pod that has a container with a stand-in image. */
   readonly standIn: string;
   readonly allReady: string;

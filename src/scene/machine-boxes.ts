@@ -21,6 +21,9 @@ const GAP = 16;
 /** Room under a row for the trunk cable. */
 export const TRUNK = 26;
 const LAPTOP_WIDTH = 124;
+const SMALL_LAPTOP = { width: 58, height: 42 };
+/** The room beside the laptop's name to say that it is outside the cluster. */
+const OUTSIDE_WIDTH = { short: 52, whole: 120 };
 /** Room for a control plane's four components: with whole names, with short ones, and in one row. */
 export const CONTROL_PLANE_WIDTH = { whole: 294, column: 160, row: 256 };
 /** The least width of a node while the machinery stands beside it. */
@@ -54,7 +57,7 @@ function byName(a: string, b: string): number {
 }
 
 /**
- * Where the machines without the user's Pods go: beside the nodes at full size, or in one column;
+ * Where the machines without the user's Pods go: beside the nodes at full size, or narrower;
  * below them in a strip, or in a thin one. With `busy-only`, empty workers join the thin strip.
  */
 export type Machinery = 'whole' | 'column' | 'strip' | 'thin' | 'busy-only';
@@ -166,7 +169,7 @@ function placeWhole(machines: readonly MachineView[], area: Box, trunkY: number)
   });
 }
 
-/** Places the laptop above the control plane. Its cable passes on the left. */
+/** Places a small laptop beside a narrow control plane. */
 function placeColumn(
   machines: readonly MachineView[],
   area: Box,
@@ -176,18 +179,11 @@ function placeColumn(
   if (laptop === undefined || plane === undefined || others.length > 0 || area.height < 116)
     return undefined;
   const width = Math.max(CONTROL_PLANE_WIDTH.column, plateWidth(plane));
-  const hasScreen = area.height >= 250;
-  const upper = { ...area, width: width + 10, height: hasScreen ? 92 : BAR.thin };
-  const lower = {
-    x: area.x + 10,
-    y: area.y + upper.height + 10,
-    width,
-    height: area.height - upper.height - 10,
-  };
-  const port = { x: area.x + 3, y: area.y + upper.height - 4 };
+  const small = { ...SMALL_LAPTOP, x: area.x, y: area.y + area.height - SMALL_LAPTOP.height };
+  const box = { ...area, x: area.x + small.width + GAP, width };
   return [
-    { machine: laptop, box: upper, detail: hasScreen ? 'full' : 'bar', port, trunkY },
-    { ...machineBoxOf(plane, lower, trunkY), detail: 'full' },
+    { ...machineBoxOf(laptop, small, trunkY), detail: 'mini' },
+    { ...machineBoxOf(plane, box, trunkY), detail: 'full' },
   ];
 }
 
@@ -207,10 +203,14 @@ function placeStrip(
   const spare =
     area.width - ZOOM_BUTTONS.width + gap - sum(machines.map((each) => leastOf(each) + gap));
   if (spare < 0) return undefined;
+  const caption = Math.min(spare, OUTSIDE_WIDTH[spare > 440 ? 'whole' : 'short']);
+  const extraOf = (machine: MachineView): number => {
+    if (machine.role === 'workstation') return caption;
+    return planes.includes(machine) ? Math.min(440, (spare - caption) / planes.length) : 0;
+  };
   let { x } = area;
   return machines.map((machine) => {
-    const width =
-      leastOf(machine) + (planes.includes(machine) ? Math.min(440, spare / planes.length) : 0);
+    const width = leastOf(machine) + extraOf(machine);
     const box = { ...area, x, width };
     x += width + gap;
     return { machine, box, detail: 'bar', port: { x: box.x + 36, y: box.y }, trunkY };

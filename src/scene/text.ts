@@ -1,6 +1,6 @@
-/** Fits text into a width and summarizes Pod states. Pure: it measures nothing in the DOM. */
+/** Fits text into a width and summarizes Pod states. It measures nothing in the DOM. */
 import { isSystemNamespace, type DisplayState, type PodView } from '../worker/protocol.ts';
-import { fnv1a } from '../kernel/fnv.ts';
+import { palette } from './palette.ts';
 
 /** Width of a character in pixels at the sizes of the scene's style sheet. */
 export const MONO_11 = 6.65;
@@ -105,21 +105,18 @@ export function summarizeProblems(pods: readonly PodView[], notReady: string, ki
   return parts.join(' · ');
 }
 
-/** The number of label hues. No state uses them, and a label has the same hue everywhere. */
-export const LABEL_HUES = 6;
+/** Returns a label's hue, which is the same everywhere on the page. */
+export const hueOf = (key: string, value: string): number => palette.hueOf(`${key}=${value}`);
 
-export function hueOf(key: string, value: string): number {
-  let hash = fnv1a(`${key}=${value}`);
-  hash ^= hash >>> 15;
-  return (hash >>> 0) % LABEL_HUES;
-}
+export const isGeneratedLabel = (key: string): boolean =>
+  /-hash$|-uid$|^pod-template-generation$|kubernetes\.io\//.test(key);
 
 /** Returns the labels to draw as flags. Generated ones, such as hashes and uids, are left out. */
 export function flagsOf(
   labels: Readonly<Record<string, string>>,
 ): readonly { readonly text: string; readonly hue: number }[] {
   return Object.entries(labels)
-    .filter(([key]) => !/-hash$|-uid$|^pod-template-generation$|kubernetes\.io\//.test(key))
+    .filter(([key]) => !isGeneratedLabel(key))
     .map(([key, value]) => ({ text: `${key}=${value}`, hue: hueOf(key, value) }));
 }
 

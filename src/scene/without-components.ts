@@ -2,11 +2,11 @@
 import { isRevealed, type SceneModel } from './model.ts';
 import { isSystem } from './text.ts';
 
-/** Leaves out the running components and the system Pods. */
+/** Leaves out the running components, the system Pods and the nodes' fill levels. */
 export const withoutComponents = (model: SceneModel): SceneModel => ({
   ...model,
   machines: new Map(
-    [...model.machines].map(([name, machine]) => [
+    [...model.machines].map(([name, { cpu: _cpu, memory: _memory, ...machine }]) => [
       name,
       {
         ...machine,

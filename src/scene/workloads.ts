@@ -2,7 +2,8 @@
 import type { CardView, OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
 import type { CardChain, PodVersion } from './frame.ts';
 import { isRevealed, type SceneModel } from './model.ts';
-import { hueOf, isAddOn, isSystem, LABEL_HUES, matchesSelector } from './text.ts';
+import { hueOf, isAddOn, isSystem, matchesSelector } from './text.ts';
+import { LABEL_HUES } from './palette.ts';
 
 /** Objects that stand together. Services and cards that belong to no owner have no `top`. */
 export interface Workload {

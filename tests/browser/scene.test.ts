@@ -13,6 +13,7 @@ import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
 import type { SceneRenderer } from '../../src/scene/renderer.ts';
 import { createRenderer } from '../../src/scene/renderer.ts';
 import type { ViewUpdate } from '../../src/worker/protocol.ts';
+import { palette } from '../../src/scene/palette.ts';
 
 const NOTHING: ViewState = { expanded: new Set(), messages: ENGLISH };
 
@@ -59,6 +60,7 @@ function draw({ svg, picture }: TestScene, update: ViewUpdate, viewport = wide):
 const sampleState = (name: string): ViewUpdate => (sampleStates[name] as () => ViewUpdate)();
 
 beforeEach(() => {
+  palette.clear();
   document.documentElement.dataset['theme'] = 'abyss';
 });
 

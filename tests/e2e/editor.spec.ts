@@ -214,8 +214,8 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await expect(lines).toContainText('mine');
 
   // An error keeps the editor in view, although it covers the cluster view at this width.
-  expect(await apply(page)).toContain('unknown field "mine"');
-  await expect(page.locator('.editor .answer.error')).toBeVisible();
+  expect((await apply(page)).replaceAll(/\s/g, '')).toContain('unknownfield"mine"');
+  await expect(page.locator('.editor .error-line')).toBeVisible();
   await expect(page.locator('.editor')).not.toContainText('Revert');
   await chooseHelp(page, 'Restart this step');
   await expect(page.getByRole('button', { name: 'Revert' })).toBeVisible();

@@ -4,7 +4,7 @@ import { expect, type FrameLocator, type Locator, type Page } from '@playwright/
 import { parse } from 'yaml';
 import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import type { LessonView } from '../../src/worker/protocol.ts';
-import { advanceUntil } from './page.ts';
+import { advanceUntil, consoleText, untilFinished } from './page.ts';
 
 /** The test hooks that src/app/main.ts exposes. */
 declare const kubarium: { readonly world: { readonly lesson: LessonView } };
@@ -135,10 +135,18 @@ export async function pasteManifest(page: Page, text: string): Promise<void> {
   await expect(page.locator('.editor select option:checked').first()).toContainText('•');
 }
 
-/** Presses Apply, and returns kubectl's answer as the editor shows it. */
+/** Presses Apply, and returns kubectl's answer as the console shows it. */
 export async function apply(page: Page): Promise<string> {
-  await page.locator('.editor .apply').click();
-  const answer = page.locator('.editor .answer');
-  await advanceUntil(page, answer);
-  return (await answer.textContent()) ?? '';
+  await untilFinished(page, () => page.locator('.editor .apply').click());
+  // The console's rows follow its output by a frame.
+  await page.evaluate(
+    () =>
+      new Promise((done) =>
+        requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(done))),
+      ),
+  );
+  const answer = async (): Promise<string> =>
+    /.*\$ kubectl apply [^\n]*\n([^$]*)\n\S+\$\s*$/s.exec(await consoleText(page))?.[1] ?? '';
+  await expect.poll(answer).not.toBe('');
+  return (await answer()).replaceAll(/ +$/gm, '');
 }

@@ -94,7 +94,8 @@ for (const [language, network] of [
 
     await editorShows(page, 'shop.yaml');
     expect(await apply(page)).toContain('yaml: line');
-    await expect(page.locator('.editor .answer.error')).toBeVisible();
+    await expect(page.locator('.editor .error-line')).toBeInViewport();
+    await expect(page.locator('.editor .answer')).toHaveCount(0);
     await untilFinished(page, () => press(page, '.task .command'));
     await pasteManifest(page, solution('shop.yaml'));
     expect(await apply(page)).toBe('deployment.apps/shop created');

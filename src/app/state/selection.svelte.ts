@@ -23,9 +23,10 @@ class Selection {
   /** @param source the part of the page that points. It can end only its own pointing. */
   point(referent: Referent | undefined, source?: object): void {
     if (referent === undefined && source !== undefined && source !== this.#source) return;
-    this.#source = source;
     const json = JSON.stringify(referent);
-    if (json !== this.#pointedJson) this.pointed = referent;
+    if (json !== this.#pointedJson || source !== this.#source)
+      this.pointed = referent && { ...referent };
+    this.#source = source;
     this.#pointedJson = json;
   }
 

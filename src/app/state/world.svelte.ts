@@ -38,6 +38,7 @@ import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
 import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from '../session/traffic.ts';
 import { nextDraw } from './render-loop.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
+import { followLabels } from './label-hues.ts';
 
 /** The ways in which a session changes. `output` is no new work of the learner. */
 export type SessionChange = 'input' | 'output' | 'step' | 'branch';
@@ -200,6 +201,7 @@ class ShownWorld {
     // Ticks beyond the end are those of a recorded picture, or of a session that was left as it opened.
     if (update.reset) this.model.ticks = this.model.ticks.filter(({ at }) => at <= playback.until);
     applyUpdate(this.model, update);
+    followLabels(this.model, this.lessonId);
     this.traffic = updatedTraffic(this.traffic, update);
     this.furthestTraffic = this.#furthest.take(this.traffic, update.now, playback);
     if (isSeek && !isArrival && !isTakeover) this.resets += 1;

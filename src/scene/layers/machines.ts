@@ -115,7 +115,17 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const kind = childOf(g, 'text', 'kind');
   setAttrs(kind, { x: round(box.width - edge), y });
   setText(kind, isNode && hasRoom ? 'Node' : '');
+  if (machine.role !== 'workstation') return;
+  const isUnder = !isBelow && hasCaptionRow(glyph);
+  const free = isUnder ? box.width - edge : parts === '' ? left - start : 0;
+  const caption = childOf(g, 'text', 'outside');
+  setAttrs(caption, isUnder ? { x: edge, y: y + LINE } : { x: round(edge + start), y });
+  setText(caption, messages.outside.find((words) => textWidth(words) <= free) ?? '');
 }
+
+/** Whether the laptop has room below its name to say where it is. Its screen comes first. */
+const hasCaptionRow = ({ box, detail }: MachineGlyph): boolean =>
+  box.height >= (detail === 'full' ? 110 : 38);
 
 function nodeState({ machine }: MachineGlyph): string {
   const status = machine.nodeStatus;
@@ -146,10 +156,12 @@ const ROWS = 5;
 /** Formats a typed command with a prompt. A URL is left as it is. */
 const shownOf = (typed: string): string => (/^https?:/.test(typed) ? typed : `$ ${typed}`);
 
-/** Draws the laptop's screen with the last typed command. */
-function drawScreen(g: SVGGElement, { box, typed }: MachineGlyph): void {
-  const top = 34;
-  const [width, height] = [box.width - 28, box.height - top - 12];
+/** Draws the laptop's base, and its screen with the last typed command. */
+function drawScreen(g: SVGGElement, glyph: MachineGlyph): void {
+  const { box, typed } = glyph;
+  setAttrs(childOf(g, 'path', 'base'), { d: `M-2 ${round(box.height)}H${round(box.width + 2)}` });
+  const top = hasCaptionRow(glyph) ? 46 : 34;
+  const [width, height] = [box.width - 28, box.height - top - 10];
   const isShown = height >= 28;
   const screen = { x: 14, y: top, width: round(width), height: round(Math.max(0, height)), rx: 7 };
   setAttrs(childOf(g, 'rect', 'screen'), { ...screen, visibility: isShown ? undefined : 'hidden' });

@@ -3,7 +3,7 @@ import { select, type Selection } from 'd3-selection';
 import type { Frame } from '../../lib/picture/picture.ts';
 import { dotPitch, type PictureLayout, type Shape } from '../../lib/picture/shapes.ts';
 import { fonts, type Size } from '../../lib/picture/text-size.ts';
-import { hueOf } from '../text.ts';
+import { pairColours } from './pair-colours.ts';
 import { fadeIn, fadeOut } from './motion.ts';
 
 export interface Marks {
@@ -15,6 +15,8 @@ export interface Marks {
 }
 
 export interface DrawOptions extends Marks {
+  /** The images in the visitors' chart. */
+  readonly versions?: readonly string[];
   /** Whether shapes move, enter and leave gradually. */
   readonly isAnimated?: boolean;
 }
@@ -55,6 +57,7 @@ export function drawPicture(
   const { scale } = layout;
   const { isAnimated = false } = options;
   const origin = originOf(layout, room);
+  const colours = pairColours(layout.shapes, options.versions);
   // New elements have no transitions.
   if (!isAnimated) svg.replaceChildren();
   select(svg)
@@ -73,6 +76,7 @@ export function drawPicture(
       (exit) => exit.nodes().forEach(fadeOut),
     )
     .attr('class', (shape) => classesOf(shape, options))
+    .style('--pair', ({ id }) => colours.get(id) ?? null)
     .attr('data-shape', ({ id }) => id)
     .attr('data-owner', ({ owner }) => owner ?? null)
     .style('transform', ({ type, x, y }) => (type === 'link' ? null : `translate(${x}px, ${y}px)`))
@@ -123,9 +127,7 @@ function drawShape(element: Element, shape: Shape): void {
       rectangles(radiusOf(shape));
       return;
     case 'text': {
-      const { style, names } = shape.part;
-      const [key = '', value = ''] = (names?.[0] ?? shape.text).split('=');
-      element.style('--pair', () => (style === 'pair' ? `var(--hue-${hueOf(key, value)})` : null));
+      const { style } = shape.part;
       rectangles(radiusOf(shape));
       label(shape.text)
         .attr('font-size', fonts[style].size)

@@ -39,3 +39,13 @@ export async function useStandIn(user: User): Promise<void> {
     async () => !(await isShown(offer)) || 'it stays',
   );
 }
+
+/** Walks through the names of a lesson's text, and leaves one highlighted for the next action. */
+export async function pointAtName(user: User): Promise<void> {
+  const { page } = user;
+  if ((await readWorld(page)).lessonId === undefined || (await user.isInDemo()))
+    await goToLesson(user, firstLesson);
+  await user.showPane('reader');
+  const text = page.locator('.reader .scroller:visible').first();
+  for (const key of ['ArrowLeft', 'ArrowRight']) await text.press(key);
+}

@@ -9,6 +9,8 @@ import { SCRIPTED_FAULT_USER } from '../../locales/phrases.ts';
 import { world } from '../../state/world.svelte.ts';
 import { help } from '../diagnosis/help.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
+import { shows } from '../../workspace/layout/controls.ts';
+import { plainNarration } from '../../workspace/narration/plain-narration.ts';
 
 const none: readonly Activity[] = [];
 /** The maximum simulated ms between a fault and the lesson's record of it. */
@@ -25,7 +27,7 @@ export function visibleNarration(): readonly Activity[] {
   const isInSetup = (at: number): boolean =>
     steps.some(({ setupAt = Infinity, begunAt = Infinity }) => at >= setupAt && at < begunAt);
   const hidesCauses = help.level !== 'automatic' && !lesson.isSolved;
-  const visible = story.filter(
+  const visible = (shows('components') ? story : plainNarration(story)).filter(
     ({ at, did }) => at >= from && !isInSetup(at) && !(hidesCauses && causes.has(did)),
   );
   if (incidentPhase(world.lesson) === 'open' || lesson.module?.lesson.narration === 'own')

@@ -38,6 +38,7 @@ export const messages = {
   keyNextTerminal: 'Go to the next terminal',
   keySplit: 'Side by side, or tabs only',
   keyCloseTerminal: 'Close the terminal',
+  keyNames: 'In the lesson’s text: highlight the previous or next name',
   keyOutput: 'In the console: start of the output, back to the prompt',
   keyEscape: 'Close, or clear the selection',
   keyActions: 'Actions for the selected object',

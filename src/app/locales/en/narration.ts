@@ -44,6 +44,10 @@ function who(activity: Activity): Phrase {
     : say`${{ text: 'The kubelet', tone: 'who' }} on ${machine(first)}`;
 }
 
+/** Whether the actor is plural. */
+const areKubelets = (activity: Activity): boolean =>
+  programOf(activity.by) === 'kubelet' && machinesOf(activity).length > 1;
+
 function list(pieces: readonly Piece[]): Phrase {
   if (pieces.length > 3) return [`${pieces.length} nodes`];
   return pieces.flatMap((piece, i) => {
@@ -353,7 +357,7 @@ const sentences: NarrationSentences = {
         };
   },
   pulling: (activity) => ({
-    what: say`${who(activity)} ${activity.isCutShort ? 'could not finish' : are(activity)} pulling the image ${code(activity.facts['image'])}, ${activity.facts['megabytes'] ?? 0} MB`,
+    what: say`${who(activity)} ${activity.isCutShort ? 'could not finish' : areKubelets(activity) ? 'are' : 'is'} pulling the image ${code(activity.facts['image'])}, ${activity.facts['megabytes'] ?? 0} MB`,
     why: say`${places(activity)} ${activity.count > 1 ? 'do' : 'does'} not have it yet`,
   }),
   unpullable: (activity) => ({
@@ -387,7 +391,7 @@ const sentences: NarrationSentences = {
     };
   },
   'backing-off': (activity) => ({
-    what: say`${who(activity)} ${activity.isCutShort ? 'planned to wait' : machinesOf(activity).length > 1 ? 'wait' : 'waits'} ${time(activity.facts['seconds'])} before restarting ${code(activity.facts['container'])}`,
+    what: say`${who(activity)} ${activity.isCutShort ? 'planned to wait' : areKubelets(activity) ? 'wait' : 'waits'} ${time(activity.facts['seconds'])} before restarting ${code(activity.facts['container'])}`,
     why: [
       activity.isCutShort
         ? 'this back-off ended early'

@@ -129,6 +129,8 @@ export const messages = {
   more: (count: number) => `${count} more`,
   poweredOff: 'powered off',
   stageOff: 'off',
+  stageOutside: 'outside the cluster',
+  stageOutsideShort: 'outside',
   stageCordoned: 'cordoned',
   cpuThrottled: 'Throttled',
   cpuWaiting: 'Waiting for CPU',

@@ -37,6 +37,7 @@ export const messages: typeof english = {
   keyNextTerminal: '切换到下一个终端',
   keySplit: '并排显示，或只显示一个',
   keyCloseTerminal: '关闭当前终端',
+  keyNames: '在课文中：高亮上一个、下一个名称',
   keyOutput: '在控制台中：跳到输出开头、回到提示符',
   keyEscape: '关闭、取消选择',
   keyActions: '所选对象的操作',

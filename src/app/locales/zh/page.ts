@@ -151,6 +151,8 @@ export const messages: PageMessages = {
   more: (count) => `还有 ${count} 个`,
   poweredOff: '已断电',
   stageOff: '断电',
+  stageOutside: '在集群之外',
+  stageOutsideShort: '集群外',
   stageCordoned: '不可调度',
   cpuThrottled: '被节流',
   cpuWaiting: '等待 CPU',

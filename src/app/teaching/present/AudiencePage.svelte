@@ -94,7 +94,7 @@
     if (presenter === undefined) return;
     settings.language = presenter.language;
     settings.theme = presenter.theme;
-    selection.hover(presenter.hovered);
+    selection.point(presenter.pointed);
     shell.order = presenter.terminalOrder;
     for (const each of shell.all) each.pagerRows = presenter.pagers[each.number - 1];
     shell.hasRoom = true;

@@ -127,7 +127,7 @@ class Audience {
   get #state(): PresenterState {
     const { isBlack } = demo;
     const { isAtEnd } = lesson;
-    const { hovered } = selection;
+    const { pointed } = selection;
     // The list of events is mirrored over the nodes.
     const view = panes.main === 'events' ? 'nodes' : panes.main;
     return {
@@ -135,7 +135,7 @@ class Audience {
       ...{
         isBlack,
         isAtEnd,
-        hovered,
+        pointed,
         causes: help.causes,
         line: this.#line,
         pagers: shell.all.map(({ pagerRows }) => pagerRows),

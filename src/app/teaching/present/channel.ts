@@ -18,6 +18,7 @@ import type { MirroredPart } from './mirror.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
 import type { RemoteCommand } from './remote.ts';
 import type { Language } from '../../../lib/languages.ts';
+import type { Referent } from '../../state/referent.ts';
 
 /** The state of the presenter's page that is not part of the session. */
 export interface PresenterState {
@@ -28,8 +29,8 @@ export interface PresenterState {
   readonly theme: Theme;
   readonly isBlack: boolean;
   readonly isAtEnd: boolean;
-  /** The key that the presenter's pointer is over. */
-  readonly hovered: string | undefined;
+  /** What the presenter points at. */
+  readonly pointed: Referent | undefined;
   readonly view: LessonPane | 'close-up';
   readonly closeUp: OpenCloseUp | undefined;
   /** The number that the close-up's replay has reached. */

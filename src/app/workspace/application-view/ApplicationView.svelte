@@ -217,7 +217,7 @@
   });
 
   function point(key: string | undefined): void {
-    if (key !== undefined || selection.hovered === pointed) selection.hover(key);
+    selection.point(key === undefined ? undefined : { key }, point);
     pointed = key;
   }
 

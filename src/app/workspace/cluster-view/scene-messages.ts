@@ -5,6 +5,7 @@ export const sceneMessages = () => ({
   off: i18n.current.stageOff,
   cut: i18n.current.cableCut,
   cordoned: i18n.current.stageCordoned,
+  outside: [i18n.current.stageOutside, i18n.current.stageOutsideShort],
   standIn: i18n.current.standIn,
   allReady: i18n.current.stageAllReady,
   notReady: i18n.current.stageNotReady,

@@ -11,7 +11,7 @@
   import './close-guard.ts';
   import { splitAtAddresses, TOKEN } from './addresses.ts';
   import { type ConsoleTerminal, PASTE_MAX } from './terminal.svelte.ts';
-  import { pointInText } from '../pointing/point-in-text.ts';
+  import { pointInOutput } from '../pointing/point-in-text.ts';
   import { messages } from './messages.ts';
   import Button from '../../ui/Button.svelte';
   import {
@@ -215,7 +215,7 @@
     tabindex="0"
     bind:this={log}
     onscroll={measure}
-    {@attach pointInText('.log > div')}
+    {@attach pointInOutput}
   >
     {#each lines as line, number (line.id)}<div class:row={isTableRow[number]}>
         {#each splitAtAddresses(line.text || '\u00a0') as text, index (index)}{#if index % 2 === 1}<button

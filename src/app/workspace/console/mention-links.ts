@@ -1,25 +1,35 @@
-/** Makes the names and labels in the terminal react to the pointer. */
+/** Makes the names and labels in the terminal react to the pointer, and to what is pointed at elsewhere. */
 import type { IBufferCellPosition, Terminal } from '@xterm/xterm';
-import { mentionsIn, pointAt } from '../pointing/point.ts';
+import { selection } from '../../state/selection.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { offersAids } from '../guide.ts';
+import { spotsInLines } from '../pointing/point-in-text.ts';
+import { addRegion } from '../pointing/regions.svelte.ts';
+import { objectWords } from '../pointing/text-referents.ts';
 import { firstRowOf } from './geometry.ts';
 import { commandStart } from './output.ts';
 
 export function linkMentions(terminal: Terminal): void {
+  const rows = terminal.element?.querySelector('.xterm-rows');
+  // The terminal disposes of its add-ons.
+  if (rows)
+    terminal.loadAddon({ activate: () => {}, dispose: addRegion(rows, () => spotsInLines(rows)) });
   terminal.registerLinkProvider({
     provideLinks(y, found) {
+      if (!offersAids.current) return found([]);
       const first = firstRowOf(terminal, y - 1);
       const { line, cells } = readLine(terminal, first);
-      const links = mentionsIn({ line, above: linesAbove(terminal, first) }).map(
-        ({ start, end, key }) => ({
+      const links = objectWords({ line, above: linesAbove(terminal, first) }, world.model).map(
+        ({ start, end, referent }) => ({
           text: line.slice(start, end),
           range: {
             start: cells[start] as IBufferCellPosition,
             end: cells[end - 1] as IBufferCellPosition,
           },
           decorations: { underline: true, pointerCursor: false },
-          hover: () => pointAt(key),
-          activate: () => pointAt(key),
-          leave: () => pointAt(undefined),
+          hover: () => selection.point(referent, terminal),
+          activate: () => selection.point(referent, terminal),
+          leave: () => selection.point(undefined, terminal),
         }),
       );
       found(links.filter(({ range }) => range.start.y <= y && y <= range.end.y));

@@ -4,7 +4,7 @@ import './close-guard.ts';
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
-import { LABEL_HUES } from '../../../scene/text.ts';
+import { LABEL_HUES } from '../../../scene/palette.ts';
 import { isInputMethodKey } from '../layout/shortcuts.ts';
 import { blinkCursor } from './cursor.ts';
 import type { Line } from '../../../lib/terminal/tab-completion.ts';

@@ -6,7 +6,7 @@
   import { notify } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { guide } from '../guide.ts';
+  import { guide, offersAids } from '../guide.ts';
   import { messages } from './messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -14,7 +14,7 @@
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
   import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { answerIn, type ApplyAnswer, applyCommand } from './apply.ts';
+  import { answerIn, type ApplyAnswer, applyCommand, lineOfError } from './apply.ts';
   import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
   import { type Format, mayBePatch, isYaml, otherFormatOf, yamlFormatOf } from './format.ts';
@@ -25,10 +25,12 @@
   import './sheet.css';
   import Status from './Status.svelte';
   import { announcer } from '../../ui/announcer.ts';
+  import { pointInEditor } from './point-in-editor.svelte.ts';
 
   let {
     request = $bindable(),
     isVisible,
+    isConsoleVisible = false,
     mayTakeFocus,
     onapplied,
     onclose,
@@ -36,9 +38,11 @@
   }: {
     request: EditorRequest | undefined;
     isVisible: boolean;
+    /** The editor repeats kubectl's answer only while the console is out of view. */
+    isConsoleVisible?: boolean;
     /** Returns false if the user has gone on elsewhere since the request. */
     mayTakeFocus: () => boolean;
-    /** Called unless kubectl reports an error, which is shown in the editor. */
+    /** Called unless kubectl reports an error, whose line the editor then shows. */
     onapplied?: () => void;
     onclose?: () => void;
     /** Further buttons for the toolbar. */
@@ -134,6 +138,11 @@
     void settings.theme;
     editor?.restyle();
   });
+
+  $effect(() => editor?.colourLabels());
+
+  const canPoint = $derived(isVisible && isYaml(format) && offersAids.current);
+  $effect(() => (editor && canPoint ? pointInEditor(editor, host) : undefined));
 
   // kubectl's answer belongs to one step and one history.
   const stepId = $derived(guide.current.step?.key);
@@ -282,14 +291,27 @@
     answer = output === undefined ? undefined : answerIn(output);
     // "Saved" would come back, and be read aloud, when the answer goes.
     if (answer) message = '';
-    if (answer?.isError !== true) onapplied?.();
+    if (answer?.isError) await revealError(answer);
+    else onapplied?.();
+  }
+
+  async function revealError(error: ApplyAnswer): Promise<void> {
+    const applied = text;
+    await tick();
+    await problems.check();
+    if (answer !== error || text !== applied) return;
+    const found = (isHelping ? problems.diagnostics[0] : diagnostic)?.line;
+    const named = lineOfError(error.text, text ?? '');
+    // For broken YAML, kubectl often names a line before the wrong one.
+    const line = error.text.includes('yaml: ') ? (found ?? named) : (named ?? found);
+    if (line !== undefined) editor?.showError(line);
   }
 
   async function compare(): Promise<void> {
     const diff = await world.director?.diff(text ?? '');
     if (diff === undefined) return;
     message = '';
-    answer = diff.error ? { text: diff.error, isError: true } : undefined;
+    answer = diff.error ? { text: diff.error, isError: true, isOnlyHere: true } : undefined;
     if (answer !== undefined) return announcer.say(answer.text);
     const changed = diff.objects.filter((each) => each.before !== each.after);
     if (changed.length === 0) return void (message = messages.current.diffNothing);
@@ -411,7 +433,7 @@
   </div>
   <Status
     {files}
-    {answer}
+    answer={isConsoleVisible && !answer?.isOnlyHere ? undefined : answer}
     message={status}
     slip={comparison || !isVisible ? undefined : isHelping ? problems.diagnostics[0] : diagnostic}
     onfix={editor && problems.fix && !files.isReadOnly ? () => void fix() : undefined}

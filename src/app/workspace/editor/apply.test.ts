@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerIn, applyCommand } from './apply.ts';
+import { answerIn, applyCommand, lineOfError } from './apply.ts';
 
 const printed = (text: string): string => `kubectl apply -f a.yaml\n${text}\n\x1b[32m$\x1b[0m `;
 
@@ -35,4 +35,22 @@ describe('Apply', () => {
   ])('treats this output as an error: %s', (text) => {
     expect(answerIn(printed(text)).isError).toBe(true);
   });
+});
+
+describe('the line of an error', () => {
+  const pod = 'kind: Pod\nspec:\n  containers:\n  - name: a\n  - name: b\n    imag: x\n';
+  const both = `${pod}---\nkind: Service\nspec:\n  ports:\n  - port: x\n`;
+  it.each([
+    ['error converting YAML to JSON: yaml: line 4: did not find expected key', pod, 4],
+    ['error converting YAML to JSON: yaml: line 4: did not find expected key', both, undefined],
+    ['strict decoding error: unknown field "spec.containers[1].imag"', both, 6],
+    ['The Pod "a" is invalid: \n* spec.containers[1].image: Required value', both, 5],
+    ['The Service "a" is invalid: spec.type: Unsupported value', both, 9],
+    [
+      'cannot unmarshal string into Go struct field ServicePort.spec.ports.port of type int32',
+      both,
+      11,
+    ],
+    ['Unable to connect to the server', pod, undefined],
+  ])('%s', (error, text, line) => expect(lineOfError(error, text)).toBe(line));
 });

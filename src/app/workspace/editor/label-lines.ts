@@ -1,5 +1,5 @@
 /** Finds the labels in a manifest line by line, so that they can be coloured while typing. */
-import { hueOf } from '../../../scene/text.ts';
+import { type Palette, palette } from '../../../scene/palette.ts';
 
 export interface LabelLine {
   /** Lines and columns count from 1. */
@@ -12,7 +12,7 @@ export interface LabelLine {
 const BLOCK = /^(\s*)(?:- )?(labels|matchLabels|selector|nodeSelector):\s*$/;
 const PAIR = /^(\s*)([\w./-]+):\s+["']?([\w.-]+)["']?\s*$/;
 
-export function labelLines(text: string): LabelLine[] {
+export function labelLines(text: string, hues: Palette = palette): LabelLine[] {
   const found: LabelLine[] = [];
   let depth = -1;
   text.split('\n').forEach((content, index) => {
@@ -27,7 +27,7 @@ export function labelLines(text: string): LabelLine[] {
       line: index + 1,
       from: space.length + 1,
       to: content.trimEnd().length + 1,
-      hue: hueOf(key, value),
+      hue: hues.hueOf(`${key}=${value}`),
     });
   });
   return found;

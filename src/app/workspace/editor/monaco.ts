@@ -11,6 +11,7 @@ import type { Format } from './format.ts';
 import { bindKeys } from './keys.ts';
 import { labelLines } from './label-lines.ts';
 import { firstChangedLine, firstLineFor } from './subject-lines.ts';
+import { palette } from '../../../scene/palette.ts';
 
 self.MonacoEnvironment = {
   getWorker: (_moduleId: string, label: string) =>
@@ -91,6 +92,10 @@ export interface ManifestEditor {
   compare(host: HTMLElement, before: string, after: string): void;
   leaveComparison(): void;
   restyle(): void;
+  /** Gives the labels their current hues. It is reactive. */
+  colourLabels(): void;
+  /** Marks a line and keeps it in view, until the text changes. */
+  showError(line: number): void;
   focus(): void;
   /** Takes the selection, the scroll position and the focus of a text field with the same text. */
   takeOver(field: HTMLTextAreaElement): void;
@@ -178,11 +183,13 @@ export function createManifestEditor(
   restyle(host);
   const options = { ...EDITOR_OPTIONS, ...(isPlain && PLAIN_OPTIONS) };
   const editor = monaco.editor.create(host, { ...options, ariaLabel: 'YAML', model: null });
-  // A message that appears below the text must not hide the line that is being typed.
+  const error = editor.createDecorationsCollection();
+  // A message that appears below the text must hide neither the line that is being typed, nor the error.
   editor.onDidLayoutChange(() => {
-    const cursor = editor.getPosition();
-    if (cursor && editor.hasTextFocus())
-      editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate);
+    const kept = editor.hasTextFocus()
+      ? editor.getPosition()
+      : error.getRange(0)?.getStartPosition();
+    if (kept) editor.revealPosition(kept, monaco.editor.ScrollType.Immediate);
   });
   let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
   let path = '';
@@ -193,6 +200,7 @@ export function createManifestEditor(
   const colour = (): void => void flags.set(labelDecorations(editor.getValue()));
   editor.onDidChangeModelContent(() => {
     if (!isLoading) onChange(path, editor.getValue());
+    error.clear();
     colour();
   });
   const reportDiagnostic = (): void => onDiagnostic(firstDiagnostic(editor.getModel()?.uri));
@@ -252,6 +260,17 @@ export function createManifestEditor(
     },
     leaveComparison,
     restyle: () => restyle(host),
+    colourLabels: colour,
+    showError(line) {
+      const range = new monaco.Range(line, 1, line, 1);
+      error.set([{ range, options: { isWholeLine: true, className: 'error-line' } }]);
+      editor.layout();
+      editor.revealLinesInCenterIfOutsideViewport(
+        line - 1,
+        line + 1,
+        monaco.editor.ScrollType.Immediate,
+      );
+    },
     focus: () => editor.focus(),
     takeOver: (field) => takeOver(editor, field),
     scrollToTerms(terms) {
@@ -334,7 +353,7 @@ function firstDiagnostic(resource: monaco.Uri | undefined): Diagnostic | undefin
 
 /** Returns decorations that give labels the same hues as in the cluster view. */
 function labelDecorations(text: string): monaco.editor.IModelDeltaDecoration[] {
-  return labelLines(text).map(({ line, from, to, hue }) => ({
+  return labelLines(text, palette.draft()).map(({ line, from, to, hue }) => ({
     range: new monaco.Range(line, from, line, to),
     options: { inlineClassName: `pair hue-${hue}` },
   }));

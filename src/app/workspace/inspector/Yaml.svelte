@@ -4,6 +4,8 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { inspectorMessages } from './messages.ts';
+  import { pointByKeys } from '../pointing/point-by-keys.ts';
+  import { pointInYaml } from '../pointing/point-in-text.ts';
 
   let { yaml, onedit }: { yaml: string; onedit: () => void } = $props();
   let isCopied = $state(false);
@@ -40,8 +42,11 @@
 <pre
   tabindex="0"
   aria-label="YAML"
-  bind:this={text}>{#each lines as line, index (index)}{line.indent}<b>{line.key}</b
-    >{line.rest}{'\n'}{/each}</pre>
+  {@attach pointInYaml(() => yaml)}
+  {@attach pointByKeys('ArrowUp', 'ArrowDown')}
+  bind:this={text}>{#each lines as line, index (index)}<span
+      >{line.indent}<b>{line.key}</b>{line.rest}</span
+    >{'\n'}{/each}</pre>
 
 <style>
   .row {

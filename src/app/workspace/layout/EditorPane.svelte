@@ -54,6 +54,7 @@
       <Editor
         bind:request={panes.editorRequest}
         isVisible={panes.isShown('editor') && !isAwaited}
+        isConsoleVisible={panes.isShown('console')}
         mayTakeFocus={() => panes.mayEditorTakeFocus()}
         onapplied={() => panes.showEffect()}
         onclose={close}

@@ -24,6 +24,7 @@
     ['Shift F8', 'sentenceBefore'],
     ['F9', 'keyNextStep'],
     ['Alt ↑  ↓', 'keyOutput'],
+    ['←  →', 'keyNames'],
     ['Esc', 'keyEscape'],
   ];
   const TERMINALS: Keys = [

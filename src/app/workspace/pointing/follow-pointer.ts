@@ -2,13 +2,21 @@
 import type { Referent } from '../../state/referent.ts';
 import { selection } from '../../state/selection.svelte.ts';
 
+/** The event that last found something. A word comes before the list's item around it. */
+let handled: Event | undefined;
+
 /** Returns the function that stops listening. The element is the source of its pointing. */
 export function followPointer(
   element: Element & GlobalEventHandlers,
   referentAt: (event: PointerEvent) => Referent | undefined,
 ): () => void {
   const listening = new AbortController();
-  const point = (event: PointerEvent): void => selection.point(referentAt(event), element);
+  function point(event: PointerEvent): void {
+    if (event === handled) return;
+    const referent = referentAt(event);
+    if (referent !== undefined) handled = event;
+    selection.point(referent, element);
+  }
   const clear = (): void => selection.point(undefined, element);
   const listen = (
     type: `pointer${'move' | 'leave' | 'up'}`,

@@ -1,4 +1,5 @@
 /** Recognises the words that name a kind, in commands, output, manifests and prose. */
+import type { SceneModel } from '../../../scene/model.ts';
 
 /** Common kinds, which count even if the cluster has no such object, with their other names. */
 const OTHER_NAMES: Readonly<Record<string, readonly string[]>> = {
@@ -45,4 +46,14 @@ export function kindReader(moreKinds: Iterable<string>): KindReader {
   }
   return (word = '') =>
     kinds.get(word.replaceAll(/^--|\.(?!ya?ml|json).+|(?:Name|(?:Key)?Ref)$/g, '').toLowerCase());
+}
+
+/** Returns the kind, in lower case, of the object or node that has a key. */
+export function kindOfKey(
+  key: string,
+  { pods, services, owners, cards }: SceneModel,
+): string | undefined {
+  if (key.startsWith('machine/')) return key === 'machine/laptop' ? undefined : 'node';
+  if (pods.has(key)) return 'pod';
+  return services.has(key) ? 'service' : (owners.get(key) ?? cards.get(key))?.kind.toLowerCase();
 }

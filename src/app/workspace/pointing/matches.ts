@@ -32,14 +32,13 @@ function isCalled({ names = [], key, kind }: Referent, text: Referent): boolean 
 }
 
 /** A word that names no object may name a field. */
-function fieldsOf({ fields, word, key, kind }: Referent): readonly Field[] {
+function fieldsOf({ fields, word, key }: Referent): readonly Field[] {
   if (fields !== undefined) return fields;
-  return word !== undefined && (key ?? kind) === undefined && /^[a-z]/.test(word)
-    ? [{ path: word }]
-    : [];
+  return word !== undefined && key === undefined && /^[a-z]/.test(word) ? [{ path: word }] : [];
 }
 
-const withoutIndexes = (path: string): string => `.${path}.`.replaceAll(/\.\d+(?=\.)/g, '');
+const withoutIndexes = (path: string): string =>
+  `.${path.toLowerCase()}.`.replaceAll(/\.\d+(?=\.)/g, '');
 
 /** Whether `inner` is the field `outer`, or lies in it. */
 function covers(outer: Field, inner: Field): boolean {

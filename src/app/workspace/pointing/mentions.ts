@@ -1,4 +1,4 @@
-/** Finds the names of objects and the labels in a text, each with the key that highlights it. */
+/** Finds objects' names and addresses and the labels in a text, each with the key that highlights it. */
 import { labelKey } from '../../../scene/highlight.ts';
 import type { SceneModel } from '../../../scene/model.ts';
 import { commandStart } from '../console/output.ts';
@@ -13,7 +13,7 @@ export interface Mention {
   readonly key: string;
 }
 
-interface Candidate {
+export interface Candidate {
   readonly uid: string;
   readonly name: string;
   /** In lower case. */
@@ -26,6 +26,7 @@ interface Candidate {
 const LINE_MAX = 4_000;
 const NAME = /(?<![\w.-])\w(?:[\w.-]*\w)?/g;
 const PAIR = /(?<![\w./-])(?=((\w[\w./-]*)(?:==?|": ?"|: ["']?)(\w(?:[\w.-]*\w)?)))/g;
+const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/g;
 const SELECTOR_START = /(?:\s-l|--selector|Selector:)[\s='"]*$/;
 /** A Service's DNS name: `web.shop` or `web.shop.svc.cluster.local`. */
 const HOST = /^([^.]+)\.([^.]+)(?:\.svc(?:\..*)?)?$/;
@@ -37,7 +38,7 @@ export function findMentions(passage: Passage, model: SceneModel): Mention[] {
   const context = contextOf({ ...passage, line: passage.line.slice(0, LINE_MAX) });
   const labels = findLabels(context, model);
   const from = commandStart(context.line) ?? 0;
-  const names = findNames(context, model).filter(
+  const names = [...findNames(context, model), ...findAddresses(context, model)].filter(
     ({ start, end }) =>
       start >= from && labels.every((label) => end <= label.start || start >= label.end),
   );
@@ -66,6 +67,23 @@ function findLabels(context: Context, { pods }: SceneModel): Mention[] {
   return found.map(({ start, end, pairs }) => ({ start, end, key: labelKey(pairs) }));
 }
 
+function findAddresses({ line }: Context, { machines, pods, services }: SceneModel): Mention[] {
+  return [...line.matchAll(ADDRESS)].flatMap(({ 0: address, index: start }) => {
+    const [key, ...others] = [
+      ...[...machines.values()].flatMap(({ ip, name }) =>
+        ip === address ? `machine/${name}` : [],
+      ),
+      ...[...pods.values()].flatMap(({ ip, uid, hostNetwork }) =>
+        ip === address && !hostNetwork ? uid : [],
+      ),
+      ...[...services.values()].flatMap(({ clusterIP, uid }) => (clusterIP === address ? uid : [])),
+    ];
+    return key === undefined || others.length > 0
+      ? []
+      : { start, end: start + address.length, key };
+  });
+}
+
 function findNames(context: Context, model: SceneModel): Mention[] {
   const all = candidatesOf(model);
   const kindOf = kindReader(all.map(({ kind }) => kind));
@@ -88,7 +106,7 @@ function findNames(context: Context, model: SceneModel): Mention[] {
   });
 }
 
-function candidatesOf(model: SceneModel): Candidate[] {
+export function candidatesOf(model: SceneModel): Candidate[] {
   const { pods, services, owners, cards, machines, hollowNodes } = model;
   const ofKind = (
     kind: string,

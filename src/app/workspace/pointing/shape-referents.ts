@@ -4,6 +4,7 @@ import { labelKey } from '../../../scene/highlight.ts';
 import type { SceneModel } from '../../../scene/model.ts';
 import type { Field, Referent } from '../../state/referent.ts';
 import { matches } from './matches.ts';
+import { kindOfKey } from './kinds.ts';
 
 /** An object's name in its box stands for that box. */
 const isOwnName = ({ type, part }: Shape): boolean =>
@@ -17,19 +18,12 @@ function namesOf(shape: Shape): readonly string[] {
     : [];
 }
 
-function kindOf(
-  { type, id, part }: Shape,
-  { pods, services, owners, cards }: SceneModel,
-): string | undefined {
-  const key = part?.key ?? '';
+function kindOf({ type, id, part }: Shape, model: SceneModel): string | undefined {
   if (part?.names?.includes('container')) return 'container';
-  if (key.startsWith('machine/')) return key === 'machine/laptop' ? undefined : 'node';
-  if (pods.has(key)) return 'pod';
-  if (services.has(key)) return 'service';
+  if (type === 'text' && part.field?.path.endsWith('.image')) return 'image';
+  if (part?.key === undefined && !(type === 'group' && part.frame === 'outline')) return undefined;
   // A deleted object and an outline have their kind only in their id.
-  const isObject = key !== '' || (type === 'group' && part.frame === 'outline');
-  const kind = (owners.get(key) ?? cards.get(key))?.kind ?? /^[A-Z]\w+(?=\/)/.exec(id)?.[0];
-  return isObject ? kind?.toLowerCase() : undefined;
+  return kindOfKey(part.key ?? '', model) ?? /^[A-Z]\w+(?=\/)/.exec(id)?.[0].toLowerCase();
 }
 
 /** Returns a shape's field, and the fields of the owners from which it was copied. */

@@ -3,18 +3,14 @@ import { bucketMs, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
 import type { TrafficBucket, VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { TimeSpan } from '../timeline/scale.ts';
 import type { ChartScale } from './time-axis.ts';
+import { VERSION_COLOURS } from '../../../scene/palette.ts';
 
 /** Narrower buckets are drawn together. */
 const MIN_COLUMN_PX = 8;
-/** Neighbours also differ in lightness, for readers who cannot tell the hues apart. */
-const VERSION_COLOURS = [
-  'var(--ready) 28%',
-  'var(--hue-3) 52%',
-  'var(--hue-1) 28%',
-  'var(--hue-5) 48%',
-  'var(--packet) 26%',
-  'var(--hue-4) 48%',
-];
+/** The opacity of each version's colour. Neighbours differ in it, for readers who cannot tell the hues apart. */
+const VERSION_TINTS = [28, 52, 28, 48, 26, 48].map(
+  (percent, index) => `${VERSION_COLOURS[index]} ${percent}%`,
+);
 
 export interface Extent {
   readonly left: number;
@@ -90,7 +86,7 @@ export const versionsOf = (buckets: readonly TrafficBucket[]): string[] =>
   Object.keys(sumBuckets(buckets).versions);
 
 export const versionColour = (versions: readonly string[], version: string): string =>
-  `color-mix(in srgb, ${VERSION_COLOURS[versions.indexOf(version) % VERSION_COLOURS.length] ?? 'var(--leaving) 35%'}, transparent)`;
+  `color-mix(in srgb, ${VERSION_TINTS[versions.indexOf(version) % VERSION_TINTS.length] ?? 'var(--leaving) 35%'}, transparent)`;
 
 /** Returns a round number for the end of an axis that reaches `value`. */
 export function roundUp(value: number): number {

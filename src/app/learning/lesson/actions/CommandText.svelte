@@ -20,7 +20,7 @@
   };
 </script>
 
-<code {@attach pointInText('code')}>
+<code {@attach pointInText}>
   {#if parsed.terminal > 1}<span class="where">
       {messages.current.inTerminal(parsed.terminal)}
     </span>{/if}{#each splitIntoWords(parsed.text) as word, number (number)}<span

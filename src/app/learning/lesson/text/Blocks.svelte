@@ -12,6 +12,8 @@
   import Listing from './Listing.svelte';
   import RichText from './RichText.svelte';
   import Visit from '../actions/Visit.svelte';
+  import { lesson } from '../lesson.svelte.ts';
+  import MomentList from './MomentList.svelte';
 
   let {
     blocks,
@@ -22,10 +24,18 @@
     look?: ButtonState;
     onact: (action: Action) => void;
   } = $props();
+
+  /** The list of the current step's explanation, if the picture has the same numbers. */
+  const numbered = $derived(
+    lesson.view?.subject?.numbers?.length
+      ? lesson.step?.done.find((block) => 'list' in block && block.isOrdered)
+      : undefined,
+  );
 </script>
 
 {#each blocks as block, index (index)}
   {#if 'text' in block}<p><RichText spans={block.text} /></p>
+  {:else if 'list' in block && block === numbered}<MomentList items={block.list} />
   {:else if 'list' in block}
     {#snippet items()}{#each block.list as spans, number (number)}<li>
           <RichText {spans} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Code that is shown and is not a button: YAML, sample output, or the form of a command. */
-  import { pointInText } from '../../../workspace/pointing/point-in-text.ts';
+  import { pointInLines, pointInYaml } from '../../../workspace/pointing/point-in-text.ts';
   import { highlight, type Token } from './highlight.ts';
   import WrappedCode from '../../../ui/WrappedCode.svelte';
 
@@ -23,7 +23,7 @@
   class:table={isTable}
   class:commands={language === 'sh'}
   tabindex={isTable ? 0 : undefined}
-  {@attach pointInText('code')}
+  {@attach language === 'yaml' ? pointInYaml(() => listing) : pointInLines}
 >
   {#each lines as tokens, number (number)}
     <code style:--indent="{(tokens[0]?.text.search(/[^\s-]|-\S|$/) ?? 0) + 2}ch">

@@ -3,11 +3,12 @@
   import { textOfSpan } from '../../../../worker/for-lessons.ts';
   import type { Span } from '../../../../worker/protocol.ts';
   import { hueOf } from '../../../../scene/text.ts';
-  import { pointInText } from '../../../workspace/pointing/point-in-text.ts';
+  import { pointAs, pointInText } from '../../../workspace/pointing/point-in-text.ts';
   import { LONGEST_WHOLE } from '../../../ui/code-breaks.ts';
   import { lesson } from '../lesson.svelte.ts';
   import Term from './Term.svelte';
   import WrappedCode from '../../../ui/WrappedCode.svelte';
+  import { labelKey } from '../../../../scene/highlight.ts';
 
   let {
     spans,
@@ -18,23 +19,23 @@
     isInControl?: boolean;
   } = $props();
 
-  /** In plain prose, only a word such as `worker-1` is taken for a name; `web` may be just a word. */
-  const HYPHENATED = /\b([a-z\d]+(?:-[a-z\d]+)+)/;
-  const point = pointInText('p, li, dd, td, label, button, div');
+  /** In plain prose, only words such as `worker-1`, addresses and ports are names; `web` may be just a word. */
+  const NAME =
+    /\b([a-z\d]+(?:-[a-z\d]+)+|\d+(?:\.\d+){3}(?::\d+)?|(?<=port |端口 )\d+|\d+(?= 端口))/;
 
   const hue = (pair: string): number => {
     const [key = '', value = ''] = pair.split('=');
     return hueOf(key, value);
   };
-  const termOf = (span: Span) =>
-    typeof span === 'object' && 'term' in span && !isInControl
-      ? lesson.words?.terms?.[span.term ?? '']
-      : undefined;
+  const termIdOf = (span: Span): string =>
+    (typeof span === 'object' && 'term' in span && span.term) || '';
+  const termOf = (span: Span) => (isInControl ? undefined : lesson.words?.terms?.[termIdOf(span)]);
 </script>
 
 {#snippet piece(span: Span)}
   {@const text = lesson.fillNames(textOfSpan(span))}
-  {#if typeof span === 'string' || 'mention' in span}{#each text.split(HYPHENATED) as part, index (index)}{#if index % 2 === 1}<span
+  {@const point = termOf(span) ? undefined : pointInText}
+  {#if typeof span === 'string' || 'mention' in span}{#each text.split(NAME) as part, index (index)}{#if index % 2 === 1}<span
           {@attach point}
         >
           {part}
@@ -47,7 +48,7 @@
       <WrappedCode {text} />
     </code>{:else if 'label' in span}<span
       class="label"
-      {@attach point}
+      {@attach pointAs({ key: labelKey(text) })}
       style:--hue="var(--hue-{hue(text)})"
     >
       {text}
@@ -56,7 +57,10 @@
     </a>{/if}
 {/snippet}
 
-{#each spans as span, index (index)}{@const term = termOf(span)}{#if term}<Term {term}>
+{#each spans as span, index (index)}{@const term = termOf(span)}{#if term}<Term
+      {term}
+      id={termIdOf(span)}
+    >
       {@render piece(span)}
     </Term>{:else}{@render piece(span)}{/if}{/each}
 
@@ -88,5 +92,8 @@
     color: var(--on-hue);
     font: 500 0.84em var(--mono);
     white-space: nowrap;
+  }
+  .label:global([data-pointed]) {
+    outline-width: 3px;
   }
 </style>

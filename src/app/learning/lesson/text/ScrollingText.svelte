@@ -9,6 +9,7 @@
   import { messages } from '../messages.ts';
   import * as geometry from './scroll-geometry.ts';
   import { readOnce } from '../../../ui/read-aloud.ts';
+  import { pointByKeys } from '../../../workspace/pointing/point-by-keys.ts';
 
   interface Props {
     /** Whether a screen reader gets the whole text when it appears. */
@@ -91,6 +92,7 @@
     tabindex="0"
     bind:this={box}
     onscroll={update}
+    {@attach pointByKeys('ArrowLeft', 'ArrowRight', '.reader')}
   >
     <div class="flow" bind:this={flow} {@attach isReadAloud && readOnce}>{@render children()}</div>
   </div>

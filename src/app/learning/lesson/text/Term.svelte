@@ -4,12 +4,18 @@
   import { on } from 'svelte/events';
   import type { Term } from '../../../../worker/protocol.ts';
   import Floating from '../../../ui/Floating.svelte';
+  import { selection } from '../../../state/selection.svelte.ts';
+  import { pointAs } from '../../../workspace/pointing/point-in-text.ts';
+  import { hasTarget } from '../../../workspace/pointing/targets.ts';
+  import { termReferent } from '../../../workspace/pointing/text-referents.ts';
 
-  let { term, children }: { term: Term; children: Snippet } = $props();
+  let { id, term, children }: { id: string; term: Term; children: Snippet } = $props();
 
   const uid = $props.id();
   let anchor = $state<HTMLElement>();
   let isOpen = $state(false);
+
+  const referent = $derived(termReferent(id));
 
   const close = (): void => void (isOpen = false);
 
@@ -25,6 +31,10 @@
     isOpen = !isOpen;
   }
 
+  // The term also loses the focus while Svelte removes it, when no state may change.
+  const stopPointing = (): void => queueMicrotask(() => selection.point(undefined, press));
+
+  $effect(() => stopPointing);
   $effect(() => (isOpen ? on(window, 'wheel', close, { capture: true }) : undefined));
 </script>
 
@@ -38,6 +48,9 @@
   bind:this={anchor}
   onclick={() => (isOpen = !isOpen)}
   onkeydown={press}
+  onfocus={() => hasTarget(referent) && selection.point(referent, press)}
+  onblur={stopPointing}
+  {@attach pointAs(referent)}
 >
   {@render children()}
 </span>{#if isOpen && anchor}<span hidden>

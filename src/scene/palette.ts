@@ -1,0 +1,95 @@
+/** Gives labels and images their hues, so that those that are shown together differ. */
+import { fnv1a } from '../kernel/fnv.ts';
+
+/** The number of hues. No state uses them. */
+export const LABEL_HUES = 6;
+
+/** The colours of the images that have answered visitors, in the order of their first answers. */
+export const VERSION_COLOURS: readonly string[] = [
+  'ready',
+  'hue-3',
+  'hue-1',
+  'hue-5',
+  'packet',
+  'hue-4',
+].map((name) => `var(--${name})`);
+
+/** Returns a label's key, or an image's name without its tag. */
+const keyOf = (pair: string): string => pair.replace(/[=@].*|:[^/]*$/, '');
+
+/** The hue that a pair gets if it is free. So most pairs look the same in every session. */
+function usualHue(pair: string): number {
+  const hash = fnv1a(pair);
+  return ((hash ^ (hash >>> 15)) >>> 0) % LABEL_HUES;
+}
+
+/** What it costs to share a hue with another pair, which is in the cluster or was only shown. */
+const COSTS = { sameKey: { live: 1e9, shown: 1e6 }, otherKey: { live: 1e3, shown: 1 } };
+/** Further pairs get their usual hue, since nobody could tell so many apart. */
+const MAX_PAIRS = 300;
+
+/** A pair gets its hue when it is first shown, and keeps it at least as long as it is in the cluster. */
+export class Palette {
+  /** Lets the page redraw what depends on the hues. */
+  observer: { read(): void; changed(): void } | undefined;
+  #hues = new Map<string, { readonly key: string; readonly hue: number }>();
+  #live = new Set<string>();
+
+  /** @param pair `app=web`, or an image. */
+  hueOf(pair: string): number {
+    this.observer?.read();
+    return this.#hues.get(pair)?.hue ?? this.#assign(pair);
+  }
+
+  /** Sets the pairs that are in the cluster. A new one gives up a hue that another value of its key has. */
+  setLive(pairs: ReadonlySet<string>): void {
+    for (const pair of this.#live) if (!pairs.has(pair)) this.#live.delete(pair);
+    for (const pair of pairs) {
+      if (this.#live.has(pair)) continue;
+      const hue = this.#hues.get(pair)?.hue;
+      if (hue === undefined || this.#cost(pair, hue) >= COSTS.sameKey.live) this.#assign(pair);
+      this.#live.add(pair);
+    }
+  }
+
+  clear(): void {
+    this.#hues.clear();
+    this.#live.clear();
+    this.observer?.changed();
+  }
+
+  /** Returns a copy for a text that is being typed, whose unfinished labels must not use up the hues. */
+  draft(): Palette {
+    this.observer?.read();
+    const copy = new Palette();
+    copy.#hues = new Map(this.#hues);
+    copy.#live = this.#live;
+    return copy;
+  }
+
+  #cost(pair: string, hue: number): number {
+    const key = keyOf(pair);
+    let sum = 0;
+    for (const [name, other] of this.#hues) {
+      if (other.hue !== hue || name === pair) continue;
+      sum +=
+        COSTS[other.key === key ? 'sameKey' : 'otherKey'][this.#live.has(name) ? 'live' : 'shown'];
+    }
+    return sum;
+  }
+
+  #assign(pair: string): number {
+    const usual = usualHue(pair);
+    if (this.#hues.size >= MAX_PAIRS) return usual;
+    const costs = Array.from({ length: LABEL_HUES }, (_, step) =>
+      this.#cost(pair, (usual + step) % LABEL_HUES),
+    );
+    const hue = (usual + costs.indexOf(Math.min(...costs))) % LABEL_HUES;
+    this.#hues.set(pair, { key: keyOf(pair), hue });
+    this.observer?.changed();
+    return hue;
+  }
+}
+
+/** The one palette of the pictures, the views, the lesson's text, the editor and the console. */
+export const palette = new Palette();
