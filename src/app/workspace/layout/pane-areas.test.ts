@@ -64,7 +64,7 @@ test.each([
   ['full', {}],
   ['full', { chart: 'large' }],
   ['full', { chart: 'shared' }],
-  ['full', { content: 'explained-picture', hasTask: false, hasInspector: true }],
+  ['full', { content: 'explained-picture', hasTask: false }],
   ['shared', { hasEditor: true, isAboutFile: true, chart: 'shared' }],
   ['shared', { hasEditor: true, isEditingCode: true }],
   ['shared', { hasInspector: true }],
