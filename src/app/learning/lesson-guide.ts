@@ -31,9 +31,9 @@ export const lessonGuide: Guide = {
   get picks() {
     const picks = lesson.canGuess ? lesson.prediction?.picks : undefined;
     if (picks === undefined) return undefined;
-    return Object.entries(lesson.step?.predict?.options ?? {}).map(([id, spans]) => ({
+    return lesson.prediction?.options.map((id) => ({
       id,
-      text: lesson.fillNames(plainText(spans)),
+      text: lesson.fillNames(plainText(lesson.step?.predict?.options[id] ?? [id])),
       keys: picks[id] ?? [],
       choose: () => void lesson.answer(id),
     }));

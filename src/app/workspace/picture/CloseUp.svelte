@@ -54,7 +54,7 @@
   );
   const moments = $derived(isFolded || isStale ? [] : (picture?.moments ?? []));
   const hasRoomForList = $derived(
-    width >= pictureRooms.shared.width && height >= pictureRooms.shared.height + EXPLANATION_HEIGHT,
+    width >= pictureRooms.shared.width && height >= pictureRooms.shared.height + PICTURE_BAR_HEIGHT,
   );
   const picks = $derived(
     isReadOnly || isFolded || isStale || isReplaying || name !== undefined

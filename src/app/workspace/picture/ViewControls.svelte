@@ -41,7 +41,7 @@
     aria-pressed={panes.browserWidth > 0}
     onclick={() => panes.toggleBrowser()}
   >
-    <span class="optional">{i18n.current.views.browser}</span>
+    <span class:optional={target}>{i18n.current.views.browser}</span>
   </Button>
 {/if}
 <Button
@@ -69,7 +69,8 @@
     background: var(--paper);
   }
   @container close-up (width < 600px) {
-    .optional {
+    .optional,
+    :global(.other-picks ~ .button) span {
       display: none;
     }
   }
