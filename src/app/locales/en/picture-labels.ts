@@ -7,6 +7,7 @@ export const messages: Wording<LabelsWords> = {
   title: 'Labels',
   selector: 'selector',
   and: 'and',
+  added: 'added',
   none: 'none',
   everyPod: 'every Pod',
   noPods: 'no Pods',

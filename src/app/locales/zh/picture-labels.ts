@@ -5,6 +5,7 @@ export const messages: Wording<LabelsWords> = {
   title: '标签',
   selector: '选择算符',
   and: '且',
+  added: '新增',
   none: '无',
   everyPod: '所有 Pod',
   noPods: '没有 Pod',

@@ -21,6 +21,7 @@ export const replicas: FormKeys = {
     'applied',
     'scaled',
     'template',
+    'kept',
     'deployment-deleted',
     'replicaset-deleted',
     'replicaset-created',

@@ -4,6 +4,7 @@ export interface LabelsWords {
   title: [];
   selector: [];
   and: [];
+  added: [];
   none: [];
   everyPod: [];
   noPods: [];

@@ -17,6 +17,8 @@ export interface ReplicasWords {
   selector: [];
   template: [];
   counts: [];
+  keeps: [];
+  podsKept: [];
   owns: [];
   creates: [actor: string, count: number];
   deletes: [actor: string, count: number];

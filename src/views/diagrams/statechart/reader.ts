@@ -88,12 +88,15 @@ export function sumByKey(pairs: readonly (readonly [string, number])[]): Record<
 }
 
 function instancesOf({ running, finished, last }: AnyGroup): LiveInstance[] {
-  return [...new Set([...running, ...finished, ...(last ? [last] : [])])].map((instance) => ({
-    transitions: instance.transitions,
-    isRunning: running.has(instance),
-    isKept: instance.isKept,
-    due: () => instance.due,
-  }));
+  // A world that is only checked logs no transitions.
+  return [...new Set([...running, ...finished, ...(last ? [last] : [])])]
+    .filter(({ transitions }) => transitions.length > 0)
+    .map((instance) => ({
+      transitions: instance.transitions,
+      isRunning: running.has(instance),
+      isKept: instance.isKept,
+      due: () => instance.due,
+    }));
 }
 
 function loggedInstances({ chartLogs }: Site, chart: string): LiveInstance[] {

@@ -92,7 +92,7 @@ function conditionItems({ conditions, earlier }: SelectorFacts): Item[] {
         [
           index > 0 && text('caption', say('and')),
           conditionPair(each),
-          isNew && removed.length === 0 && text('caption', common('added'), { tone: 'accent' }),
+          isNew && removed.length === 0 && text('caption', say('added'), { tone: 'accent' }),
         ],
         { addedIn: isNew ? 'selector' : undefined },
       );
@@ -130,7 +130,9 @@ function selectorCard(
     frame,
     isUpright || shape === 'stack'
       ? [title, terms, result]
-      : [row([title, result], { gap: 24 }), terms],
+      : shape === 'cards' && items.length <= 3
+        ? [row([title, terms], { gap: 24 }), result]
+        : [row([title, result], { gap: 24 }), terms],
     {
       ...(holder ? partOf(holder, context) : { id: 'selector' }),
       tone: frame === 'virtual' ? 'network' : undefined,
@@ -230,20 +232,18 @@ function podItem(
           minWidth: nameWidth + 34,
           align: 'start',
         })
-      : column(
-          [
-            row(
-              [context.hidesCauses && isSelected && text('caption', '✓', { tone: 'ready' }), name],
-              { keepsSize: true },
-            ),
-            owner,
-          ],
-          { gap: 0, minWidth: nameWidth, align: 'start' },
-        );
-  return row([left, ...labels, shape === 'list' && state], {
-    ...part,
-    frame,
-    align: 'start',
-    padding: [14, 4],
-  });
+      : column([name, owner], { gap: 0, minWidth: nameWidth, align: 'start' });
+  return row(
+    [
+      left,
+      ...labels,
+      shape === 'list' && (state || (context.hidesCauses && isSelected && verdict)),
+    ],
+    {
+      ...part,
+      frame,
+      align: 'start',
+      padding: [14, 4],
+    },
+  );
 }

@@ -13,6 +13,7 @@ import type { Actor } from './actors.ts';
 import { countCard } from './count-card.ts';
 import { countedPod } from './counted-pod.ts';
 import { type Facts, isWorkload } from './facts.ts';
+import { keepingOf } from './moments.ts';
 import { actorsItem, moreItem, refusalText, sortOfPod } from './shared-items.ts';
 import { changesBy, type CountChange, isByCollector, type Tally } from './tally.ts';
 
@@ -92,7 +93,12 @@ function arrange(
   );
   const links = tallies.flatMap((tally, index) => [
     ...(owner ? ownerLink(tally, facts, context, isDense) : []),
-    ...podsLink(tally, areas[index], context, isDense || sharing > 1),
+    ...podsLink(
+      tally,
+      facts.outsiders.length === 0 ? areas[index] : undefined,
+      context,
+      isDense || sharing > 1,
+    ),
   ]);
   const body =
     main.items.length > 0
@@ -220,6 +226,7 @@ function ownerLink(
   ];
 }
 
+/** @param area lets the arrow end at one of its Pods. The label then needs free room on the right. */
 function podsLink(
   tally: Tally,
   area: Group | undefined,
@@ -230,6 +237,8 @@ function podsLink(
   const [from, to] = [partOf(tally.holder.object, context).id, areaIdOf(tally)];
   const refusal = refusalText(tally, context);
   if (refusal) return [{ ...actionLink(from, to, 'refused', ''), label: refusal, isBroken: true }];
+  if (keepingOf(tally))
+    return [{ ...actionLink(from, to, 'kept', say('keeps')), style: 'relation' }];
   const action = lastActionOf(tally);
   if (!action)
     return tally.isDeleted

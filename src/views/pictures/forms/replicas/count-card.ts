@@ -64,18 +64,34 @@ function foundFigures({ holder, found, foundBefore, imbalance, changes }: Tally)
   return figures;
 }
 
-function counter(word: 'wanted' | 'found', figures: readonly Figure[], isSmall: boolean): Group {
-  const items = figures.flatMap(([number, caption], index): Item[] => {
-    const below = (item: Item, under?: Text): Item =>
-      column([row([item], { minHeight: 32 }), under ?? space({ height: 19 })], { gap: 0 });
+/** A badge goes beside the word, since among the figures it would look like one of them. */
+function counter(
+  word: 'wanted' | 'found',
+  figures: readonly Figure[],
+  isSmall: boolean,
+  hasCaptions: boolean,
+): Group {
+  const below = (item: Item, caption?: Text): Item =>
+    column([row([item], { minHeight: 35 }), hasCaptions && (caption ?? space({ height: 19 }))], {
+      gap: 0,
+    });
+  const items = figures.flatMap(([marked, caption], index): Item[] => {
+    const number = { ...marked, badge: undefined };
     const figure = isSmall ? { ...number, style: 'focus' as const } : below(number, caption);
     const step = arrow(number.addedIn);
     return index === 0 ? [figure] : [isSmall ? step : below(step), figure];
   });
-  const title = text('caption', say(word), { tone: 'plain' });
+  const [badge] = figures.flatMap(([number]) => number.badge ?? []);
+  const title = row(
+    [
+      badge !== undefined && text('caption', '', { badge }),
+      text('caption', say(word), { tone: 'plain' }),
+    ],
+    { gap: 4, minHeight: 22 },
+  );
   return isSmall
     ? row([title, ...items], { gap: 4 })
-    : column([title, row(items, { gap: 4 })], { gap: 0 });
+    : column([title, row(items, { gap: 4 })], { gap: 0, minHeight: 76 });
 }
 
 export function countCard(
@@ -121,9 +137,10 @@ export function countCard(
       grid(3, template),
     ]);
   const about = [heading(object), selector, templateRow];
+  const hasCaptions = tally.imbalance !== undefined;
   const counters = [
-    counter('wanted', wantedFigures(tally), isStacked),
-    counter('found', foundFigures(tally), isStacked),
+    counter('wanted', wantedFigures(tally), isStacked, hasCaptions),
+    counter('found', foundFigures(tally), isStacked, hasCaptions),
   ];
   const addedIn = holder.first ? undefined : creationMoment(holder);
   const options = {
@@ -134,5 +151,5 @@ export function countCard(
   } as const;
   return isStacked
     ? column([...about, row(counters, { gap: 14 })], { ...options, gap: 2 })
-    : row([column(about, { gap: 6 }), ...counters], { ...options, gap: 26 });
+    : row([column(about, { gap: 6 }), ...counters], { ...options, gap: 30 });
 }

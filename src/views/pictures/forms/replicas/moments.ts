@@ -10,7 +10,7 @@ import { say } from '../../../../lib/picture/words/replicas.ts';
 import { deletionOf, type History, lastChangeOf, type Write } from '../../object-histories.ts';
 import { type Facts, isPastDeadline, refusalOf, templateChangeOf } from './facts.ts';
 import type { Rollout } from './rollout.ts';
-import { changesBy, deletionCause, isServing, type Workload } from './tally.ts';
+import { changesBy, deletionCause, isServing, type Tally, type Workload } from './tally.ts';
 
 export const relabellingOf = (pod: History<Pod>): Write<Pod> | undefined =>
   lastChangeOf(pod, ({ metadata }) => formatLabels(metadata.labels));
@@ -23,6 +23,12 @@ export const isStuck = (pod: Pod | undefined): boolean =>
   pod?.status?.containerStatuses?.some(({ state }) =>
     /Err|BackOff|Invalid/.test(state?.waiting?.reason ?? ''),
   ) === true;
+
+/** Returns the write with which a ReplicaSet's controller acknowledged a new template, if it changed no Pod. */
+export const keepingOf = ({ holder, changes }: Tally): Write<Workload> | undefined =>
+  holder.object.kind === 'ReplicaSet' && changes.length === 0 && templateChangeOf(holder)
+    ? lastChangeOf(holder, ({ status }) => status?.observedGeneration)
+    : undefined;
 
 export const deletionMoment = ({ object }: History<Workload>): string =>
   `${object.kind.toLowerCase()}-deleted`;
@@ -84,6 +90,7 @@ export function momentsOf(
     tallies.flatMap((tally) => changesBy(tally, 'adopted')),
     (count) => say('podsAdopted', actor, count),
   );
+  addAll('kept', tallies.map(keepingOf), () => say('podsKept'));
   for (const { imbalance, wanted, sets } of tallies) {
     if (imbalance) add(imbalance.id, imbalance, say('counted', wanted, imbalance.found));
     for (const set of sets) add('refused', lastChangeOf(set, refusalOf), say('podRefused'));
