@@ -12,6 +12,7 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { awaitLongPress } from '../cluster-view/long-press.ts';
+  import { chartVersions } from '../cluster-view/version-colours.svelte.ts';
   import type { GuidePick } from '../guide.ts';
   import { highlightedShapes, pointAtShape, pointInPicture } from '../pointing/point-in-picture.ts';
   import { dictionary, messages } from './messages.ts';
@@ -80,7 +81,11 @@
     const isAnimated = drawnScene === scene && !settings.isMotionReduced;
     drawnScene = layout && scene;
     if (layout === undefined) return undefined;
-    drawPicture(svg, layout, room, { ...untrack(() => marks), isAnimated });
+    drawPicture(svg, layout, room, {
+      ...untrack(() => marks),
+      isAnimated,
+      versions: chartVersions(),
+    });
     const happened = newMoments.take(picture.moments, performance.now());
     if (isAnimated) tracePaths(svg, happened);
     shownPicture.picture = picture;
