@@ -15,8 +15,9 @@ import { settings } from '../../src/app/state/settings.svelte.ts';
 import { setLanguage } from '../../src/app/locales/i18n.svelte.ts';
 import { world } from '../../src/app/state/world.svelte.ts';
 import type { Block, LessonModule } from '../../src/worker/protocol.ts';
-import { type Screen, screensOf } from './lesson-layout/views.ts';
+import { openingView, type Screen, screensOf } from './lesson-layout/views.ts';
 import type { LessonLanguage } from '../../src/lib/languages.ts';
+import { courses } from '../../src/app/learning/library/lessons.ts';
 
 // The editor takes no room from the panel, and Monaco is slow to load.
 vi.mock('../../src/app/workspace/editor/Editor.svelte', () => ({ default: () => undefined }));
@@ -129,6 +130,10 @@ async function faultsOf({ name, view, press: first, options, goals }: Screen): P
   const panel = boxOf('');
   if (goals > 0 && boxOf('.pinned').height > panel.height / 3)
     faults.push('the goals are too tall');
+  if (name === 'prediction' && boxOf('.prediction').bottom > panel.bottom + 1)
+    faults.push('the question is cut off');
+  if (name === 'prediction' && inPanel('.task :is(.command, .visit, .fault):enabled').length > 0)
+    faults.push('a command comes before the guess');
   if (boxOf('.scroller').height < panel.height / 3) faults.push('the text has too little room');
   if (boxOf('.foot').bottom > innerHeight + 1) faults.push('the buttons are out of view');
   for (const box of inPanel(':is(.head, .scroller, .goals, .foot)')) {
@@ -175,6 +180,22 @@ async function use(
 const LANGUAGES = ['en', 'zh'] as const;
 
 describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
+  it('shows each step of the first course whole when it opens on a laptop', async () => {
+    await use(language, 1366, 650);
+    const tooLong: string[] = [];
+    for (const { id } of courses[0].lessons) {
+      const module = modules.find((each) => each.lesson.id === id);
+      await open(module);
+      for (const step of module.lesson.steps) {
+        world.lesson = openingView(module.lesson, module.words[language], step);
+        await settle();
+        const excess = Math.round(boxOf('.flow').height - boxOf('.scroller').height);
+        if (inPanel('.below').length > 0) tooLong.push(`${id}, step ${step.id}: ${excess} px`);
+      }
+    }
+    expect(tooLong).toEqual([]);
+  });
+
   it.each(SIZES)(
     'lays out every screen of every lesson at %ix%i, %s wide',
     { timeout: 600_000 },

@@ -99,6 +99,13 @@ export function screensOf(lesson: Lesson, words: LessonWords, step: Step): Scree
   return screens;
 }
 
+/** Returns a step as it opens, before any answer. */
+export function openingView(lesson: Lesson, words: LessonWords, step: Step): LessonView {
+  const [{ view }] = screensOf(lesson, words, step);
+  const unanswered = { answer: undefined, isRight: undefined, tries: 0 };
+  return { ...view, questions: view.questions?.map((each) => ({ ...each, ...unanswered })) };
+}
+
 /** A quiz that has been answered, with its longest feedback showing. */
 function quizView(quiz: Quiz, words: QuizWords | undefined, isRight: boolean): QuizView {
   const { id, type, options } = quiz;

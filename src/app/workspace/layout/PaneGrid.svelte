@@ -221,6 +221,9 @@
       'panel' minmax(var(--task), 1fr) 'console' max-content 'help' max-content 'tabs' auto
       / minmax(0, 1fr);
   }
+  .page.stacked:not(.keyboard):has(:global(.prediction)) {
+    --task: 300px;
+  }
   .page.stacked.keyboard {
     --task: 130px;
   }

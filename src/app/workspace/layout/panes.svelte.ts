@@ -27,6 +27,7 @@ import {
 import { layoutFor, type Pane, PANES } from './pane-areas.ts';
 import { canStack, type PhoneTab } from './phone-layout.ts';
 import { keyboard } from './keyboard.svelte.ts';
+import { shownPicture } from '../picture/shown.svelte.ts';
 
 export type MainView = LessonPane | 'close-up' | 'events';
 
@@ -117,6 +118,8 @@ class Panes {
     }),
   );
 
+  readonly #drawingHeight = $derived.by(holdWhileScrubbing(() => shownPicture.phoneHeight));
+
   readonly #wishes = $derived({
     chart: this.#chart,
     content: this.#content,
@@ -132,7 +135,7 @@ class Panes {
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
     shares: settings.paneShares,
     phone: isNarrow()
-      ? { tab: this.#phoneTab, isOutputAbove: this.#isOutputAbove, keyboard: keyboard.current }
+      ? { tab: this.#phoneTab, isOutputAbove: this.#isOutputAbove, keyboard: keyboard.current, drawing: this.main === 'close-up' ? this.#drawingHeight : undefined }
       : undefined,
   });
   readonly layout = $derived(

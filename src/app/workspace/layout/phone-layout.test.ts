@@ -7,7 +7,7 @@ const typingIn = (pane) => ({ keyboard: { pane, fullHeight: 750 } });
 test.each([
   ['reading', {}, {}, 'main panel console'],
   ['the console has the focus', { tab: 'console' }, {}, 'main panel console'],
-  ['no picture', { viewHeight: 0 }, {}, 'panel console'],
+  ['no picture', {}, { content: 'none' }, 'panel console'],
   ['editing', {}, { hasEditor: true }, 'editor panel console'],
   ['inspecting', { tab: 'inspector' }, { hasInspector: true }, 'main inspector console'],
   ['typing a command', typingIn('console'), { hasEditor: true }, 'panel console'],

@@ -3,7 +3,7 @@
  * In the sandbox and in a low window, there are two panes, and tabs choose the second.
  */
 import type { Areas, Layout, Pane, Wishes } from './pane-areas.ts';
-import { FOLDED_CHART, type PaneSizes, type Size } from './pane-sizes.ts';
+import { FOLDED_CHART, type PaneSizes, PICTURE_BAR_HEIGHT, type Size } from './pane-sizes.ts';
 
 /** The pane below the main pane. */
 export type PhoneTab = 'panel' | 'console' | 'inspector';
@@ -12,8 +12,8 @@ export interface PhoneWishes {
   readonly tab: PhoneTab;
   /** Of two panes: whether the console replaces the main pane above the lesson. */
   readonly isOutputAbove: boolean;
-  /** The height that the main pane's view needs. It is 0 for a step without a picture. */
-  readonly viewHeight?: number | undefined;
+  /** The height in pixels that the close-up's drawing needs, while one is shown. */
+  readonly drawing?: number | undefined;
   /** Set while the on-screen keyboard is open: where it types, and the window's height without it. */
   readonly keyboard?: { readonly pane: Pane; readonly fullHeight: number } | undefined;
 }
@@ -43,11 +43,11 @@ export const phoneAreas = (window: Size, wishes: Wishes, phone: PhoneWishes): Ar
 
 /** Above the keyboard, only the task and the pane that is typed in have room. */
 function stackedAreas(
-  { hasEditor, hasInspector, isTerminalEditing }: Wishes,
-  { tab, viewHeight, keyboard }: PhoneWishes,
+  { hasEditor, hasInspector, isTerminalEditing, content }: Wishes,
+  { tab, keyboard }: PhoneWishes,
 ): Areas {
   const panel = tab === 'inspector' && hasInspector ? 'inspector' : 'panel';
-  const view = viewHeight === 0 ? undefined : 'main';
+  const view = content === 'none' ? undefined : 'main';
   const main = hasEditor ? 'editor' : view;
   if (keyboard === undefined) return { main, panel, console: 'console' };
   return keyboard.pane === main || isTerminalEditing
@@ -70,7 +70,8 @@ export function phoneLayout(window: Size, wishes: Wishes, areas: Areas, sizes: P
   const chart = Math.min(sizes.chart, isChartCramped ? FOLDED_CHART : CHART);
   const layout = { areas, sizes: { ...sizes, chart }, isChartCramped };
   if (!canStack(window.height, wishes) || areas.panel === undefined) return layout;
-  const { viewHeight = USUAL_VIEW, keyboard } = wishes.phone ?? {};
+  const { drawing, keyboard } = wishes.phone ?? {};
+  const viewHeight = drawing === undefined ? USUAL_VIEW : drawing + PICTURE_BAR_HEIGHT;
   if (areas.main === undefined) return { ...layout, stack: { main: 0, rows: keyboard ? 5 : 12 } };
   return { ...layout, stack: { main: areas.main === 'editor' ? EDITOR : viewHeight, rows: 4 } };
 }

@@ -21,6 +21,8 @@
   import PickButtons from './PickButtons.svelte';
   import PictureTree from './PictureTree.svelte';
   import { shownPicture } from './shown.svelte.ts';
+  import { pictureRooms } from '../../../lib/picture/rooms.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
 
   interface Props {
     picture: Picture;
@@ -93,6 +95,16 @@
     return () => (shownPicture.picture = shownPicture.layout = undefined);
   });
   $effect(() => markShapes(svg, marks));
+
+  let needed = { scene: '', height: 0 };
+  $effect(() => {
+    if (!isNarrow() || width === 0) return;
+    const most = pictureRooms.phone.height;
+    const placed = layOutPicture(picture, { width, height: most }, dictionary.current);
+    const now = Math.min(most, Math.ceil(placed.height * Math.min(1, placed.scale)));
+    needed = { scene, height: Math.max(now, needed.scene === scene ? needed.height : 0) };
+    shownPicture.phoneHeight = needed.height;
+  });
 
   const playingId = $derived(
     picture.moments.find(({ number }) => number === shownPicture.playing)?.id,

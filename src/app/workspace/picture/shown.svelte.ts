@@ -20,6 +20,8 @@ class ShownPicture {
   /** What is on the screen. Both are undefined while the main pane shows another view. */
   picture = $state.raw<Picture | undefined>();
   layout = $state.raw<PictureLayout | undefined>();
+  /** The pixels that the drawing needs on a phone. They only grow within a scene, so that the task below rarely moves. */
+  phoneHeight = $state<number | undefined>();
   /** During a replay: the number of the last moment that is revealed, or 0 before the first. */
   playing = $state<number | undefined>();
 }
