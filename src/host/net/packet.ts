@@ -62,11 +62,13 @@ export interface Packet {
   about?: IcmpErrorInfo;
 }
 
-/** The unhashed part of a `hop` record: the packet at a socket, or the rule that stopped it. */
+/** The unhashed part of a `hop` record: the packet at a socket or a route, or the rule that stopped it. */
 export interface HopDetail {
   readonly kind?: PacketKind;
   readonly sender?: string | undefined;
   readonly payload?: unknown;
+  /** Set at a route, after a router has lowered it. */
+  readonly ttl?: number;
   readonly chain?: string | undefined;
   readonly comment?: string | undefined;
 }

@@ -441,7 +441,8 @@ export class PacketPath {
   }
 
   private hopRoute(packet: Packet, route: Route): void {
-    if (!packet.isBrief) this.hop(packet, 'route', route.device, routeText(route));
+    if (!packet.isBrief)
+      this.hop(packet, 'route', route.device, routeText(route), { ttl: packet.ttl });
   }
 
   private hopNat(hook: string, packet: Packet, passage: HookState): void {

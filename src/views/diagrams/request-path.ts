@@ -2,8 +2,9 @@
 import type { ApiObject } from '../../api/object.ts';
 import { type DiagramBuilder, type DiagramSource, userStartOf } from './builder.ts';
 import type { RequestPath, RequestPathData } from './request-path-data.ts';
-import { PathDescription, resultOf, titleOf } from './request-path/describe.ts';
+import { PathDescription, titleOf } from './request-path/describe.ts';
 import { problemSteps } from './request-path/problem.ts';
+import { resultOf } from './request-path/result.ts';
 import { httpRequestOf, type TracedRequest } from './request-path/tracker.ts';
 
 /** The number of requests that the user can step back through. */

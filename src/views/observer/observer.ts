@@ -16,6 +16,7 @@ import type { WorldDefinition } from '../../world/definition.ts';
 import { DiagramHistory } from '../diagrams/history.ts';
 import { RequestTracker } from '../diagrams/request-path/tracker.ts';
 import { ChangeLog } from '../pictures/change-log.ts';
+import { ServiceCallLog } from '../pictures/forms/service/call-log.ts';
 import { VisitorLog } from '../../trace/visitor-log.ts';
 import { IncidentLog } from '../incident/incident-log.ts';
 import { TrafficObserver } from '../traffic/traffic-observer.ts';
@@ -83,6 +84,7 @@ export class Observer {
   readonly history = new DiagramHistory();
   /** Created with the first packet that is traced hop by hop after the world has opened. */
   requests: RequestTracker | undefined;
+  readonly serviceCalls: ServiceCallLog;
   /** Set only in a fleet. */
   readonly hollow: HollowNodeObserver | undefined;
   /** Set once an incident has begun. */
@@ -118,6 +120,7 @@ export class Observer {
     this.epoch = epoch;
     this.machineObserver = new MachineObserver(definition);
     this.machines = this.machineObserver.inCluster();
+    this.serviceCalls = new ServiceCallLog(this.state, definition.machines);
     this.hollow = this.machineObserver.hollow;
     this.objectViews = new ObjectViews(this.state, epoch + definition.openAt, (pod) =>
       this.podViewOf(pod),
@@ -170,6 +173,7 @@ export class Observer {
 
   countRequestsIn(period: CountPeriod): void {
     if (!this.traffic.startPeriod(period)) return;
+    this.serviceCalls.restart(period.since);
     this.narrator.visitors.restartCounts();
     this.changes?.addPart('traffic');
   }
@@ -194,6 +198,7 @@ export class Observer {
     const request = this.visitorLog.take(entry);
     if (request !== undefined) this.traffic.add(request);
     if (fields['type'] === 'visitor') this.changes?.addPart('traffic');
+    if (request) this.serviceCalls.addVisitor(request);
     if (request) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);
     if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
@@ -203,7 +208,9 @@ export class Observer {
     const cluster = this.definition.machines[entry.site]?.cluster;
     this.history.take(entry, this.cluster.forCluster(cluster));
     if (fields['type'] === 'hop' && entry.at >= this.definition.openAt)
-      this.requests ??= new RequestTracker(this.cluster, this.runtime);
+      this.requests ??= new RequestTracker(this.cluster, this.runtime, (exchange, traced) =>
+        this.serviceCalls.addExchange(exchange, traced),
+      );
     this.requests?.take(entry);
     if (this.cluster.isErasedBy(entry)) this.erase(entry.at, cluster);
     const previous = this.cluster.apply(entry);

@@ -11,8 +11,8 @@ import { service } from './forms/service/index.ts';
 /** In the order in which an object's close-up offers them. */
 export const forms: Readonly<Record<FormName, Form>> = {
   pod,
-  service,
   replicas,
+  service,
   labels,
   overlay,
   placement,

@@ -30,6 +30,7 @@ import {
   readImageAvailability,
 } from '../diagnosis/workloads/runtime-reader.ts';
 import type { ImageReference } from '../../host/runtime/index.ts';
+import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
@@ -40,6 +41,7 @@ import type { UsersFile } from '../../host/users-files.ts';
 
 export type MachineQuery =
   | ShellQuery
+  | RuleQuery
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
   | { readonly type: 'health' }
@@ -82,6 +84,7 @@ export interface MachineDetails extends ShellDetails {
   readonly usersFiles?: readonly UsersFile[];
   readonly layers?: MachineData;
   readonly network?: NetworkSettings | undefined;
+  readonly ruleEndpoints?: readonly string[] | undefined;
   readonly chart?: ChartReading;
   readonly queues?: ReturnType<typeof readQueueActivity>;
   readonly imageStore?: StoreContents;
@@ -122,6 +125,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, chart: readChart(machine.site, request.scope, request.instance) };
     case 'network':
       return { ...noDetails, network: readNetwork(machine, request.uid) };
+    case 'service-rule':
+      return { ...noDetails, ruleEndpoints: readServiceRule(machine, request) };
     case 'queues':
       return { ...noDetails, queues: readQueueActivity(machine.site, request.since) };
     case 'image-store':

@@ -3,8 +3,8 @@ import { gatewayLabel } from '../../../addons/gateway/provisioner.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
 import { isDnsAnswer } from '../../../host/net/dns.ts';
-import { isHttpRequest, isHttpResponse, reasons } from '../../../host/net/http.ts';
-import { fromTls, fromTlsRequest } from '../../../k8s/client/tls-port.ts';
+import { isHttpRequest } from '../../../host/net/http.ts';
+import { fromTlsRequest } from '../../../k8s/client/tls-port.ts';
 import { isIngressController } from '../../../trace/ingress-controller.ts';
 import { matchLocation } from '../../../lesson/goals/ingress-match.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
@@ -12,15 +12,10 @@ import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
 import { causeAt, causeOn } from '../../diagnosis/findings.ts';
 import { diagnoseDrop } from '../../diagnosis/requests/drop.ts';
 import type { Observer } from '../../observer/observer.ts';
-import type {
-  DnsLookup,
-  PathEvent,
-  PathProblem,
-  PathStep,
-  RequestResult,
-} from '../request-path-data.ts';
+import type { DnsLookup, PathEvent, PathProblem, PathStep } from '../request-path-data.ts';
 import { explainDrop, explainRefusal, noServiceRule } from './drops.ts';
 import { describeGateway } from './gateway.ts';
+import { lookupOf, statusOf } from './result.ts';
 import { type CalledService, ipOf, portOf, serviceAt, serviceStep } from './services.ts';
 import {
   type Exchange,
@@ -43,11 +38,6 @@ export interface PathFailure extends PathProblem {
 
 /** Requests that a receiver makes are followed this many levels deep. */
 const maxDepth = 4;
-/** A query or a ping without a reply counts as unanswered after this many ms. */
-const timeoutMs = 5_000;
-
-export const statusOf = ({ reply }: Exchange): number | undefined =>
-  (isHttpResponse(reply?.payload) ? reply.payload : fromTls(reply?.payload, () => ''))?.status;
 
 /** Returns the receiver's last request. An ingress controller's call to its own 404 page does not count. */
 function nextOf({ upstream, arrival }: Exchange): TracedRequest | undefined {
@@ -243,14 +233,6 @@ export class PathDescription {
   }
 }
 
-function lookupOf(exchange: Exchange): DnsLookup {
-  const name = queryOf(exchange)?.name ?? '';
-  const answer = exchange.reply?.payload;
-  if (!isDnsAnswer(answer)) return { name, answer: '', isFound: false };
-  const data = answer.records.map((record) => record.data);
-  return { name, answer: data.join(', ') || answer.code, isFound: data.length > 0 };
-}
-
 /** Returns the name that was asked for, as far as the tried names show it: the shortest one. */
 function askedName(lookups: readonly DnsLookup[]): string {
   return lookups.map(({ name }) => name).sort((a, b) => a.length - b.length)[0] ?? '';
@@ -267,35 +249,4 @@ export function titleOf(request: TracedRequest): string {
   const { method, path = '', headers } = httpRequestOf(call.message) ?? {};
   if (method !== undefined) return `${method} ${headers?.['host'] ?? dst}${path}`;
   return `${program} → ${dst}`;
-}
-
-export function resultOf({ lookups, call }: TracedRequest, now: number): RequestResult {
-  const exchange = call ?? (lookups.at(-1) as Exchange);
-  const { reply, end, packet, start, isConnected } = exchange;
-  if (call === undefined) {
-    const found = lookups.map(lookupOf).find(({ isFound }) => isFound);
-    if (found !== undefined)
-      return { type: 'answered', status: found.answer, isError: false, by: '' };
-    if (reply !== undefined) return { type: 'unresolved' };
-  } else if (reply !== undefined) {
-    const code = statusOf(call);
-    const status = code ? `${code} ${reasons[code] ?? ''}`.trim() : '';
-    return { type: 'answered', status, isError: (code ?? 0) >= 400, by: responderOf(call) };
-  }
-  if (packet.drop?.reason === 'ICMP port unreachable' || (end === 'reset' && !isConnected))
-    return { type: 'refused' };
-  if (/^(ICMP|no neighbour)/.test(packet.drop?.reason ?? '')) return { type: 'unreachable' };
-  if (isConnected && !exchange.hasSent) return { type: 'connected' };
-  const isLate = start.protocol !== 'tcp' && now - exchange.at >= timeoutMs;
-  const isOver = end ?? packet.drop ?? exchange.replyDrop;
-  return { type: isOver !== undefined || isLate ? 'unanswered' : 'waiting' };
-}
-
-/** Returns the Pod or machine that wrote a reply. A proxy that passes a reply on does not count. */
-function responderOf(call: Exchange): string {
-  const next = call.upstream.at(-1)?.call;
-  const status = statusOf(call);
-  if (next !== undefined && status !== undefined && statusOf(next) === status)
-    return responderOf(next);
-  return call.arrival?.pod?.metadata.name ?? call.arrival?.hop.machine ?? ipOf(call.start.dst);
 }

@@ -9,8 +9,9 @@ import { routeRequest } from '../../diagnosis/network/address/routing.ts';
 import { causesBehind, isBehind } from '../../diagnosis/requests/fitting-causes.ts';
 import type { ObservedWorld } from '../../observed-world.ts';
 import type { PathStep } from '../request-path-data.ts';
-import { type PathDescription, type PathFailure, statusOf, targetOf } from './describe.ts';
+import { type PathDescription, type PathFailure, targetOf } from './describe.ts';
 import { noEndpoints } from './drops.ts';
+import { statusOf } from './result.ts';
 import { hasReadyEndpoints, portOf } from './services.ts';
 import { httpRequestOf } from './tracker.ts';
 

@@ -33,14 +33,15 @@ export function serviceAt(
   return undefined;
 }
 
-const endpointsOf = (cluster: ClusterState, { metadata }: Service) =>
-  [...cluster.of<EndpointSlice>('EndpointSlice').values()]
-    .filter(
-      (slice) =>
-        slice.metadata.namespace === metadata.namespace &&
-        slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name,
-    )
-    .flatMap(({ endpoints }) => endpoints ?? []);
+export const slicesOf = (cluster: ClusterState, { metadata }: Service): EndpointSlice[] =>
+  [...cluster.of<EndpointSlice>('EndpointSlice').values()].filter(
+    (slice) =>
+      slice.metadata.namespace === metadata.namespace &&
+      slice.metadata.labels?.['kubernetes.io/service-name'] === metadata.name,
+  );
+
+const endpointsOf = (cluster: ClusterState, service: Service) =>
+  slicesOf(cluster, service).flatMap(({ endpoints }) => endpoints ?? []);
 
 /** @param chosen the address to which the request was sent; empty if there was none. */
 export function serviceStep(

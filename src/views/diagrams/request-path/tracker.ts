@@ -95,11 +95,21 @@ export function httpRequestOf(
   return tls?.type === 'request' ? tls.request : undefined;
 }
 
+/** Whether the browser asks for an image or a style sheet, and not for a page. */
+export const isSubresource = ({ start, message }: Exchange): boolean =>
+  start.detail?.sender === 'chromium' &&
+  httpRequestOf(message)?.headers?.['accept']?.startsWith('text/html') === false;
+
+type ExchangeListener = (exchange: Exchange, request: TracedRequest) => void;
+
 export class RequestTracker {
+  /** The latest packet of `traceroute`. It is in no list, since most of them are meant to expire. */
+  lastProbe: TracedRequest | undefined;
   /** The recent requests of each network namespace, oldest first. */
   readonly byClient = new Map<string, TracedRequest[]>();
   private readonly cluster: ClusterState;
   private readonly runtime: RuntimeObserver;
+  private readonly onExchange: ExchangeListener;
   private snapshot: ClusterState | undefined;
   /** Exchanges by the client's socket, and by the server's. */
   private readonly clients = new Map<string, Exchange>();
@@ -109,7 +119,8 @@ export class RequestTracker {
   /** The packets in flight, by id. A reply has no hops. */
   private readonly packets = new Map<number, { exchange: Exchange; packet?: TracedPacket }>();
 
-  constructor(cluster: ClusterState, runtime: RuntimeObserver) {
+  constructor(cluster: ClusterState, runtime: RuntimeObserver, onExchange: ExchangeListener) {
+    this.onExchange = onExchange;
     this.cluster = cluster;
     this.runtime = runtime;
   }
@@ -170,7 +181,7 @@ export class RequestTracker {
       exchange.hasSent = true;
     }
     remember(this.packets, hop.id, { exchange, packet });
-    if (hop.detail?.sender === 'chromium') this.forgetSubresource(exchange);
+    if (isSubresource(exchange)) this.forgetSubresource(exchange);
   }
 
   private arrived(at: number, hop: Hop, exchange: Exchange): void {
@@ -202,6 +213,17 @@ export class RequestTracker {
     const pod = this.podAt(start);
     // A Gateway's agent only calls its controller.
     if (program === 'nginx-agent') return false;
+    if (program === 'traceroute' && queryOf(exchange) === undefined) {
+      this.lastProbe = {
+        at,
+        program,
+        pod,
+        lookups: [],
+        call: exchange,
+        cluster: this.currentObjects(),
+      };
+      return true;
+    }
     const parent = this.parentOf(exchange, program);
     if (parent === undefined && !isUsers(exchange, program, pod)) return false;
     const list = parent?.upstream ?? this.byClient.get(clientKey(start)) ?? [];
@@ -213,6 +235,7 @@ export class RequestTracker {
     }
     if (queryOf(exchange) === undefined) request.call = exchange;
     else request.lookups.push(exchange);
+    this.onExchange(exchange, request);
     return true;
   }
 
@@ -252,8 +275,6 @@ export class RequestTracker {
 
   /** Removes a request for an image or a style sheet, so that the page itself stays the latest. */
   private forgetSubresource(exchange: Exchange): void {
-    const accept = httpRequestOf(exchange.message)?.headers?.['accept'];
-    if (accept === undefined || accept.startsWith('text/html')) return;
     const list = this.byClient.get(clientKey(exchange.start)) ?? [];
     if (list.at(-1)?.call === exchange) list.pop();
   }

@@ -1,18 +1,55 @@
-import { grid } from '../../../../lib/picture/items.ts';
+/** The close-up of the Pod network: one packet, from its sender to its receiver or to where it was dropped. */
+import type { Pod } from '../../../../api/types.gen.ts';
+import type { Moment } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/overlay.ts';
-import { podsOf } from '../../../diagrams/builder.ts';
+import { ipOf } from '../../../diagrams/request-path/services.ts';
 import type { Form } from '../../form.ts';
-import { podBox } from '../../object-items.ts';
+import { arrangeIdle, arrangePacket } from './arrange.ts';
+import { idleSides, isOnPodNetwork, latestRequest, type PacketFacts, readPacket } from './facts.ts';
+
+const widths = ['wide', 'medium', 'narrow', 'bare'] as const;
+
+function momentsOf({ exchange, near, far, receiver }: PacketFacts): Moment[] {
+  const { at, start, packet, replyDrop } = exchange;
+  const stops = [...near.leg.stops, ...(far?.leg?.stops ?? [])].slice(1);
+  const [wraps, unwraps, socket] = ['wraps', 'unwraps', 'socket'].map((wanted) =>
+    stops.find(({ type }) => type === wanted),
+  );
+  const sentences = {
+    sent: say('sent', near.pod?.metadata.name ?? start.machine, start.dst),
+    wrapped: wraps && say('wrapped', wraps.device, ipOf(near.leg.tunnel ?? '')),
+    wire: far?.leg && say('crossed', near.machine, far.machine),
+    unwrapped: unwraps && say('unwrapped', unwraps.device),
+    arrived: socket && say('arrived', receiver?.metadata.name ?? (far ?? near).machine),
+    dropped: packet.drop ? say('dropped') : replyDrop && say('replyDropped'),
+  };
+  return Object.entries(sentences).flatMap(([id, sentence]) =>
+    sentence ? { id, at, sentence } : [],
+  );
+}
 
 export const overlay: Form = {
   title: say('title'),
-  appliesTo: () => false,
+  appliesTo(context) {
+    const {
+      objects: [object],
+      machines,
+      observer,
+    } = context;
+    if (object?.kind !== 'Pod') return machines.some((machine) => observer.nodeOn(machine));
+    return isOnPodNetwork(object as Pod) || latestRequest(context) !== undefined;
+  },
   draw(context) {
-    const pods = context.objects.flatMap((object) => podsOf(object, context.observer));
-    const root = grid(
-      3,
-      pods.map((each) => podBox(each, context)),
-    );
-    return { arrangements: [{ root, links: [] }], moments: [] };
+    const styles = widths.map((width) => ({ context, width }));
+    const request = latestRequest(context);
+    if (request === undefined) {
+      const sides = idleSides(context);
+      return { arrangements: styles.map((style) => arrangeIdle(sides, style)), moments: [] };
+    }
+    const facts = readPacket(request, context);
+    return {
+      arrangements: styles.map((style) => arrangePacket(facts, style)),
+      moments: momentsOf(facts),
+    };
   },
 };

@@ -1,0 +1,126 @@
+/** Counts the requests to each Service by their receiver, and keeps the latest one. */
+import type { Ms } from '../../../../kernel/index.ts';
+import type { VisitorRequest } from '../../../../lib/traffic/visitors.ts';
+import type { ClusterState } from '../../../../trace/cluster-state.ts';
+import {
+  type Exchange,
+  isSubresource,
+  type TracedRequest,
+} from '../../../diagrams/request-path/tracker.ts';
+import {
+  describeTraced,
+  describeVisitor,
+  type Machines,
+  type ServiceCall,
+  type TracedCall,
+  tracedCallOf,
+  visitorOutcome,
+} from './call.ts';
+
+export interface Tally {
+  readonly answered: number;
+  readonly failed: number;
+}
+
+export const noTally: Tally = { answered: 0, failed: 0 };
+
+export interface ServiceTraffic {
+  /** By `receiver`. The empty key has the requests without one. */
+  readonly tallies: ReadonlyMap<string, Tally>;
+  readonly latest: ServiceCall | undefined;
+  readonly ping: ServiceCall | undefined;
+}
+
+interface Entry {
+  /** Does not include `open`. */
+  readonly tallies: Map<string, Tally>;
+  /** The calls whose result may still change. */
+  open: TracedCall[];
+  latest?: ServiceCall | undefined;
+  ping?: TracedCall;
+}
+
+/** Beyond this many open calls, the oldest counts as it stands. */
+const maxOpen = 300;
+/** A visitor's request stays the latest for this long, so that it can be read. */
+const visitorShownMs = 1_000;
+
+function count(tallies: Map<string, Tally>, outcome: ServiceCall['outcome'], receiver = ''): void {
+  if (outcome === 'waiting') return;
+  const tally = tallies.get(receiver) ?? noTally;
+  const key = outcome === 'answered' ? 'answered' : 'failed';
+  tallies.set(receiver, { ...tally, [key]: tally[key] + 1 });
+}
+
+function settle(entry: Entry, traced: TracedCall, now: Ms): void {
+  if (isSubresource(traced.exchange)) return;
+  const call = describeTraced(traced, now);
+  count(entry.tallies, call.outcome, call.receiver);
+  if (call.at >= (entry.latest?.at ?? 0)) entry.latest = call;
+}
+
+export class ServiceCallLog {
+  private readonly cluster: ClusterState;
+  private readonly machines: Machines;
+  /** By the Service's uid. */
+  private readonly entries = new Map<string, Entry>();
+  private since: Ms = 0;
+
+  constructor(cluster: ClusterState, machines: Machines) {
+    this.cluster = cluster;
+    this.machines = machines;
+  }
+
+  /** Starts all counts again, as each step of a lesson does. */
+  restart(since: Ms): void {
+    this.since = since;
+    this.entries.clear();
+  }
+
+  addExchange(exchange: Exchange, request: TracedRequest): void {
+    const call = tracedCallOf(exchange, request, this.machines);
+    if (call === undefined) return;
+    const entry = this.entryOf(call.service.metadata.uid);
+    if (exchange.start.protocol === 'icmp') {
+      entry.ping = call;
+      return;
+    }
+    const earlier = entry.open;
+    entry.open = [];
+    for (const [index, each] of earlier.entries()) {
+      const { reply, end, packet } = each.exchange;
+      const isOver = reply ?? end ?? packet.drop?.reason.startsWith('ICMP');
+      if (isOver || earlier.length - index >= maxOpen) settle(entry, each, exchange.at);
+      else entry.open.push(each);
+    }
+    entry.open.push(call);
+  }
+
+  addVisitor(request: VisitorRequest): void {
+    if (request.sentAt < this.since) return;
+    for (const call of request.calls) {
+      if (call.service === undefined) continue;
+      const entry = this.entryOf(call.service.uid);
+      count(entry.tallies, visitorOutcome(call), call.pod?.uid);
+      if (request.endedAt >= (entry.latest?.at ?? 0) + visitorShownMs)
+        entry.latest = describeVisitor(call, request, this.cluster, this.machines);
+    }
+  }
+
+  trafficOf(uid: string, now: Ms): ServiceTraffic {
+    const { tallies, open = [], latest, ping } = this.entries.get(uid) ?? {};
+    const copy = { tallies: new Map(tallies), open, latest };
+    for (const each of open) settle(copy, each, now);
+    return { tallies: copy.tallies, latest: copy.latest, ping: ping && describeTraced(ping, now) };
+  }
+
+  private entryOf(uid: string): Entry {
+    const known = this.entries.get(uid);
+    if (known !== undefined) return known;
+    for (const other of this.entries.keys())
+      if (!this.cluster.objects.has(other)) this.entries.delete(other);
+    const entry: Entry = { tallies: new Map(), open: [] };
+    this.entries.set(uid, entry);
+    return entry;
+  }
+}

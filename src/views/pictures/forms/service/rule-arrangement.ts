@@ -1,0 +1,166 @@
+/** Draws a request as it really travels: through a rule on a node, with the Service beside its path. */
+import { box, column, grid, type Items, row, space, text } from '../../../../lib/picture/items.ts';
+import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import { say } from '../../../../lib/picture/words/service.ts';
+import { ipOf } from '../../../diagrams/request-path/services.ts';
+import { shorten } from '../../object-items.ts';
+import { backendLinks, backendList } from './backend-items.ts';
+import type { Backend } from './backends.ts';
+import type { ServiceCall } from './call.ts';
+import { callerBox, nodeHeading, programLabel, sentLink } from './caller-items.ts';
+import type { Rule, ServiceFacts } from './facts.ts';
+import { serviceBox, type Width } from './service-box.ts';
+
+const wideRuleWidth = 220;
+
+function ruleBox({ node, address, endpoints }: Rule, { call }: ServiceFacts, width: Width): Group {
+  const title = text('title', width === 'narrow' ? say('ruleOn', shorten(node, 14)) : say('rule'));
+  const called = call?.address ?? address;
+  const match = text('value', width === 'narrow' ? called : say('to', called), {
+    names: [ipOf(called)],
+    tone: 'network',
+  });
+  const options = { id: 'rule', minWidth: width === 'narrow' ? 180 : wideRuleWidth, minHeight: 82 };
+  if (call?.endpoint) {
+    const rewritten = text(width === 'narrow' ? 'name' : 'focus', say('to', call.endpoint), {
+      names: [ipOf(call.endpoint)],
+      tone: 'accent',
+      addedIn: 'forwarded',
+    });
+    return box('card', [title, { ...match, removedIn: 'forwarded' }, rewritten], {
+      ...options,
+      tone: 'accent',
+      badge: 'forwarded',
+    });
+  }
+  const isMissing = endpoints === undefined || call?.obstacle === 'noRule';
+  const action =
+    isMissing || endpoints.length === 0
+      ? text('title', say(isMissing ? 'noRule' : 'noEndpoints'), { tone: 'failed' })
+      : text('caption', say('toOneOf', endpoints.length));
+  return box(isMissing ? 'outline' : 'card', [title, match, action], {
+    ...options,
+    tone: action.tone,
+    badge: 'failed',
+  });
+}
+
+function proxyLink(from: string, rule: Rule, { context }: ServiceFacts, width: Width): Link {
+  const isBroken = !rule.isProxyRunning && !context.hidesCauses;
+  const sentence = say(isBroken ? 'proxyStopped' : 'writes');
+  const tone = isBroken ? 'failed' : 'network';
+  const label = text(
+    'caption',
+    width === 'wide' && !context.hidesCauses ? sentence : 'kube-proxy',
+    { tone, names: ['kube-proxy'] },
+  );
+  return {
+    from,
+    to: 'rule',
+    style: 'dashed',
+    axis: 'y',
+    tone,
+    isBroken,
+    label,
+    badge: 'endpoints',
+  };
+}
+
+const nodeBox = (node: string, items: Items): Group =>
+  box('machine', items, { id: `machine/${node}`, key: `machine/${node}`, names: [node], gap: 4 });
+
+/** Returns a ping's sender, a gap, and the place where a rule would be. */
+function pingCells(
+  { caller, node = '', address }: ServiceCall,
+  hasHeading: boolean,
+  width: Width,
+): Items {
+  const result = text('title', say('noRule'), { tone: 'failed' });
+  const end = { id: 'ping-end', addedIn: 'ping' };
+  const sender = callerBox(caller, 'pinger');
+  if (width !== 'wide') return [sender, space({ width: 70 }), { ...result, ...end, badge: 'ping' }];
+  const lines = [
+    row([text('value', say('to', address), { names: [address], tone: 'network' })]),
+    result,
+  ];
+  return [
+    column([hasHeading && nodeHeading(node), sender], { gap: 3, grows: true }),
+    space({ width: 80 }),
+    box('outline', lines, { ...end, tone: 'failed', badge: 'ping', minWidth: wideRuleWidth }),
+  ];
+}
+
+const isCallerOn = ({ node }: Rule, { access: { caller } }: ServiceFacts): boolean =>
+  caller === undefined || caller.machine === node;
+
+/** The request runs from left to right, below the Service. */
+function sideways(service: Group, rule: Rule, facts: ServiceFacts): Group {
+  const { access, ping } = facts;
+  const [caller, card, title] = [
+    callerBox(access.caller),
+    ruleBox(rule, facts, 'wide'),
+    nodeHeading(rule.node),
+  ];
+  const isInside = isCallerOn(rule, facts);
+  const sharesNode = isInside && ping?.node === rule.node;
+  const pingLane = ping ? pingCells(ping, !sharesNode, 'wide') : [];
+  const lane = [
+    column([title, caller, space({ height: 19 })], { gap: 3, grows: true }),
+    space({ width: 80 }),
+    card,
+  ];
+  const request = isInside
+    ? nodeBox(rule.node, [grid(3, [...lane, ...(sharesNode ? pingLane : [])], { gap: [0, 10] })])
+    : row([caller, nodeBox(rule.node, [card, title])], { gap: 70, align: 'end' });
+  const otherNode = ping &&
+    !sharesNode && { ...nodeBox(ping.node ?? '', [row(pingLane, { gap: 0 })]), id: 'ping-node' };
+  return column([service, column([request, otherNode], { gap: 8 })], { gap: 34 });
+}
+
+/** The request runs down to the rule, above the Service. */
+function downwards(service: Group, rule: Rule, facts: ServiceFacts, width: Width): Group {
+  const [caller, card] = [callerBox(facts.access.caller), ruleBox(rule, facts, width)];
+  if (width === 'narrow') return column([caller, card, service], { gap: 28 });
+  const title = nodeHeading(rule.node);
+  const request = isCallerOn(rule, facts)
+    ? [nodeBox(rule.node, [title, column([caller, card], { gap: 30 })])]
+    : [caller, nodeBox(rule.node, [title, card])];
+  return column([...request, service], { gap: 32 });
+}
+
+export function arrangeRule(
+  facts: ServiceFacts,
+  rule: Rule,
+  shown: readonly Backend[],
+  width: Width,
+): Arrangement {
+  const { ping } = facts;
+  const isWide = width === 'wide';
+  const service = serviceBox(facts, width);
+  const entry = width === 'narrow' || isCallerOn(rule, facts) ? 'rule' : `machine/${rule.node}`;
+  const links = [
+    proxyLink(service.id ?? '', rule, facts, width),
+    sentLink(facts, entry, isWide ? 'x' : 'y'),
+    ...backendLinks('rule', shown, facts, 'x'),
+  ];
+  if (ping)
+    links.push({
+      from: 'pinger',
+      to: 'ping-end',
+      style: 'path',
+      axis: 'x',
+      addedIn: 'ping',
+      label: programLabel(ping.caller),
+    });
+  const left = isWide ? sideways(service, rule, facts) : downwards(service, rule, facts, width);
+  const main = row([left, backendList(shown, facts, width)], {
+    gap: { wide: 80, medium: 56, narrow: 36 }[width],
+  });
+  return {
+    root: column(
+      [main, ping && !isWide && row(pingCells(ping, false, width), { align: 'start' })],
+      { gap: 8 },
+    ),
+    links,
+  };
+}
