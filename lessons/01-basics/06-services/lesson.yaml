@@ -18,10 +18,9 @@ names:
   # The client Pods, found by their command. They must address the Service, not a Pod.
   pinger: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("ping")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
   guest: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("wget")) && !p.spec.containers[0].args.exists(a, a.matches("(^| )-q?0")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
-pane: application
 steps:
   - id: an-address-that-stays
-    pane: nodes
+    subject: {show: service, of: [svc/web, deploy/web], fields: [address, node], laterFields: [virtual], numbers: [created, endpoints]}
     predict:
       id: who-lives-there
       done: 'door != null'
@@ -29,9 +28,11 @@ steps:
         a-pod: 'start.pods.exists(p, p.status.podIP == address)'
         a-program: 'pods.exists(p, p.status.podIP == address && !(p.metadata.name in start.po))'
         nobody: 'pods.all(p, p.status.podIP != address) && nodes.all(n, n.status.addresses.all(a, a.address != address))'
+      pick: {a-pod: pods -l app=web}
       answer: nobody
     goals:
       - id: it-knows-all-three
+        outline: svc/web
         cel: 'endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "web" && e.endpoints.filter(p, p.conditions.ready).size() == 3)'
       - id: at-the-right-port
         cel: 'door.spec.ports.exists(p, p.targetPort == 80)'
@@ -42,7 +43,7 @@ steps:
         when: 'size(door.spec.selector) > 0 && deploy["web"].spec.template.metadata.labels["app"] != door.spec.selector["app"]'
     wait: 30s
   - id: ring-the-bell
-    pane: nodes
+    subject: {show: service, of: [svc/web, deploy/web], path: request, fields: [address, virtual], laterFields: [rule], numbers: [sent, forwarded, answered, ping]}
     predict:
       id: what-they-get
       done: 'pinger.status.containerStatuses.exists(c, has(c.state.terminated)) && guest.status.containerStatuses.exists(c, has(c.state.terminated))'
@@ -67,6 +68,7 @@ steps:
         when: 'pinger == null && pods.exists(p, p.spec.containers[0].args.exists(a, a.contains("ping")))'
     wait: 60s
   - id: open-a-door
+    subject: {show: service, of: [svc/web, deploy/web], path: browser, fields: [ports, count], beside: browser, numbers: [sent, forwarded, answered]}
     goals:
       - id: six-visitors
         traffic: {to: svc/web, success: '>=0.5', least: 6}
@@ -85,6 +87,7 @@ steps:
       answer: no-order
     wait: 30s
   - id: fall-silent
+    subject: {show: service, of: [svc/web, deploy/web], fields: [selector], numbers: [changed, endpoints]}
     goals:
       - id: nobody-gets-through
         cel: 'services.exists(s, s.metadata.name == start.door.metadata.name) && endpointslices.all(e, e.metadata.labels["kubernetes.io/service-name"] == "kubernetes" || size(e.endpoints) == 0 || e.ports.all(p, p.port != 80))'
@@ -102,6 +105,7 @@ steps:
       - {id: no-address-at-all, when: 'size(services) < 2'}
     wait: 30s
   - id: your-turn
+    subject: {show: service, of: [svc/shop, deploy/shop], path: browser, fields: [ports, selector], numbers: [sent, forwarded, answered]}
     edition: 2
     setup:
       files: [service.yaml]

@@ -26,7 +26,7 @@ names:
   cut: 'nodes.filter(n, machines[n.metadata.name].isCableCut)'
 steps:
   - id: say-hello
-    reveal: [kube-flannel]
+    subject: {show: overlay, of: [pod/toolbox, '{stranger}'], reveal: [kube-flannel], numbers: [sent, wrapped, wire, unwrapped]}
     goals:
       - id: has-asked
         history: {used: [kubectl exec toolbox]}
@@ -44,6 +44,7 @@ steps:
       answer: two
     wait: 30s
   - id: cut-it
+    subject: {show: placement, of: [deploy/web, svc/web], path: reports, fields: [status, endpoints], numbers: [failed, not-ready, endpoints]}
     diagnosis: on-request
     predict:
       id: who-gets-the-page
@@ -69,6 +70,7 @@ steps:
       - {id: leave-one, when: 'machines["worker-1"].isCableCut && machines["worker-2"].isCableCut'}
     wait: 90s
   - id: mend-it
+    subject: {show: placement, of: [deploy/web, svc/web], path: reports, fields: [status, endpoints, tolerations], laterFields: [restarts], numbers: [back, ready, endpoints]}
     predict:
       id: how-often-restarted
       done: 'machines.all(m, !machines[m].isCableCut)'
@@ -94,6 +96,7 @@ steps:
         when: 'typed.exists(t, t.matches("^(ssh|ipmitool) ") && t.contains(cut.metadata.name)) && machines.exists(m, machines[m].isCableCut)'
     wait: 60s
   - id: without-a-word
+    subject: {show: placement, of: pods, fields: [status], numbers: [cordoned, deleted, replaced, failed]}
     diagnosis: on-request
     goals:
       - id: cut-again
@@ -119,6 +122,7 @@ steps:
         when: 'no[here].spec.unschedulable && typed.exists(t, t.contains(" drain ") && t.contains(here)) && !typed.exists(t, t.contains("--force"))'
     wait: 90s
   - id: your-turn
+    subject: {show: placement, of: [pods, deployments], fields: [status, owners], numbers: []}
     edition: 2
     setup:
       run:

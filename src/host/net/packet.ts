@@ -67,6 +67,8 @@ export interface HopDetail {
   readonly kind?: PacketKind;
   readonly sender?: string | undefined;
   readonly payload?: unknown;
+  /** The sender's port. For a ping it is the identifier, which the record's `src` lacks. */
+  readonly sport?: number;
   /** Set at a route, after a router has lowered it. */
   readonly ttl?: number;
   readonly chain?: string | undefined;

@@ -61,8 +61,8 @@ export class PacketPath {
   /** Sends a packet from a socket. */
   output(namespace: RoutedNamespace, packet: Packet): void {
     if (!this.stack.machine.isOn) return;
-    const { kind, sender, payload } = packet;
-    this.hop(packet, 'socket', namespace.name, packet.note, { kind, sender, payload });
+    const { kind, sender, payload, sport } = packet;
+    this.hop(packet, 'socket', namespace.name, packet.note, { kind, sender, payload, sport });
     this.socketTap?.(packet, 'sent');
     if (namespace.isHost) this.outputHost(packet);
     else this.outputPod(namespace, packet);

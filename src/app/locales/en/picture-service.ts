@@ -28,6 +28,7 @@ export const messages: Wording<ServiceWords> = {
   toOneOf: (count) => `→ ${count === 1 ? 'its endpoint' : `one of ${count} endpoints`}`,
   noEndpoints: '✕ no endpoints',
   noRule: '✕ no rule matches',
+  noPort: 'no port',
   answers: 'answers',
   failures: (count) => `✕ ${count} failed`,
   formerPods: 'former Pods',

@@ -28,6 +28,7 @@ export const messages: Wording<ServiceWords> = {
   toOneOf: (count) => `→ ${count === 1 ? '唯一的端点' : `${count} 个端点之一`}`,
   noEndpoints: '✕ 没有端点',
   noRule: '✕ 没有匹配的规则',
+  noPort: '无端口',
   answers: '响应次数',
   failures: (count) => `✕ ${count} 次失败`,
   formerPods: '以前的 Pod',

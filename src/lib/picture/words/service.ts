@@ -27,6 +27,7 @@ export interface ServiceWords {
   toOneOf: [count: number];
   noEndpoints: [];
   noRule: [];
+  noPort: [];
   answers: [];
   failures: [count: number];
   formerPods: [];

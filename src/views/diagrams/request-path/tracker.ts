@@ -170,7 +170,8 @@ export class RequestTracker {
     if (exchange === undefined && kind === 'DATA') return;
     if (exchange?.reply !== undefined && kind === 'DATA' && !httpRequestOf(payload)) return;
     const packet = { hops: [hop] };
-    if (exchange === undefined || (exchange.reply ?? exchange.end) !== undefined) {
+    const isOtherSocket = exchange?.start.detail?.sport !== hop.detail?.sport;
+    if (exchange === undefined || !isOpen(exchange) || isOtherSocket) {
       exchange = { at, start: hop, packet, upstream: [], isConnected: kind === 'DATA' };
       if (kind !== 'SYN') exchange.message = payload;
       if (!this.add(exchange)) return;

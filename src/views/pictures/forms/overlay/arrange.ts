@@ -10,6 +10,7 @@ import {
   endBox,
   isSmall,
   machineBox,
+  machinePadding,
   packetBox,
   resultLine,
   type Style,
@@ -27,7 +28,7 @@ interface Track {
 }
 
 /** From the wire down to the machines' lower edge: half a device, and the machine's padding. */
-const belowWire = wireDeviceHeight / 2 + 10;
+const belowWire = (style: Style): number => wireDeviceHeight / 2 + machinePadding(style)[1];
 
 function socketBox(id: 'sender' | 'receiver', facts: PacketFacts, style: Style): Group {
   const { start, arrival } = facts.exchange;
@@ -94,7 +95,7 @@ function acrossMachines(facts: PacketFacts, far: Side, style: Style): Arrangemen
   const arrival = up.boxes.find(({ id }) => id === 'receiver');
   const receiver = arrival ?? (far.pod && endBox(far.pod, 'receiver', style));
   const packet = packetBox(facts, style);
-  const footer = column([networkLabel()], { id: 'network', minHeight: belowWire });
+  const footer = column([networkLabel()], { id: 'network', minHeight: belowWire(style) });
   const machines = row(
     [
       machineBox(near.machine, [stack(down.boxes.slice(0, 1), down.boxes.slice(1), style)], style),
@@ -111,7 +112,7 @@ function acrossMachines(facts: PacketFacts, far: Side, style: Style): Arrangemen
         style,
       ),
     ],
-    { gap: { wide: 30, medium: 14, narrow: 5, bare: 5 }[style.width] },
+    { gap: { wide: 30, medium: 14, narrow: 8 }[style.width] },
   );
   const addedIn = dropPlace === 'wire' ? 'dropped' : 'wire';
   const wire: Link[] = [
@@ -187,7 +188,7 @@ export function arrangeIdle(sides: readonly Side[], style: Style): Arrangement {
     machineBox(machine, ends.slice(index, index + 1), style),
   );
   return {
-    root: row(machines, { gap: { wide: 380, medium: 180, narrow: 120, bare: 120 }[style.width] }),
+    root: row(machines, { gap: { wide: 380, medium: 180, narrow: 120 }[style.width] }),
     links: [
       {
         id: 'wire',

@@ -7,7 +7,7 @@ import type { Form } from '../../form.ts';
 import { arrangeIdle, arrangePacket } from './arrange.ts';
 import { idleSides, isOnPodNetwork, latestRequest, type PacketFacts, readPacket } from './facts.ts';
 
-const widths = ['wide', 'medium', 'narrow', 'bare'] as const;
+const widths = ['wide', 'medium', 'narrow'] as const;
 
 function momentsOf({ exchange, near, far, receiver }: PacketFacts): Moment[] {
   const { at, start, packet, replyDrop } = exchange;

@@ -12,14 +12,16 @@ import type { Stop } from './journey.ts';
 
 export interface Style {
   readonly context: FormContext;
-  /** `bare` also leaves out the frames of Pods, for long addresses on a phone. */
-  readonly width: 'wide' | 'medium' | 'narrow' | 'bare';
+  readonly width: 'wide' | 'medium' | 'narrow';
 }
 
-export const isSmall = ({ width }: Style): boolean => width === 'narrow' || width === 'bare';
+export const isSmall = ({ width }: Style): boolean => width === 'narrow';
 
 const addressOf = (machine: string, { observer }: FormContext): string | undefined =>
   observer.definition.machines.find(({ name }) => name === machine)?.ip;
+
+export const machinePadding = (style: Style): readonly [number, number] =>
+  isSmall(style) ? [8, 5] : [14, 8];
 
 export function machineBox(machine: string, items: Items, style: Style): Group {
   const { context, width } = style;
@@ -39,9 +41,10 @@ export function machineBox(machine: string, items: Items, style: Style): Group {
     key: ip && `machine/${machine}`,
     names: [machine],
     tone: 'node',
-    gap: 5,
+    gap: 7,
+    padding: machinePadding(style),
     verticalAlign: 'start',
-    minWidth: { wide: 236, medium: 180, narrow: 0, bare: 0 }[width],
+    minWidth: { wide: 236, medium: 180, narrow: 136 }[width],
   });
 }
 
@@ -59,7 +62,8 @@ export function endBox(pod: Pod, id: string, style: Style, ip = pod.status?.podI
       names: [name],
       tone,
       gap: 0,
-      frame: style.width === 'bare' ? undefined : 'pod',
+      frame: 'pod',
+      padding: isSmall(style) ? [10, 6] : undefined,
     },
   );
 }
@@ -145,7 +149,7 @@ export function packetBox(
   );
   if (tunnel === undefined) return { ...inner, badge: 'wire' };
   return box(
-    isSmall(style) ? 'card' : 'area',
+    'area',
     [
       title('outer', `${isSmall(style) ? '' : 'VXLAN · '}UDP ${portOf(tunnel)}`),
       addressLine(addressOf(machine, style.context) ?? '', tunnel, 'node', style),
@@ -158,6 +162,7 @@ export function packetBox(
       addedIn: 'wrapped',
       badge: 'wire',
       gap: isWide ? 8 : 1,
+      padding: isSmall(style) ? [9, 8] : undefined,
     },
   );
 }
@@ -170,7 +175,7 @@ export function resultLine(
   const { packet, replyDrop, reply, isConnected } = exchange;
   const drop = packet.drop ?? replyDrop;
   const failed = { tone: 'failed', addedIn: 'dropped' } as const;
-  const line = (items: Items): Group => row(items, { id: 'result', minHeight: 19 });
+  const line = (items: Items): Group => row(items, { id: 'result', minHeight: 22 });
   if (drop && reason)
     return line([
       !hidesCauses &&

@@ -80,7 +80,10 @@ function pingCells(
   const sender = callerBox(caller, 'pinger');
   if (width !== 'wide') return [sender, space({ width: 70 }), { ...result, ...end, badge: 'ping' }];
   const lines = [
-    row([text('value', say('to', address), { names: [address], tone: 'network' })]),
+    row([
+      text('value', say('to', address), { names: [address], tone: 'network' }),
+      text('caption', say('noPort')),
+    ]),
     result,
   ];
   return [

@@ -16,7 +16,7 @@ export function readServiceRule(
   machine: Machine,
   { ip, port, protocol }: RuleQuery,
 ): string[] | undefined {
-  const { tables } = stackOf(machine).filter;
+  const { tables } = stackOf({ machine }).filter;
   const find = (table: TableName, chain: string): IptablesRule | undefined =>
     tables
       .chain(table, chain)
