@@ -52,7 +52,7 @@ steps:
     subject:
       show: placement
       of: deploy/web
-      fields: [status, taints, tolerations]
+      fields: [taints, tolerations]
       numbers: [tainted, deleted, replaced]
     diagnosis: on-request
     predict:

@@ -51,7 +51,8 @@ export function placeLink(link: Link, from: Rectangle, to: Rectangle, grid: Grid
   const inherited = { owner: link.key, addedIn, removedIn };
   const [x, y] = point(along, across);
   // The label is above the line or on its right, and the number is on the other side.
-  const badgeOffset = (badgeSize / 2 + 7) * (axis === 'x' ? 1 : -1);
+  const clearance = link.isBroken ? 12 : 7;
+  const badgeOffset = (badgeSize / 2 + clearance) * (axis === 'x' ? 1 : -1);
   const shapes: Shape[] = [
     { type: 'link', part: link, id, x, y, width: 0, height: 0, ...paths, ...inherited },
     ...grid.badgesOf(link, ...point(along, across + badgeOffset), id),
@@ -60,7 +61,7 @@ export function placeLink(link: Link, from: Rectangle, to: Rectangle, grid: Grid
   const size = grid.sizeOf(label);
   const corner =
     axis === 'x'
-      ? { x: x - size.width / 2, y: y - size.height - 7 }
+      ? { x: x - size.width / 2, y: y - size.height - clearance }
       : { x: x + 11, y: y - size.height / 2 };
   return [...shapes, ...grid.place(label, { ...corner, ...size }, `${id}.label`, inherited)];
 }

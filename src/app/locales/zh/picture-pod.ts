@@ -15,6 +15,8 @@ export const messages: Wording<PodWords> = {
   noAddress: '没有 IP 地址',
   sameAddress: '✓ 不变',
   samePod: '✓ 同一个 Pod',
+  neverStarted: '从未启动，没有日志',
+  imageChanged: (name, image) => `容器 ${name} 的镜像换成了 ${image}。`,
   notReplaced: '没有新 Pod 替代',
   nodeIsOff: '节点已断电',
   exited: '✕ 已退出',

@@ -10,6 +10,7 @@ export const pod: FormKeys = {
     'new-address',
     'restarted',
     'address-kept',
+    'new-image',
     'deleted',
     'stopped',
     'events-read',

@@ -47,10 +47,14 @@ export interface PlacementWords {
   cordoned: [];
   cordonedInFull: [];
   taint: [];
-  toleration: [seconds: number];
-  tolerationLeft: [left: number, seconds: number];
-  tolerationOver: [seconds: number];
-  tolerationForever: [];
+  replacement: [];
+  evictedTerminating: [];
+  toleration: [];
+  podsTolerate: [];
+  seconds: [seconds: number];
+  secondsLeft: [seconds: number];
+  over: [];
+  forever: [];
   noToleration: [];
   controlPlaneSees: [];
   waits: [seconds: number];

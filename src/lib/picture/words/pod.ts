@@ -14,6 +14,8 @@ export interface PodWords {
   noAddress: [];
   sameAddress: [];
   samePod: [];
+  neverStarted: [];
+  imageChanged: [name: string, image: string];
   notReplaced: [];
   nodeIsOff: [];
   exited: [];

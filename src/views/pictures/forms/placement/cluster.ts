@@ -17,7 +17,8 @@ import { laptopBox, laptopLinks } from './laptop.ts';
 import type { NodeFacts } from './node-facts.ts';
 import { faultText, markItems, nodeBox, nodeName, statusItem } from './node-items.ts';
 import type { PlacedPod } from './pod-facts.ts';
-import { containerId, podItem, tolerationItem, unplacedItem } from './pod-items.ts';
+import { containerId, podItem, unplacedItem } from './pod-items.ts';
+import { sharedToleration } from './toleration.ts';
 
 interface Options extends Density {
   /** Whether the nodes are one above the other. An arrow from the laptop then crosses none. */
@@ -96,7 +97,7 @@ function drawNode(node: NodeFacts, facts: Facts, options: Options): Arrangement 
     faultText(node),
     fields.has('status') && statusItem(node),
     ...markItems(node, facts, options),
-    tolerationItem(node, facts, options),
+    sharedToleration(node, facts, options),
     moreText(pods.length - shown.length),
   ]);
   const cells = shown.map((each) =>

@@ -31,6 +31,8 @@ export interface PlacedPod extends PodHistory, ContainerHistory {
   readonly isGone: boolean;
   readonly evictedBy: 'taint' | 'request' | undefined;
   readonly isReplacement: boolean;
+  /** The first deleted Pod of the same owner. */
+  readonly predecessor: Pod | undefined;
 }
 
 /** Returns the Pods, oldest first. A subject of only nodes has all of the user's Pods. */
@@ -54,6 +56,12 @@ export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
     pods.flatMap((pod) =>
       histories.get(pod.metadata.uid)?.deletedAt ? (ownerOf(pod)?.uid ?? []) : [],
     ),
+  );
+  const predecessors = new Map(
+    pods
+      .filter((pod) => isDeleted(pod, context))
+      .toReversed()
+      .map((pod) => [ownerOf(pod)?.uid, pod]),
   );
   const orderOf = ({ metadata }: Pod): string => `${metadata.creationTimestamp} ${metadata.name}`;
 
@@ -84,6 +92,7 @@ export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
             record.machine === machine &&
             normalizeImage(record.image) === normalizeImage(image),
         )?.at,
+        predecessor: owner && predecessors.get(owner.uid),
         isGone: isDeleted(pod, context),
         evictedBy:
           reason === 'DeletionByTaintManager'

@@ -1,5 +1,4 @@
 /** Draws a Pod on its node. */
-import { toleratedSeconds } from '../../../../k8s/controllers/node-lifecycle/taint-eviction.ts';
 import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/common.ts';
@@ -17,8 +16,7 @@ import type { Facts } from './facts.ts';
 import { type Density, moreText, paddingOf, podsOn, shownPods } from './folding.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { PlacedPod } from './pod-facts.ts';
-
-const unreachable = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
+import { podToleration } from './toleration.ts';
 
 export const containerId = ({ pod }: PlacedPod): string => `container/${pod.metadata.uid}`;
 
@@ -33,7 +31,7 @@ export function podItem(
   const { fields } = context;
   const isLeast = density.detail === 'least';
   const hasContainer = fields.has('containers') && node !== undefined && !isGone;
-  const state = stateOf(placed, node, facts);
+  const state = stateOf(placed, node, facts, isLeast);
   const addedIn =
     isReplacement && !fields.has('scheduler') ? 'replaced' : scheduledAt ? 'scheduled' : undefined;
   const isFlat = isLeast && !hasContainer;
@@ -47,6 +45,7 @@ export function podItem(
       ...(hasContainer || isGone || node?.fault === 'poweredOff'
         ? []
         : restartItems(placed, facts, density)),
+      node && !isLeast && podToleration(placed, node, facts),
       fields.has('owners') && !isGone && ownerText(placed, density),
     ],
     {
@@ -62,7 +61,7 @@ export function podItem(
             ? undefined
             : addedIn,
       gap: hasContainer ? 4 : 1,
-      padding: hasContainer ? (isLeast ? [10, 6] : [14, 9]) : isLeast ? [12, 3] : [12, 6],
+      padding: hasContainer ? (isLeast ? [10, 6] : [14, 9]) : isLeast ? [14, 3] : [14, 6],
     },
   );
 }
@@ -72,6 +71,7 @@ function stateOf(
   placed: PlacedPod,
   node: NodeFacts | undefined,
   { context, nodes, pods }: Facts,
+  isShort: boolean,
 ): Text {
   const { pod, isGone, deletedAt, evictedBy, createdAt, exit } = placed;
   const { fields, observer } = context;
@@ -83,7 +83,7 @@ function stateOf(
         })
       : text('caption', say('removed'), { tone: 'quiet', addedIn: 'removed' });
   if (pod.metadata.deletionTimestamp)
-    return text('caption', 'Terminating', {
+    return text('caption', evictedBy && !isShort ? say('evictedTerminating') : 'Terminating', {
       tone: 'warning',
       addedIn: deletedAt ? 'deleted' : undefined,
     });
@@ -98,7 +98,9 @@ function stateOf(
   if (tone !== 'ready') return word;
   if (createdAt)
     return placed.isReplacement || !fields.has('containers')
-      ? text('caption', common('added'), { tone: 'accent' })
+      ? text('caption', placed.isReplacement && !isShort ? say('replacement') : common('added'), {
+          tone: 'accent',
+        })
       : word;
   if (node?.back?.how === 'reconnected' && fields.has('restarts') && !exit)
     return text('caption', say('keptRunning'), { tone: 'accent' });
@@ -176,44 +178,6 @@ function ownerText({ owner }: PlacedPod, { detail }: Density): Text | false {
     detail !== 'least' &&
     text('caption', owner.kind, { key: owner.uid, names: [owner.name, 'owner'] })
   );
-}
-
-/** Shows how long a node's Pods tolerate its taint, or else an unreachable node. Of several times, the shortest. */
-export function tolerationItem(node: NodeFacts, facts: Facts, { detail }: Density): Item | false {
-  const { fields, world } = facts.context;
-  if (!fields.has('tolerations')) return false;
-  const all = podsOn(node.name, facts);
-  const taints = node.taints.filter(({ effect }) => effect === 'NoExecute');
-  const secondsOf = ({ pod }: PlacedPod): number =>
-    toleratedSeconds(pod, taints.length > 0 ? taints : [unreachable]);
-  const expired = all.filter(({ evictedBy, deletedAt }) => evictedBy === 'taint' && deletedAt);
-  const staying = all.filter(({ pod, isGone }) => !isGone && !pod.metadata.deletionTimestamp);
-  const [first] = (expired.length > 0 ? expired : staying).toSorted(
-    (a, b) => secondsOf(a) - secondsOf(b),
-  );
-  if (first === undefined) return false;
-  const seconds = secondsOf(first);
-  const part = {
-    names: ['toleration', 'tolerations', 'tolerationSeconds'],
-    field: { path: 'spec.tolerations', uid: first.pod.metadata.uid },
-  };
-  if (expired.length > 0)
-    return text('caption', seconds > 0 ? say('tolerationOver', seconds) : say('noToleration'), {
-      ...part,
-      tone: 'accent',
-      badge: 'expired',
-      addedIn: 'deleted',
-    });
-  if (seconds === Infinity)
-    return text('caption', say('tolerationForever'), { ...part, tone: 'plain' });
-  if (taints.length === 0 || node.taintedAt === undefined || seconds === 0)
-    return text('caption', say('toleration', seconds), part);
-  const since = Math.max(node.taintedAt, first.scheduledAt ?? 0);
-  const left = Math.max(0, Math.ceil(seconds - (world.now - since) / 1000));
-  return grid(detail === 'full' ? 2 : 1, [
-    text('caption', say('tolerationLeft', left, seconds), { ...part, tone: 'warning' }),
-    { type: 'meter', share: left / seconds, width: 100, tone: 'warning' },
-  ]);
 }
 
 /** Returns the Pods that have no node, and the outlines of those that do not exist yet. */

@@ -16,21 +16,23 @@ import {
 } from './folding.ts';
 import type { NodeFacts } from './node-facts.ts';
 import { faultText, markItems, nodeBox, nodeId, nodeName, statusItem } from './node-items.ts';
-import { podItem, tolerationItem, unplacedItem } from './pod-items.ts';
+import { podItem, unplacedItem } from './pod-items.ts';
+import { sharedToleration } from './toleration.ts';
 
 const densities: readonly Density[] = [
+  { maxNodes: 4, maxPods: 6, podColumns: 2, detail: 'full' },
   { maxNodes: 4, maxPods: 6, podColumns: 3, detail: 'full' },
   { maxNodes: 4, maxPods: 4, podColumns: 4, detail: 'tight' },
   { maxNodes: 3, maxPods: 6, podColumns: 2, detail: 'tight' },
-  { maxNodes: 3, maxPods: 6, podColumns: 2, detail: 'least' },
-  { maxNodes: 3, maxPods: 5, podColumns: 1, detail: 'least' },
+  { maxNodes: 3, maxPods: 6, podColumns: 1, detail: 'tight' },
+  { maxNodes: 3, maxPods: 6, podColumns: 1, detail: 'least' },
   { maxNodes: 2, maxPods: 2, podColumns: 1, detail: 'least' },
   { maxNodes: 2, maxPods: 1, podColumns: 1, detail: 'least' },
   { maxNodes: 1, maxPods: 2, podColumns: 2, detail: 'least' },
 ];
 
 /** The same for a node and its entry in the control plane, so that one is above the other. */
-const widths = { full: 380, tight: 270, least: 180 } as const;
+const widths = { full: 340, tight: 250, least: 180 } as const;
 
 export const arrangeWorkers = (facts: Facts): Arrangement[] =>
   densities.map((density) => arrange(facts, density));
@@ -59,7 +61,7 @@ function arrange(facts: Facts, density: Density): Arrangement {
       ),
       service && serviceBox(service, facts),
     ],
-    { gap: { full: 40, tight: 32, least: 27 }[density.detail] },
+    { gap: { full: service ? 36 : 52, tight: 32, least: 27 }[density.detail] },
   );
   const rest = [
     unplacedItem(facts, density),
@@ -114,7 +116,7 @@ function worker(node: NodeFacts, facts: Facts, density: Density): Group {
         ],
         { grows: true },
       ),
-      tolerationItem(node, facts, density),
+      sharedToleration(node, facts, density),
     ],
     density,
     { minWidth: widths[density.detail], grows: true },

@@ -36,19 +36,31 @@ export function arrange(
   });
   const podId = partOf(facts.pod, context).id;
   const [only, second] = inside.containers;
-  const target = only && !second ? containerId(only) : podId;
+  const target = only && !second && !hasRecord ? containerId(only) : podId;
   const kubelet = hasKubelet && kubeletCard(facts, context);
   const links = [...inside.links, ...(kubelet ? kubeletLinks(facts, target, context) : [])];
-  if (!isKubeletFirst) return { root: row([inside.box, kubelet], { gap: 100 }), links };
+  const isLost = facts.isGone && !facts.pod.metadata.ownerReferences?.length;
+  const pod = column(
+    [
+      { ...inside.box, grows: true },
+      isLost && text('title', say('notReplaced'), { tone: 'accent', addedIn: 'stopped' }),
+    ],
+    { gap: 6 },
+  );
+  if (!isKubeletFirst) return { root: row([pod, kubelet], { gap: 100 }), links };
 
   if (hasRecord)
     links.push({ from: 'api-server', to: kubelet ? 'kubelet' : podId, style: 'dashed' });
-  const actors = grid(isTight ? 1 : 2, [hasRecord && recordCard(facts), kubelet], {
-    gap: [56, 28],
-  });
-  const top = row([actors, inside.box], { gap: isTight ? 84 : 110 });
-  for (const { type } of sources) {
-    if (type === 'events' && !kubelet) continue;
+  const actors = grid(
+    isTight ? 1 : 2,
+    [hasRecord && recordCard(facts), kubelet && { ...kubelet, grows: true, minHeight: 90 }],
+    {
+      gap: [56, 28],
+    },
+  );
+  const top = row([actors, pod], { gap: isTight ? 74 : 110 });
+  for (const { type, exists } of sources) {
+    if (!exists || (type === 'events' && !kubelet)) continue;
     const [from, word] =
       type === 'log' ? ([target, 'prints'] as const) : (['kubelet', 'records'] as const);
     links.push({
@@ -65,7 +77,7 @@ export function arrange(
       sources.map((source) => sourceCard(source, lineLength)),
       { gap: 12 },
     );
-  return { root: column([top, below], { gap: isTight ? 32 : 40 }), links };
+  return { root: column([top, below], { gap: isTight ? 28 : 40 }), links };
 }
 
 function kubeletCard(
@@ -86,7 +98,12 @@ function kubeletCard(
           { type: 'meter', share: left / (wait.until - wait.since), width: 90, tone: 'warning' },
         ]),
     ],
-    { id: 'kubelet', names: ['kubelet'], minWidth: fields.has('events') ? 125 : 110 },
+    {
+      id: 'kubelet',
+      names: ['kubelet'],
+      minWidth: fields.has('events') ? 116 : 110,
+      padding: [8, 8],
+    },
   );
 }
 

@@ -1,5 +1,6 @@
 /** Reads what is inside a Pod, and what happened to it. */
 import { isSidecar } from '../../../../api/kinds/pod/queries.ts';
+import { keyOf } from '../../../../api/object.ts';
 import type { Container, Pod } from '../../../../api/types.gen.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import type { Moment } from '../../../../lib/picture/picture.ts';
@@ -17,6 +18,12 @@ import {
 } from '../../pod-history.ts';
 import { momentAt } from '../../shown-moments.ts';
 
+interface EarlierContainer {
+  readonly image: string;
+  readonly variables: readonly string[];
+  readonly problem: string | undefined;
+}
+
 export interface ContainerFacts extends ContainerView, ContainerHistory {
   readonly role: 'container' | 'initContainer' | 'sidecar';
   /** Its path in the manifest. */
@@ -24,6 +31,8 @@ export interface ContainerFacts extends ContainerView, ContainerHistory {
   readonly variables: readonly string[];
   /** Of its last run, unless it runs now. */
   readonly exitCode: number | undefined;
+  /** Set once it is ready with another image than before. */
+  readonly earlier: EarlierContainer | undefined;
 }
 
 export interface PodFacts {
@@ -58,7 +67,15 @@ function factsOf(pod: Pod, history: PodHistory, context: FormContext): PodFacts 
   const { sandboxes, deletedAt } = history;
   const view = observer.podViewOf(pod);
   const isGone = isDeleted(pod, context);
-  const containers = view.containers.map((each) => containerFacts(each, pod, history));
+  // It may have been deleted and created again.
+  const before = context.changes
+    .ofType('write')
+    .find(({ previous }) => previous?.kind === 'Pod' && keyOf(previous) === keyOf(pod))
+    ?.previous as Pod | undefined;
+  const containers = view.containers.map((each) => ({
+    ...containerFacts(each, pod, history),
+    earlier: earlierContainer(each, before),
+  }));
   const killed = isGone
     ? undefined
     : sandboxes.findLast(({ record }) => record.state === 'notReady' && record.ip !== '');
@@ -87,7 +104,7 @@ function containerFacts(
   view: ContainerView,
   { spec, status }: Pod,
   history: PodHistory,
-): ContainerFacts {
+): Omit<ContainerFacts, 'earlier'> {
   const list = view.isInit ? 'initContainers' : 'containers';
   const index = spec[list]?.findIndex(({ name }) => name === view.name) ?? 0;
   const container = spec[list]?.[index] as Container;
@@ -108,12 +125,27 @@ function containerFacts(
   };
 }
 
+function earlierContainer(
+  view: ContainerView,
+  before: Pod | undefined,
+): EarlierContainer | undefined {
+  const { image, env = [] } = before?.spec.containers.find(({ name }) => name === view.name) ?? {};
+  if (image === undefined || image === view.image || !view.isReady) return undefined;
+  const status = before?.status?.containerStatuses?.find(({ name }) => name === view.name);
+  return { image, variables: env.map(({ name }) => name), problem: status?.state?.waiting?.reason };
+}
+
 export function momentsOf(facts: PodFacts): Moment[] {
   const { containers, address, view } = facts;
   return [
     ...momentAt('pause-killed', facts.killedPause?.at, say('pauseWasKilled')),
     ...momentAt('new-address', facts.newPauseAt, say('pauseWasReplaced', address)),
-    ...containers.flatMap(({ name, exit, restart }) => [
+    ...containers.flatMap(({ name, image, exit, restart, startedAt, earlier }) => [
+      ...momentAt(
+        'new-image',
+        earlier && (exit?.at ?? startedAt),
+        say('imageChanged', name, image),
+      ),
       ...momentAt('exited', exit?.at, say('containerExited', name)),
       ...momentAt('restarted', restart?.at, say('containerWasRestarted', name)),
     ]),

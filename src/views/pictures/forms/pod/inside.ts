@@ -53,11 +53,8 @@ export class Inside {
           { gap: 12 },
         ),
         column([row(cards), this.hasNetwork && row([this.oldPause(), this.network()])], {
-          gap: 20,
+          gap: padding ? 12 : 20,
         }),
-        facts.isGone &&
-          !facts.pod.metadata.ownerReferences?.length &&
-          text('title', say('notReplaced'), { addedIn: 'stopped' }),
       ],
       {
         ...partOf(facts.pod, context),
@@ -125,6 +122,18 @@ export class Inside {
   }
 
   private oldContainer(container: ContainerFacts): Item | false {
+    const { earlier } = container;
+    if (earlier && this.options.hasOldBoxes && !container.restart)
+      return box(
+        'card',
+        [
+          text('caption', say('image')),
+          text('name', shortImage(earlier.image)),
+          earlier.problem !== undefined &&
+            text('title', `✕ ${earlier.problem}`, { tone: 'failed' }),
+        ],
+        { id: `old/${container.name}`, removedIn: 'new-image', padding: this.padding },
+      );
     const removedIn = this.facts.killedPause ? 'restarted' : 'exited';
     return (
       this.hasOldBox(container) &&
@@ -151,7 +160,8 @@ export class Inside {
   }
 
   private container(container: ContainerFacts): Group {
-    const { name, image, path, look, status, role, exit, exitCode, restart, variables } = container;
+    const { name, image, path, look, status, role, exit, exitCode, restart, variables, earlier } =
+      container;
     const { fields } = this.context;
     const { isGone, isNodeOff, stoppedAt } = this.facts;
     const isNew = this.hasOldBox(container);
@@ -170,33 +180,41 @@ export class Inside {
     return box(
       'card',
       [
-        this.title(container),
+        row([isNew && text('title', common('added'), { tone: 'accent' }), this.title(container)]),
         row([
           text('caption', say('image')),
           text('value', shortImage(image), {
             names: [image, 'image'],
+            ...(earlier && { tone: 'accent', badge: 'new-image', addedIn: 'new-image' }),
             field: { path: `${path}.image` },
           }),
         ]),
         fields.has('env') &&
           variables.length > 0 &&
-          row([text('caption', 'env'), text('value', shorten(variables.join(' '), 20))], {
-            names: ['env', ...variables],
-            field: { path: `${path}.env` },
-          }),
-        row([
-          isNew && text('title', common('added'), { tone: 'accent' }),
-          text('title', state, {
-            tone,
-            addedIn: this.removedIn,
-            badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
-          }),
-        ]),
+          row(
+            [
+              text('caption', 'env'),
+              text('value', shorten(variables.join(' '), 20), {
+                tone:
+                  earlier && earlier.variables.join() !== variables.join() ? 'accent' : undefined,
+              }),
+            ],
+            {
+              names: ['env', ...variables],
+              field: { path: `${path}.env` },
+            },
+          ),
+        text('title', state, {
+          tone,
+          addedIn: this.removedIn,
+          badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
+        }),
         counts.some(Boolean) && grid(this.containers.length > 1 ? 1 : 2, counts, { gap: [12, 3] }),
         restart && this.actor('restarted'),
       ],
       {
         id: containerId(container),
+        gap: this.options.isTight ? 0 : 3,
         names: [name, 'container', ...term],
         tone: isNew ? 'accent' : tone,
         addedIn: isNew ? 'restarted' : undefined,

@@ -12,6 +12,8 @@ import type { PodFacts } from './facts.ts';
 
 export interface Source {
   readonly type: 'events' | 'log';
+  /** A container that never started has no log. */
+  readonly exists: boolean;
   readonly readAt: Ms | undefined;
   /** One for each event, or the log's most telling line. */
   readonly lines: readonly string[];
@@ -24,8 +26,20 @@ export async function readSources(facts: PodFacts, context: FormContext): Promis
   for (const type of ['events', 'log'] as const) {
     if (!context.fields.has(type)) continue;
     const readAt = readAtOf(type, facts, context);
+    // After a repair, what was changed takes their place.
+    if (readAt === undefined && facts.containers.some(({ earlier }) => earlier)) continue;
+    const exists =
+      type === 'events' ||
+      facts.containers.some(
+        ({ status, exitCode }) => status === 'Running' || exitCode !== undefined,
+      );
     const read = type === 'events' ? eventLines : logLines;
-    sources.push({ type, readAt, lines: readAt === undefined ? [] : await read(facts, context) });
+    sources.push({
+      type,
+      exists,
+      readAt,
+      lines: readAt === undefined ? [] : await read(facts, context),
+    });
   }
   return sources;
 }
@@ -78,14 +92,24 @@ function wrap(line: string, length: number): string[] {
 }
 
 /** @param length the number of characters in a line. */
-export function sourceCard({ type, readAt, lines }: Source, length: number): Group {
+export function sourceCard({ type, exists, readAt, lines }: Source, length: number): Group {
   const command = type === 'log' ? 'kubectl logs' : 'kubectl describe';
   const moment = `${type}-read`;
   const shown = type === 'log' ? wrap(lines.join(' '), length) : lines;
   const content =
     shown.length === 0
-      ? [text('caption', say(readAt === undefined ? 'notRead' : 'empty'))]
-      : shown.map((line) => text('value', clip(line, length), { addedIn: moment, tone: 'accent' }));
+      ? [
+          text(
+            'caption',
+            say(exists ? (readAt === undefined ? 'notRead' : 'empty') : 'neverStarted'),
+          ),
+        ]
+      : shown.map((line) =>
+          text('value', clip(line, length), {
+            addedIn: moment,
+            tone: type === 'log' ? 'accent' : undefined,
+          }),
+        );
   return box(
     'card',
     [

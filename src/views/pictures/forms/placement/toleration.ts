@@ -1,0 +1,88 @@
+/** Shows how long a Pod tolerates its node's taint, or else an unreachable node. */
+import type { Pod } from '../../../../api/types.gen.ts';
+import { toleratedSeconds } from '../../../../k8s/controllers/node-lifecycle/taint-eviction.ts';
+import { column, row, text } from '../../../../lib/picture/items.ts';
+import type { Phrase } from '../../../../lib/picture/phrase.ts';
+import type { Item } from '../../../../lib/picture/picture.ts';
+import { say } from '../../../../lib/picture/words/placement.ts';
+import type { Facts } from './facts.ts';
+import { type Density, podsOn } from './folding.ts';
+import type { NodeFacts } from './node-facts.ts';
+import type { PlacedPod } from './pod-facts.ts';
+
+const unreachable = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
+
+function secondsOf(pod: Pod, { taints }: NodeFacts): number {
+  const evicting = taints.filter(({ effect }) => effect === 'NoExecute');
+  return toleratedSeconds(pod, evicting.length > 0 ? evicting : [unreachable]);
+}
+
+const durationOf = (seconds: number): Phrase =>
+  seconds === Infinity ? say('forever') : say('seconds', seconds);
+const hasExpired = ({ evictedBy, deletedAt }: PlacedPod): boolean =>
+  evictedBy === 'taint' && deletedAt !== undefined;
+const applies = (placed: PlacedPod): boolean =>
+  hasExpired(placed) || !(placed.isGone || placed.pod.metadata.deletionTimestamp);
+
+export function podToleration(
+  placed: PlacedPod,
+  node: NodeFacts,
+  { context }: Facts,
+  label = say('toleration'),
+): Item | false {
+  if (!context.fields.has('tolerations') || !applies(placed)) return false;
+  const { pod, predecessor = pod, scheduledAt = 0 } = placed;
+  const [seconds, before] = [secondsOf(pod, node), secondsOf(predecessor, node)];
+  const part = {
+    names: ['toleration', 'tolerations', 'tolerationSeconds'],
+    field: { path: 'spec.tolerations', uid: pod.metadata.uid },
+  };
+  const ended = { tone: 'accent', badge: 'expired', addedIn: 'expired' } as const;
+  if (seconds === 0) return text('caption', say('noToleration'), { ...part, ...ended });
+  if (
+    hasExpired(placed) ||
+    seconds === Infinity ||
+    node.taintedAt === undefined ||
+    node.taints[0]?.effect !== 'NoExecute'
+  )
+    return row(
+      [
+        text('caption', label),
+        before !== seconds && text('caption', durationOf(before), { removedIn: 'stored' }),
+        text('caption', durationOf(seconds), {
+          tone: before !== seconds || hasExpired(placed) ? 'accent' : 'plain',
+        }),
+        hasExpired(placed) && text('caption', say('over'), ended),
+      ],
+      { ...part, gap: 4 },
+    );
+  const passedMs = context.world.now - Math.max(node.taintedAt, scheduledAt);
+  const left = Math.max(0, Math.ceil(seconds - passedMs / 1000));
+  return column(
+    [
+      row(
+        [text('caption', label), text('caption', say('secondsLeft', left), { tone: 'warning' })],
+        { gap: 4 },
+      ),
+      { type: 'meter', share: left / seconds, width: 110, tone: 'warning' },
+    ],
+    part,
+  );
+}
+
+/** Where a node's Pods have no room for theirs, shows the shortest toleration below them. */
+export function sharedToleration(node: NodeFacts, facts: Facts, { detail }: Density): Item | false {
+  if (detail !== 'least' || !facts.context.fields.has('tolerations')) return false;
+  const [first] = podsOn(node.name, facts)
+    .filter(applies)
+    .toSorted((a, b) => secondsOf(a.pod, node) - secondsOf(b.pod, node));
+  return (
+    first !== undefined &&
+    podToleration(
+      { ...first, predecessor: undefined },
+      node,
+      facts,
+      say(hasExpired(first) ? 'toleration' : 'podsTolerate'),
+    )
+  );
+}
