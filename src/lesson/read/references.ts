@@ -121,6 +121,18 @@ function checkPictureKeys(
     for (const target of targets) checkTarget(target, place, lesson, problems);
   };
   if (isPicture(subject) && !subject.isKept && !subject.isDerived) check('subject', subject.of);
+  const clusters = (isPicture(subject) ? subject.of : [])
+    .map(parseTarget)
+    .flatMap((target) =>
+      typeof target === 'string' || target.kind === 'machine'
+        ? []
+        : [target.cluster ?? worldByName(lesson.world.name)?.clusters?.[0]?.name],
+    );
+  if (new Set(clusters).size > 1)
+    problems.add(
+      subjectPlace(places, id),
+      'a picture shows one cluster: give all targets the same --cluster',
+    );
   for (const [goal, targets] of Object.entries(outlines)) {
     const place = places.get(`${id}/outline/${goal}`);
     if (place) check('outline', targets, place);

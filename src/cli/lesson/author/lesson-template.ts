@@ -14,6 +14,8 @@ names:
   one: 'pods'
 steps:
   - id: one-more
+    # What the picture shows. Its numbers belong to the numbered list in the explanation.
+    subject: {show: replicas, of: deploy/web, fields: [], numbers: [scaled, created]}
     # A question that the learner answers before acting. Exactly one option must become true.
     predict:
       id: what-becomes-of-the-old
@@ -95,7 +97,10 @@ That is more than three. Run the command again with the right number.
 
 ### done
 
-You did not create a Pod. You changed a number, and Kubernetes created the missing Pod.
+You did not create a Pod yourself.
+
+1. You changed a number.
+2. Kubernetes created the missing Pod.
 
 ## recap
 
@@ -153,7 +158,10 @@ kubectl scale deployment NAME --replicas=NUMBER
 
 ### done
 
-你没有创建 Pod，只改了一个数字，缺少的 Pod 是 Kubernetes 创建的。
+你没有亲手创建 Pod。
+
+1. 你修改了一个数字。
+2. Kubernetes 创建了缺少的 Pod。
 
 ## recap
 

@@ -1,0 +1,39 @@
+/** Every step of the first course declares a subject, passes gate G19, and has a layout without flaws. */
+import { expect, it } from 'vitest';
+import { messages as en } from '../../src/app/locales/en/picture-words.ts';
+import { messages as zh } from '../../src/app/locales/zh/picture-words.ts';
+import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
+import { readerOf } from '../../src/cli/lesson/folder.ts';
+import { checkSubjects, roomOf } from '../../src/cli/lesson/subjects/check-subjects.ts';
+import { playPictures } from '../../src/cli/lesson/subjects/play-pictures.ts';
+import { builtInLessons } from '../../src/lesson/check/built-in.ts';
+import { flawsOf } from '../../src/lib/picture/flaws.ts';
+import { layOutPicture } from '../../src/lib/picture/layout.ts';
+
+const ids = builtInLessons(
+  readerOf('lessons'),
+  ['a-cluster-that-heals-itself'],
+  ['lessons', 'demos'],
+);
+
+it.each(ids)('%s', { timeout: 300_000 }, async (id) => {
+  const source = loadLesson('lessons', id);
+  const { lesson, places } = source;
+  const undeclared = lesson.steps.filter(
+    (step) => !step.questions && !places.has(`${step.id}/subject`) && !places.has('/subject'),
+  );
+  const played = await playPictures(source);
+  const flaws = played.flatMap((each) =>
+    (['before', 'after'] as const).flatMap((time) =>
+      [en, zh]
+        .flatMap((words) => flawsOf(each[time], layOutPicture(each[time], roomOf(each), words)))
+        .map((flaw) => `${each.step.id} ${time}: ${flaw}`),
+    ),
+  );
+  expect([
+    ...undeclared.map((step) => `${step.id} declares no subject`),
+    ...checkSubjects(source, played, { isOwn: false }).problems.map(({ cause }) => cause),
+    ...new Set(flaws),
+  ]).toEqual([]);
+  expect(played).not.toHaveLength(0);
+});

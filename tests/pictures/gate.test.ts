@@ -1,0 +1,50 @@
+/** Gate G19, on variations of the lesson that `lesson new` creates. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { templateFiles } from '../../src/cli/lesson/author/lesson-template.ts';
+import { timedCheck } from '../../src/cli/lesson/timed-check.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'subjects-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+async function check(
+  edit: (yaml: string) => string,
+): Promise<Record<'problems' | 'warnings', string[]>> {
+  mkdirSync(join(root, 'mine'), { recursive: true });
+  for (const [name, text] of Object.entries(templateFiles('mine')))
+    writeFileSync(
+      join(root, 'mine', name),
+      name === 'lesson.yaml' ? edit(text.replace(/^  with-the-file:[^]*/m, '')) : text,
+    );
+  const { problems, warnings = [] } = await timedCheck(root, 'mine', {
+    seeds: 0,
+    hasMutants: false,
+    usesCache: false,
+  });
+  return {
+    problems: problems.map(({ gate, cause }) => `${gate} ${cause}`),
+    warnings: warnings.map(({ cause }) => cause).filter((cause) => cause.includes('G19')),
+  };
+}
+
+const withSubject =
+  (subject: string, more = '') =>
+  (yaml: string): string =>
+    yaml.replace(/subject: .*/, `subject: ${subject}`) + more;
+
+it('passes the template', async () => {
+  expect(await check((yaml) => yaml)).toEqual({ problems: [], warnings: [] });
+});
+
+it('reports a missing subject, and numbers that do not match', async () => {
+  expect(await check(withSubject('{of: deploy/wbe, numbers: [deleted]}'))).toMatchInlineSnapshot();
+});
+
+it('reports a picture that is too small, and applies waivers', async () => {
+  const subject =
+    '{of: [deploy/wbe, pods -n kube-system], fields: [summary, labels, address, node, spec.volumes, spec.tolerations], beside: browser}';
+  const waive = 'waive: {G19 subject one-more: Optional., G19 numbers one-more: Unused.}';
+  expect(await check(withSubject(subject, waive))).toMatchInlineSnapshot();
+});
