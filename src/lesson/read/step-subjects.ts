@@ -1,6 +1,7 @@
 /** Decides each step's subject. The keys `pane`, `diagram` and `reveal`, and a cue's camera, are other ways to write one. */
 import type { LearnerAction } from '../course.ts';
 import type { Lesson, Step, StepSubject, SubjectExtras } from '../lesson.ts';
+import { isInEdition } from '../results/editions.ts';
 import { deriveSubject } from '../subject/derive-subject.ts';
 import { outlinesOf } from '../subject/outlines.ts';
 import { isPicture, wholeCluster } from '../subject/subject-view.ts';
@@ -18,14 +19,17 @@ export type ViewParts = Partial<
  * @param solution the actions of the first solution, by step.
  */
 export function withSubjects(
-  lesson: Lesson,
+  whole: Lesson,
   lessonParts: ViewParts,
   stepParts: readonly ViewParts[],
   solution: Readonly<Record<string, readonly LearnerAction[]>> = {},
 ): Step[] {
   const inherited = readDeclared(lessonParts);
   let previous: StepSubject | undefined;
-  return lesson.steps.map((step, i) => {
+  return whole.steps.map((step, i) => {
+    // Only the steps of its own edition decide whether a step is the last task.
+    const edition = step.lastEdition ?? Infinity;
+    const lesson = { ...whole, steps: whole.steps.filter((each) => isInEdition(each, edition)) };
     const parts = stepParts[i] ?? {};
     const own = readDeclared(parts);
     const extras = readStepExtras(parts, own);
@@ -89,4 +93,4 @@ function defaultSubject(
 const actsOnMachine = (action: LearnerAction): boolean =>
   'fault' in action
     ? !action.fault.startsWith('kill-')
-    : 'command' in action && /\b(ssh|docker|drain)\s/.test(action.command);
+    : 'command' in action && /\b(ssh|docker|drain|taint|cordon|uncordon)\s/.test(action.command);

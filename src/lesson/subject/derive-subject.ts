@@ -11,6 +11,7 @@ import { formatTarget, parseTarget } from './target.ts';
 const maxTargets = 4;
 const maxFields = 3;
 const workloads = /^(Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob)$/;
+const placementFields = /^(nodeName|nodeSelector|affinity|tolerations|topologySpreadConstraints)$/;
 /** The variables for what a picture of objects cannot show. */
 const wholeClusterVariables = ['machines', 'dockerContainers', 'builds', 'clusters', 'custom'];
 /** The fields that only identify an object, and the states that its Pods already show. */
@@ -53,17 +54,21 @@ function needsWholeCluster(
 
 const isNamed = ({ name, lessonName }: GoalRead): boolean => (name ?? lessonName) !== undefined;
 
-/** Whether a named object makes all objects of a kind needless: its own kind, or that of its Pods. */
+/** Whether a named object makes all objects of a kind needless: its own kind, or that of its Pods or endpoints. */
 const standsFor = (one: GoalRead, all: GoalRead): boolean =>
   isNamed(one) &&
   !isNamed(all) &&
-  (one.kind === all.kind || (workloads.test(one.kind) && /^(Pod|ReplicaSet)$/.test(all.kind)));
+  (one.kind === all.kind ||
+    (one.kind === 'Service' && all.kind.startsWith('Endpoint')) ||
+    (workloads.test(one.kind) && /^(Pod|ReplicaSet)$/.test(all.kind)));
 
 const targetOf = (read: GoalRead): string =>
   read.lessonName === undefined ? formatTarget(read) : `{${read.lessonName}}`;
 
 const isAboutNodes = ({ kind, namespace, path }: GoalRead): boolean =>
-  kind === 'Node' || namespace?.startsWith('kube-') === true || path.includes('nodeName');
+  kind === 'Node' ||
+  namespace?.startsWith('kube-') === true ||
+  path.some((key) => placementFields.test(key));
 
 function isDrawable(read: GoalRead): boolean {
   const { kind, namespace, lessonName } = read;

@@ -117,8 +117,12 @@ class ExpressionReader {
     const { isNegated } = this;
     this.isNegated ||= node.op === '!_' || node.op === '||';
     const values = childrenOf(node).map(inner);
-    const result = resultOfCall(callOf(node)[0], values);
-    if (result === undefined) for (const value of values) this.record(value);
+    const [callee] = callOf(node);
+    const result = resultOfCall(callee, values);
+    for (const value of result === undefined ? values : [])
+      this.record(
+        typeof value === 'object' && hidesFields.test(callee) ? { ...value, path: [] } : value,
+      );
     this.isNegated = isNegated;
     return result;
   }
@@ -161,14 +165,24 @@ class ExpressionReader {
   }
 }
 
+const podSpecPaths: ReadonlyMap<string, readonly string[]> = new Map([
+  ['podSpecOf', ['spec']],
+  ['containerOf', ['spec', 'containers', '*']],
+  ['securityContextOf', ['spec', 'containers', '*', 'securityContext']],
+]);
+
+/** The functions whose arguments tell a reader nothing: a selector that finds Pods, and encoded data. */
+const hidesFields = /^(selects|fromBase64)$/;
+
 /** Follows the functions that return an object or a part of one. */
 function resultOfCall(callee: string, [first, ...args]: readonly Value[]): Value {
   if (typeof first !== 'object') return undefined;
   const [name, namespace] = args.toReversed();
   if (callee === 'byName')
     return select(typeof namespace === 'string' ? { ...first, namespace } : first, name);
-  if (callee !== 'podSpecOf' || first.kind === 'CronJob') return undefined;
-  return { ...first, path: first.kind === 'Pod' ? ['spec'] : ['spec', 'template', 'spec'] };
+  const inPodSpec = podSpecPaths.get(callee);
+  if (inPodSpec === undefined || first.kind === 'CronJob') return undefined;
+  return { ...first, path: [...(first.kind === 'Pod' ? [] : ['spec', 'template']), ...inPodSpec] };
 }
 
 /** Applies a loop's conditions of the form `p.metadata.name == "web"` to its collection. */

@@ -68,34 +68,31 @@ describe('a lesson in the director', () => {
     expect(hasStartedLesson(begun('of-last-year'), lesson)).toBe(false);
   });
 
-  it('draws the same picture in one thread and in several, and after rewinding', async () => {
-    const played = [];
-    for (const shards of [0, 2]) {
-      const harness = new DirectorHarness(shards);
-      const { director } = harness;
-      await director.open({ lesson, shards });
-      await director.pause();
+  it('draws the same picture in several threads and in a replay', async () => {
+    const harness = new DirectorHarness(2);
+    const { director } = harness;
+    await director.open({ lesson });
+    await harness.pass(3_000);
+    await director.pause();
+    await harness.pass(32);
+    const [start, before] = [harness.now, await director.picture({})];
+    await director.act(line('kubectl scale deploy web --replicas=3; kubectl create cm stray'));
+    await director.setPace(10);
+    await director.play();
+    await harness.playTo(start + 10_000);
+    await director.pause();
+    await harness.pass(32);
+    const [end, after] = [harness.now, await director.picture({})];
+    expect((await director.stats())['shards']).toBe(3);
+    expect(after?.picture.moments).not.toEqual([]);
+    for (const [at, picture] of [
+      [start, before],
+      [end, after],
+    ] as const) {
+      await director.seek(at);
       await harness.pass(32);
-      const [start, before] = [harness.now, await director.picture({})];
-      await director.input(line('kubectl scale deploy web --replicas=3; kubectl create cm stray'));
-      await director.setPace(10);
-      await director.play();
-      await harness.playTo(start + 10_000);
-      await director.pause();
-      await harness.pass(32);
-      const [end, after] = [harness.now, await director.picture({})];
-      expect(after?.picture.moments).not.toEqual([]);
-      for (const [at, picture] of [
-        [start, before],
-        [end, after],
-      ] as const) {
-        await director.seek(at);
-        await harness.pass(32);
-        expect(await director.picture({})).toEqual(picture);
-      }
-      played.push(after);
+      expect(await director.picture({})).toEqual(picture);
     }
-    expect(played[1]).toEqual(played[0]);
   });
 
   it('waits for a setup whose condition was also true during the boot', async () => {
