@@ -39,12 +39,31 @@ it('passes the template', async () => {
 });
 
 it('reports a missing subject, and numbers that do not match', async () => {
-  expect(await check(withSubject('{of: deploy/wbe, numbers: [deleted]}'))).toMatchInlineSnapshot();
+  expect(await check(withSubject('{of: deploy/wbe, numbers: [deleted]}'))).toMatchInlineSnapshot(`
+    {
+      "problems": [
+        "G19 step "one-more": "deploy/wbe" never exists in the first solution (or waive: {G19 subject one-more: why})",
+        "G19 step "one-more": the picture is empty before the action; add an object to "of", or an "outline" to a goal (or waive: {G19 subject one-more: why})",
+        "G19 step "one-more": the picture is empty after the action; add an object to "of", or an "outline" to a goal (or waive: {G19 subject one-more: why})",
+        "G19 step "one-more": the moment "deleted" does not happen in the first solution (or waive: {G19 numbers one-more: why})",
+        "G19 step "one-more": "numbers" has 1, but the numbered list of "done" in en.md has 2 (or waive: {G19 numbers one-more: why})",
+        "G19 step "one-more": "numbers" has 1, but the numbered list of "done" in zh-CN.md has 2 (or waive: {G19 numbers one-more: why})",
+      ],
+      "warnings": [],
+    }
+  `);
 });
 
 it('reports a picture that is too small, and applies waivers', async () => {
   const subject =
     '{of: [deploy/wbe, pods -n kube-system], fields: [summary, labels, address, node, spec.volumes, spec.tolerations], beside: browser}';
   const waive = 'waive: {G19 subject one-more: Optional., G19 numbers one-more: Unused.}';
-  expect(await check(withSubject(subject, waive))).toMatchInlineSnapshot();
+  expect(await check(withSubject(subject, waive))).toMatchInlineSnapshot(`
+    {
+      "problems": [],
+      "warnings": [
+        "the waiver "G19 numbers one-more" is unused: remove it",
+      ],
+    }
+  `);
 });

@@ -44,9 +44,12 @@ describe('in one cluster', () => {
 
   it('keeps the marks after commands that change nothing, and during questions', async () => {
     learner.begin('s0');
-    expect(await after()).toMatchInlineSnapshot();
+    expect(await after()).toMatchInlineSnapshot(`"Deployment web, replicas 1"`);
     const marked = await after('kubectl scale deploy web --replicas=2');
-    expect(marked).toMatchInlineSnapshot();
+    expect(marked).toMatchInlineSnapshot(`
+      "Deployment web, replicas (was 1) → 2
+      1. kubectl scale changed replicas of Deployment web."
+    `);
     expect(
       await after('kubectl scale deploy wbe --replicas=3', 'kubctl', 'echo a > a', 'curl worker-1'),
     ).toBe(marked);
@@ -58,15 +61,35 @@ describe('in one cluster', () => {
     learner.begin('s2');
     expect(
       await after('kubectl create ns shop', 'kubectl create deploy web -n shop --image=ngnix'),
-    ).toMatchInlineSnapshot();
+    ).toMatchInlineSnapshot(`
+      "Deployment web, replicas 2
+      ConfigMap settings, goal
+      Secret, goal
+      also created
+      Deployment web -n shop ErrImagePull
+      Namespace shop"
+    `);
     expect(
       await after('kubectl create cm settings', 'kubectl create secret generic any'),
-    ).toMatchInlineSnapshot();
+    ).toMatchInlineSnapshot(`
+      "Deployment web, replicas 2
+      also created
+      Secret any
+      ConfigMap settings
+      Deployment web -n shop ImagePullBackOff
+      Namespace shop"
+    `);
   });
 
   it("marks nothing of a setup, and folds only the lesson's own objects", async () => {
     learner.begin('s3');
-    expect(await after()).toMatchInlineSnapshot();
+    expect(await after()).toMatchInlineSnapshot(`
+      "Deployment web, replicas 1
+      also created
+      Secret any
+      Deployment web -n shop ErrImagePull
+      Namespace shop"
+    `);
   });
 
   it('keeps the deleted object of a name, and adds the later fields', async () => {
@@ -75,10 +98,20 @@ describe('in one cluster', () => {
     expect(learner.view.prediction?.picks).toEqual({ a: [uid], b: ['machine/laptop'] });
     expect(
       await after('kubectl delete deploy web -n shop', 'kubectl delete secret any'),
-    ).toMatchInlineSnapshot();
+    ).toMatchInlineSnapshot(`
+      "Pod solo, Running
+      also created
+      Namespace shop"
+    `);
     expect(
       await after('kubectl delete pod solo', 'kubectl create cm settings -n shop'),
-    ).toMatchInlineSnapshot();
+    ).toMatchInlineSnapshot(`
+      "Pod solo, namespace default, image nginx, deleted
+      ConfigMap settings new, namespace shop
+      also created
+      Namespace shop
+      1. ConfigMap settings was created."
+    `);
   });
 
   it('shows the whole cluster if the goals give nothing to draw', () => {
@@ -96,5 +129,10 @@ it('tells the objects of two clusters apart', async () => {
   learner.begin('s0');
   const create = (cluster: string): string =>
     `kubectl create cm a --from-literal=in=${cluster} --context ${cluster}`;
-  expect(await after(create('member1'), create('member2'))).toMatchInlineSnapshot();
+  expect(await after(create('member1'), create('member2'))).toMatchInlineSnapshot(`
+    "ConfigMap a new
+    also created
+    ConfigMap a member1
+    1. ConfigMap a was created."
+  `);
 });
