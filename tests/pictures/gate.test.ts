@@ -54,9 +54,21 @@ it('reports a missing subject, and numbers that do not match', async () => {
   `);
 });
 
+it('reports named objects that do not fit', async () => {
+  const pods = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'].map(
+    (name) => `pod/${name}-control-plane -n kube-system`,
+  );
+  const { problems } = await check(
+    withSubject(
+      `{of: [${pods.join()}], fields: [summary, labels, address, node, spec.volumes], beside: browser}`,
+    ),
+  );
+  expect(problems).toContainEqual(expect.stringContaining('has no room for pod/'));
+});
+
 it('reports a picture that is too small, and applies waivers', async () => {
-  const subject =
-    '{of: [deploy/wbe, pods -n kube-system], fields: [summary, labels, address, node, spec.volumes, spec.tolerations], beside: browser}';
+  const selector = Array.from({ length: 4 }, (_, i) => `a-label-with-a-very-long-key-${i}=value`);
+  const subject = `{show: labels, of: [pods, pod/none], selector: '${selector.join()}', beside: browser}`;
   const waive = 'waive: {G19 subject one-more: Optional., G19 numbers one-more: Unused.}';
   expect(await check(withSubject(subject, waive))).toMatchInlineSnapshot(`
     {

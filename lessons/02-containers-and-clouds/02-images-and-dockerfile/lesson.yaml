@@ -52,6 +52,7 @@ steps:
       - {id: after-the-image}
     wait: 5s
   - id: run-it-in-the-cluster
+    subject: nodes
     predict:
       id: does-it-start
       done: 'size(pods) > 0'

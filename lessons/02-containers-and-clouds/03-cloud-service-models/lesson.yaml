@@ -45,6 +45,7 @@ steps:
       - {id: run-and-wait}
     wait: 25s
   - id: repair-the-application
+    subject: nodes
     goals:
       - {id: all-have-the-page, cel: 'damaged == 0 && deploy["shop"].status.readyReplicas >= 2'}
     hints:

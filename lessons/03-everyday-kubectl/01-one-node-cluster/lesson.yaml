@@ -34,6 +34,7 @@ steps:
       - {id: minikube-is-missing, when: 'typed.exists(t, t.startsWith("minikube"))'}
     wait: 5s
   - id: run-three-replicas
+    subject: nodes
     diagnosis: on-request
     predict:
       id: how-many-run

@@ -18,6 +18,7 @@ names:
   reports: 'allDeployments.filter(d, d.metadata.namespace == "finance" && d.metadata.name == "reports")'
 steps:
   - id: third-replica
+    subject: nodes
     predict:
       id: is-there-room
       done: 'size(pods) > 2'
@@ -43,6 +44,7 @@ steps:
       - {id: missing-unit, when: 'deploy["web"].spec.template.spec.containers[0].resources.requests["cpu"] == "250"'}
     wait: 25s
   - id: exceed-the-limits
+    subject: {of: [pod/cpu-test, pod/memory-test], fields: [spec.containers.resources.limits, status.containerStatuses.restartCount]}
     setup: {files: [stress.yaml]}
     open: stress.yaml
     predict:
@@ -57,6 +59,7 @@ steps:
       answer: memory
     goals:
       - id: both-started
+        outline: [pod/cpu-test, pod/memory-test]
         cel: '["cpu-test", "memory-test"].all(n, po[n].status.phase == "Running")'
         holdFor: 5s
     hints:
@@ -126,6 +129,7 @@ steps:
           && p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))
     wait: 20s
   - id: noisy-neighbour
+    subject: nodes
     edition: 2
     setup:
       files: [encoder.yaml]
@@ -164,6 +168,7 @@ steps:
           && commandOf(deploy["encoder"]) == ["stress", "--cpu", "2"] && !("cpu" in containerOf(deploy["encoder"]).resources.limits)
     wait: 20s
   - id: protect-the-shop
+    subject: nodes
     edition: 2
     setup: {files: [shop.yaml]}
     open: shop.yaml

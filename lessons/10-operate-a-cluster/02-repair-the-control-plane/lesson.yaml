@@ -20,6 +20,7 @@ names:
   manifest: 'machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"]'
 steps:
   - id: scale-up
+    subject: nodes
     diagnosis: on-request
     predict:
       id: result

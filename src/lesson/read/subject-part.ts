@@ -2,6 +2,7 @@
 import { diagramSubjects } from '../diagram-subjects.ts';
 import { formKeys } from '../subject/form-keys.ts';
 import type { FormName, PictureSubject, StepSubject, SubjectExtras } from '../subject/subject.ts';
+import { asManifestPath } from '../subject/manifest-path.ts';
 import { lessonNameOf, parseTarget } from '../subject/target.ts';
 import { readDiagram } from './scene-parts.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -48,7 +49,7 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
   const keys = formKeys[form];
   const readField = (part: YamlPart): string =>
     form === 'objects' && isManifestPath(part.text())
-      ? part.text()
+      ? asManifestPath(part.text())
       : part.oneOf(keys.fields, 'field');
   const first = fields?.items().map(readField);
   const later = laterFields?.items().map(readField);

@@ -6,6 +6,7 @@ import { helpLevelOf } from '../help-level.ts';
 import type { Lesson, PictureSubject, Step } from '../lesson.ts';
 import { formKeys } from './form-keys.ts';
 import { type GoalRead, readsOfGoal } from './goal-reads.ts';
+import { asManifestPath } from './manifest-path.ts';
 import { formatTarget, parseTarget } from './target.ts';
 
 const maxTargets = 4;
@@ -93,7 +94,7 @@ function fieldsOf(reads: readonly GoalRead[]): readonly string[] {
   );
   return leaves.length === 0
     ? formKeys.objects.defaultFields
-    : ['pods', ...leaves.slice(0, maxFields)];
+    : ['pods', ...leaves.slice(0, maxFields).map(asManifestPath)];
 }
 
 /** Returns the close-up of one object, if it draws all that the goals read. */

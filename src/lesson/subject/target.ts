@@ -19,6 +19,9 @@ export interface ObjectTarget {
 /** Returns `stray` for the target `{stray}`. */
 export const lessonNameOf = (target: string): string | undefined => /^\{(\w+)\}$/.exec(target)?.[1];
 
+/** Whether a target has a name, and is not a whole kind. */
+export const namesOneObject = (target: string): boolean => /^(\{|\w+\/)/.test(target);
+
 /** Returns the target, or why it is invalid. It must not be a `{name}` alone. */
 export function parseTarget(text: string): ObjectTarget | string {
   const [first = '', ...rest] = text.split(/\s+/);

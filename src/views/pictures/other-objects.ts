@@ -7,7 +7,7 @@ import type { Progress } from '../../lesson/progress/progress.ts';
 import type { StepProgress } from '../../lesson/progress/step-progress.ts';
 import { readsOfGoal } from '../../lesson/subject/goal-reads.ts';
 import { isPicture } from '../../lesson/subject/subject-view.ts';
-import { formatTarget, lessonNameOf } from '../../lesson/subject/target.ts';
+import { formatTarget, namesOneObject } from '../../lesson/subject/target.ts';
 import type { FormContext } from './form.ts';
 import { podState } from './object-items.ts';
 
@@ -104,9 +104,7 @@ function namedTargetsOf(lesson: Lesson): readonly string[] {
         `namespace/${read.namespace ?? 'default'}`,
       ]),
   ]);
-  const targets = [...new Set(all)].filter(
-    (target) => lessonNameOf(target) ?? /^\w+\//.test(target),
-  );
+  const targets = [...new Set(all)].filter(namesOneObject);
   namedTargets.set(lesson, targets);
   return targets;
 }

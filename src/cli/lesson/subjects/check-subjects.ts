@@ -19,6 +19,7 @@ export interface SubjectCheckOptions {
   readonly isPartial?: boolean;
 }
 
+const advice = 'name fewer objects or fields in "subject"';
 const times = ['before', 'after'] as const;
 
 export function checkSubjects(
@@ -83,14 +84,24 @@ function findMissing(pictures: StepPictures): string[] {
 function findUnreadable(pictures: StepPictures): string[] {
   const room = roomOf(pictures);
   return times.flatMap((time) => {
-    const layout = [en, zh]
-      .map((words) => layOutPicture(pictures[time], room, words))
-      .find(({ fits }) => !fits);
-    if (layout === undefined) return [];
+    const picture = pictures[time];
+    const layouts = [en, zh].map((words) => layOutPicture(picture, room, words));
+    const layout = layouts.find(({ fits }) => !fits);
+    if (layout === undefined) {
+      // A form's smaller arrangements only count some objects.
+      const folded = [...pictures.named].filter(
+        ([uid]) =>
+          itemsOf(picture).some(({ key }) => key === uid) &&
+          layouts.some(({ shapes }) => !shapes.some(({ owner }) => owner === uid)),
+      );
+      return folded.length === 0
+        ? []
+        : `the picture has no room for ${folded.map(([, target]) => target).join(', ')} ${time} the action; ${advice}`;
+    }
     const needed = [layout.width, layout.height]
       .map((length) => Math.ceil(length * layout.scale))
       .join('x');
-    return `the picture is too small to read ${time} the action: it needs ${needed} px and has ${room.width}x${room.height}; name fewer objects or fields in "subject"`;
+    return `the picture is too small to read ${time} the action: it needs ${needed} px and has ${room.width}x${room.height}; ${advice}`;
   });
 }
 

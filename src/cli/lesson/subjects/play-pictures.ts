@@ -3,6 +3,7 @@ import { firstSolution } from '../../../lesson/check/attempts.ts';
 import type { PictureSubject, PredictionView, Step } from '../../../lesson/lesson.ts';
 import type { LessonSource } from '../../../lesson/read/index.ts';
 import { isPicture } from '../../../lesson/subject/subject-view.ts';
+import { namesOneObject } from '../../../lesson/subject/target.ts';
 import type { Picture } from '../../../lib/picture/picture.ts';
 import { queryPicture } from '../../../views/pictures/query.ts';
 import { HelpedLearner } from '../messages/helped-learner.ts';
@@ -19,6 +20,8 @@ export interface StepPictures {
   readonly picks: PredictionView['picks'];
   /** The subject's targets that never named anything. */
   readonly missing: readonly string[];
+  /** The targets that name one object, by its uid. */
+  readonly named: ReadonlyMap<string, string>;
 }
 
 const glanceMs = 3_000;
@@ -47,8 +50,11 @@ async function playStep(
   const { id, subject, predict } = step;
   const { observed } = learner;
   let missing = isPicture(subject) ? subject.of : [];
+  const named = new Map<string, string>();
   const findTargets = (): void => {
     const scene = learner.progress.picturedStep?.scene;
+    for (const target of missing.filter(namesOneObject))
+      for (const { uid } of scene?.resolve(target) ?? []) if (uid) named.set(uid, target);
     missing = missing.filter(
       (target) =>
         !scene
@@ -73,5 +79,5 @@ async function playStep(
   learner.wait(glanceMs);
   const after = await look();
   if (!before || !during || !after || !isPicture(subject)) return undefined;
-  return { step, subject, before, during, after, picks, missing };
+  return { step, subject, before, during, after, picks, missing, named };
 }
