@@ -130,7 +130,7 @@ it('tells the objects of two clusters apart', async () => {
   const create = (cluster: string): string =>
     `kubectl create cm a --from-literal=in=${cluster} --context ${cluster}`;
   expect(await after(create('member1'), create('member2'))).toMatchInlineSnapshot(`
-    "ConfigMap a new
+    "ConfigMap a new, in member2
     also created
     ConfigMap a member1
     1. ConfigMap a was created."
