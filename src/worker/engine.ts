@@ -150,6 +150,7 @@ export class HistoryRecorder {
     const { lesson } = this;
     lesson?.move(at, move);
     if (lesson) this.observer.countRequestsIn(lesson.countPeriod);
+    this.observer.serviceCalls.countFrom(lesson?.picturedStep?.begunAt);
     if (move.do === 'begin' && lesson?.isIncident)
       this.observer.beginIncident(at, () => lesson.solvedAt);
   }

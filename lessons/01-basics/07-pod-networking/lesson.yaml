@@ -26,7 +26,7 @@ names:
   cut: 'nodes.filter(n, machines[n.metadata.name].isCableCut)'
 steps:
   - id: say-hello
-    subject: {show: overlay, of: [pod/toolbox, '{stranger}'], reveal: [kube-flannel], numbers: [sent, wrapped, wire, unwrapped]}
+    subject: {show: overlay, of: [pod/toolbox, '{stranger}'], fields: [ttl], reveal: [kube-flannel], numbers: [sent, wrapped, wire, unwrapped]}
     goals:
       - id: has-asked
         history: {used: [kubectl exec toolbox]}

@@ -173,7 +173,6 @@ export class Observer {
 
   countRequestsIn(period: CountPeriod): void {
     if (!this.traffic.startPeriod(period)) return;
-    this.serviceCalls.restart(period.since);
     this.narrator.visitors.restartCounts();
     this.changes?.addPart('traffic');
   }

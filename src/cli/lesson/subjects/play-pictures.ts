@@ -67,6 +67,7 @@ async function playStep(
     return (await queryPicture(observed, {}))?.picture;
   };
   learner.begin(id);
+  observed.observer.serviceCalls.countFrom(learner.progress.picturedStep?.begunAt);
   learner.wait(glanceMs);
   const [before, picks] = [await look(), learner.view.prediction?.picks];
   for (const action of firstSolution(source)[id] ?? []) {

@@ -1,8 +1,8 @@
 import type { FormKeys } from '../subject.ts';
 
 export const overlay: FormKeys = {
-  fields: ['ttl'],
-  defaultFields: ['ttl'],
+  fields: ['ttl', 'protocol'],
+  defaultFields: ['ttl', 'protocol'],
   paths: [],
   moments: ['sent', 'wrapped', 'wire', 'unwrapped', 'arrived', 'dropped'],
 };

@@ -95,7 +95,10 @@ function acrossMachines(facts: PacketFacts, far: Side, style: Style): Arrangemen
   const arrival = up.boxes.find(({ id }) => id === 'receiver');
   const receiver = arrival ?? (far.pod && endBox(far.pod, 'receiver', style));
   const packet = packetBox(facts, style);
-  const footer = column([networkLabel()], { id: 'network', minHeight: belowWire(style) });
+  const footer = column([hasLeft && networkLabel()], {
+    id: 'network',
+    minHeight: belowWire(style),
+  });
   const machines = row(
     [
       machineBox(near.machine, [stack(down.boxes.slice(0, 1), down.boxes.slice(1), style)], style),
@@ -136,7 +139,11 @@ function acrossMachines(facts: PacketFacts, far: Side, style: Style): Arrangemen
   ];
   return {
     root: column([machines, resultLine(facts, style.context)], { gap: 2 }),
-    links: [...down.links, ...(hasLeft ? wire : []), ...up.links],
+    links: [
+      ...down.links,
+      ...wire.filter(({ id }) => hasLeft && (id === 'wire' || dropPlace !== 'wire')),
+      ...up.links,
+    ],
   };
 }
 

@@ -54,7 +54,7 @@ export function latestRequest(context: FormContext): TracedRequest | undefined {
     changes,
   } = context;
   if (requests === undefined) return undefined;
-  const since = Math.min(changes.start, world.lesson?.currentStep?.begunAt ?? userStartOf(world));
+  const since = Math.min(changes.start, world.lesson?.picturedStep?.begunAt ?? userStartOf(world));
   const pods = subjectPods(context);
   const uids = new Set(pods.map(({ metadata }) => metadata.uid));
   const ips = new Set(pods.map(({ status }) => status?.podIP));

@@ -117,11 +117,11 @@ export function packetBox(
     next,
   } = leg;
   const isWide = style.width === 'wide';
-  const title = (word: 'outer' | 'inner' | 'packet', kind: string): Group =>
+  const title = (word: 'outer' | 'inner' | 'packet', kind: string | false): Group =>
     (isWide ? row : column)(
       [
         text(isSmall(style) ? 'caption' : 'title', say(word), { tone: 'plain' }),
-        text('caption', kind),
+        kind !== false && text('caption', kind),
       ],
       { gap: [10, 0] },
     );
@@ -151,7 +151,11 @@ export function packetBox(
   return box(
     'area',
     [
-      title('outer', `${isSmall(style) ? '' : 'VXLAN · '}UDP ${portOf(tunnel)}`),
+      title(
+        'outer',
+        style.context.fields.has('protocol') &&
+          `${isSmall(style) ? '' : 'VXLAN · '}UDP ${portOf(tunnel)}`,
+      ),
       addressLine(addressOf(machine, style.context) ?? '', tunnel, 'node', style),
       inner,
     ],

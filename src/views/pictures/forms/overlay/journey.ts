@@ -38,14 +38,16 @@ const includedTypes: Partial<Record<Stop['type'], Stop['type']>> = {
   unwraps: 'card',
 };
 
-function addStop(stops: Stop[], stop: Stop): void {
+/** Returns false if the previous stop stands for this one too. */
+function addStop(stops: Stop[], stop: Stop): boolean {
   const previous = stops.at(-1);
-  if (previous === undefined || stop.isRouted) stops.push(stop);
-  else if (includedTypes[stop.type] === previous.type) stops.splice(-1, 1, stop);
-  else {
+  if (previous !== undefined) {
     const isSameBridge = stop.type === 'bridge' && previous.device === stop.device;
-    if (!isSameBridge && includedTypes[previous.type] !== stop.type) stops.push(stop);
+    if (isSameBridge || includedTypes[previous.type] === stop.type) return false;
+    if (!stop.isRouted && includedTypes[stop.type] === previous.type) stops.pop();
   }
+  stops.push(stop);
+  return true;
 }
 
 export function legsOf(hops: readonly Hop[]): Leg[] {
@@ -68,8 +70,7 @@ export function legsOf(hops: readonly Hop[]): Leg[] {
     if (where === 'encapsulate') leg.tunnel = note.slice(note.lastIndexOf(' ') + 1);
     const type = stopTypes[where] ?? (leg.stops.length === 0 ? 'card' : undefined);
     if (type === undefined) continue;
-    addStop(leg.stops, { type, device, ttl, isRouted });
-    isRouted = false;
+    if (addStop(leg.stops, { type, device, ttl, isRouted })) isRouted = false;
   }
   return legs;
 }

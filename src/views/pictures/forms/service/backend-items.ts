@@ -4,15 +4,7 @@ import { box, column, grid, type Items, row, space, text } from '../../../../lib
 import type { Group, Item, Link, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/common.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
-import {
-  heading,
-  isDeleted,
-  labelPair,
-  partOf,
-  podState,
-  shortName,
-  shorten,
-} from '../../object-items.ts';
+import { heading, labelPair, partOf, podState, shortName, shorten } from '../../object-items.ts';
 import type { Backend } from './backends.ts';
 import { noTally, type Tally } from './call-log.ts';
 import type { ServiceCall } from './call.ts';
@@ -149,16 +141,6 @@ export function tallyItem({ answered, failed }: Tally, most: number, width: Widt
   );
 }
 
-/** Names the subject's workloads, whose Pods these are. */
-export const ownerHeadings = ({ context }: ServiceFacts): Group[] =>
-  context.objects
-    .filter(
-      (each) =>
-        /^(Deployment|(Replica|Stateful|Daemon)Set)$/.test(each.kind) && !isDeleted(each, context),
-    )
-    .slice(0, 2)
-    .map((each) => ({ ...heading(each), ...partOf(each, context) }));
-
 export const emptyBox = (): Group =>
   box('outline', [text('caption', say('noPods'))], { id: 'no-pods', minWidth: 120, minHeight: 58 });
 
@@ -215,23 +197,21 @@ export function backendList(shown: readonly Backend[], facts: ServiceFacts, widt
     if (width !== 'narrow') return [pod, row([outcome], { minWidth: 90, align: 'start' })];
     return [outcome ? { ...pod, items: [...pod.items, outcome] } : pod, space()];
   });
+  const folded = foldedRows(shown, facts, width);
+  // As high as the header, so that the Pods are in the middle.
+  const balance = [space({ height: 19 }), space()];
   const header = [
-    column(ownerHeadings(facts)),
-    row(
-      [
-        counts &&
-          shown.length > 0 &&
-          text('caption', width === 'narrow' && rule ? '✓' : say('answers')),
-      ],
-      { align: 'start' },
-    ),
+    space(),
+    row([shown.length > 0 && text('caption', width === 'narrow' && rule ? '✓' : say('answers'))], {
+      align: 'start',
+    }),
   ];
   return grid(
     2,
     [
-      ...header,
+      ...(counts ? header : []),
       ...(shown.length > 0 ? rows : [emptyBox(), space()]),
-      ...foldedRows(shown, facts, width),
+      ...(folded.length > 0 || !counts ? folded : balance),
     ],
     {
       id: 'backends',

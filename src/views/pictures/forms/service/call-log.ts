@@ -71,8 +71,9 @@ export class ServiceCallLog {
     this.machines = machines;
   }
 
-  /** Starts all counts again, as each step of a lesson does. */
-  restart(since: Ms): void {
+  /** Starts all counts again, if a step with a picture of its own has just begun. */
+  countFrom(since: Ms = this.since): void {
+    if (since === this.since) return;
     this.since = since;
     this.entries.clear();
   }

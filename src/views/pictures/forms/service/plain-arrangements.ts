@@ -10,7 +10,6 @@ import {
   backendList,
   emptyBox,
   outcomeText,
-  ownerHeadings,
   tallyItem,
 } from './backend-items.ts';
 import type { Backend } from './backends.ts';
@@ -39,15 +38,21 @@ export function arrangeTree(
     const own = shown.filter((each) => nodeOf(each) === node);
     const pods = row(
       own.map((each) =>
-        column([backendBox(each, facts, width), fields.has('count') && countOf(each)], { gap: 3 }),
+        column(
+          [
+            { ...backendBox(each, facts, width), keepsSize: true },
+            fields.has('count') && countOf(each),
+          ],
+          { gap: 3 },
+        ),
       ),
       { gap },
     );
     if (node === '') return pods;
     const ip = fields.has('address') ? observer.machines.get(node)?.description.ip : undefined;
-    const title = (width === 'wide' ? row : column)(
+    const title = column(
       [nodeHeading(node), ip !== undefined && text('value', ip, { tone: 'node' })],
-      { gap: [10, 0] },
+      { gap: 0 },
     );
     return box('machine', [pods, title], {
       id: `machine/${node}`,
@@ -57,14 +62,11 @@ export function arrangeTree(
     });
   });
   const hidden = facts.backends.length - shown.length;
-  const footer = row(
-    [...ownerHeadings(facts), hidden > 0 && text('caption', common('more', hidden))],
-    { gap },
-  );
+  const footer = hidden > 0 && text('caption', common('more', hidden));
   const root = column(
     [
       column([service], { minHeight: 100 }),
-      space({ height: width === 'narrow' ? 22 : 44 }),
+      space({ height: width === 'narrow' ? 34 : 48 }),
       row(groups.length > 0 ? groups : [emptyBox()], { gap }),
       footer,
     ],
@@ -119,7 +121,11 @@ export function arrangeChain(
   const badgeOf = (link: Link): string | undefined =>
     link === marked ? 'endpoints' : link.style === 'path' && !node ? 'forwarded' : undefined;
   links.push(...fan.map((link) => ({ ...link, badge: badgeOf(link) })));
-  const stops = [callerWithFailure(facts), node, { ...service, keepsSize: true, minWidth: 150 }];
+  const stops = [
+    callerWithFailure(facts),
+    node,
+    { ...service, keepsSize: true, minWidth: 150, minHeight: 60 },
+  ];
   const way = axis === 'x' ? row(stops, { gap: 56 }) : column(stops, { gap: 40 });
   return {
     root: row([way, backendList(shown, facts, width)], { gap: width === 'narrow' ? 44 : 70 }),

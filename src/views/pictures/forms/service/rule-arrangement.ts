@@ -11,7 +11,7 @@ import { callerBox, nodeHeading, programLabel, sentLink } from './caller-items.t
 import type { Rule, ServiceFacts } from './facts.ts';
 import { serviceBox, type Width } from './service-box.ts';
 
-const wideRuleWidth = 220;
+const ruleWidths = { wide: 270, medium: 220, narrow: 180 };
 
 function ruleBox({ node, address, endpoints }: Rule, { call }: ServiceFacts, width: Width): Group {
   const title = text('title', width === 'narrow' ? say('ruleOn', shorten(node, 14)) : say('rule'));
@@ -20,7 +20,7 @@ function ruleBox({ node, address, endpoints }: Rule, { call }: ServiceFacts, wid
     names: [ipOf(called)],
     tone: 'network',
   });
-  const options = { id: 'rule', minWidth: width === 'narrow' ? 180 : wideRuleWidth, minHeight: 82 };
+  const options = { id: 'rule', minWidth: ruleWidths[width], minHeight: 82 };
   if (call?.endpoint) {
     const rewritten = text(width === 'narrow' ? 'name' : 'focus', say('to', call.endpoint), {
       names: [ipOf(call.endpoint)],
@@ -89,7 +89,7 @@ function pingCells(
   return [
     column([hasHeading && nodeHeading(node), sender], { gap: 3, grows: true }),
     space({ width: 80 }),
-    box('outline', lines, { ...end, tone: 'failed', badge: 'ping', minWidth: wideRuleWidth }),
+    box('outline', lines, { ...end, tone: 'failed', badge: 'ping', minWidth: ruleWidths.wide }),
   ];
 }
 
@@ -157,7 +157,7 @@ export function arrangeRule(
     });
   const left = isWide ? sideways(service, rule, facts) : downwards(service, rule, facts, width);
   const main = row([left, backendList(shown, facts, width)], {
-    gap: { wide: 80, medium: 56, narrow: 36 }[width],
+    gap: { wide: 96, medium: 56, narrow: 36 }[width],
   });
   return {
     root: column(

@@ -1,17 +1,11 @@
 /** Draws the Service itself. */
+import { isDeepEqual } from '../../../../api/equal.ts';
 import type { Service, ServicePort } from '../../../../api/types.gen.ts';
 import { box, changedValue, column, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/common.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
-import {
-  heading,
-  isDeleted,
-  labelPair,
-  outlineBox,
-  partOf,
-  shortName,
-} from '../../object-items.ts';
+import { heading, isDeleted, labelPair, outlineBox, partOf, shorten } from '../../object-items.ts';
 import type { ServiceFacts } from './facts.ts';
 
 /** The room that an arrangement is for: a whole pane, half of one, or a phone. */
@@ -42,7 +36,7 @@ function portPath(facts: ServiceFacts, width: Width): Group {
       index > 0 && text('caption', '→'),
       (width === 'wide' ? row : column)(portTexts(name, facts), { gap: [7, 0] }),
     ]),
-    { gap: width === 'wide' ? 7 : 1, verticalAlign: 'end' },
+    { gap: width === 'wide' ? 7 : 3, verticalAlign: 'end' },
   );
 }
 
@@ -111,12 +105,19 @@ export function serviceBox(facts: ServiceFacts, width: Width): Group {
     rule && endpoints.now.length === 0 && !hidesCauses && width !== 'narrow';
   const isRetyped =
     before !== undefined && before.spec.type !== type && width !== 'narrow' && !call;
+  const hasSelector = fields.has('selector') || explainsEmptyRule;
+  const isReselected =
+    hasSelector &&
+    before !== undefined &&
+    !isDeepEqual(before.spec.selector, service.spec.selector);
+  // On a phone, a ping takes the ports' room.
+  const hasPorts = fields.has('ports') && !(facts.ping && width === 'narrow');
   const items = [
     row([
       text('caption', 'Service'),
-      text('name', shortName(service), {
+      text('name', shorten(service.metadata.name, width === 'wide' ? 32 : 16), {
         field: { path: 'metadata.name' },
-        badge: isRetyped ? undefined : 'changed',
+        badge: isRetyped || isReselected ? undefined : 'changed',
       }),
     ]),
     isRetyped &&
@@ -126,9 +127,16 @@ export function serviceBox(facts: ServiceFacts, width: Width): Group {
         'changed',
       ),
     ...addressLines(service, facts, width),
-    (fields.has('selector') || explainsEmptyRule) && selectorLine(service, facts, width),
+    hasSelector &&
+      row(
+        [
+          selectorLine(service, facts, width),
+          isReselected && text('caption', '', { badge: 'changed' }),
+        ],
+        { gap: 0 },
+      ),
     port &&
-      fields.has('ports') &&
+      hasPorts &&
       row([
         rule ? portPath(facts, width) : row(portTexts('port', facts)),
         ports.length > 1 && text('caption', `+${ports.length - 1}`),
