@@ -11,6 +11,11 @@ export interface ReplicasWords {
   title: [];
   wanted: [];
   found: [];
+  lowest: [];
+  highest: [];
+  stillReady: [];
+  unchanged: [];
+  noRollback: [];
   now: [];
   missing: [count: number];
   tooMany: [count: number];

@@ -87,7 +87,11 @@ async function readActor(
     observer,
   )?.scopes.find((each) => each.chart === chart);
   const answers = scope
-    ? await Promise.all(hosts.map(([host]) => world.queryMachine(host, { type: 'chart', scope })))
+    ? await Promise.all(
+        hosts.map(([host]) =>
+          world.queryMachine(host, { type: 'chart', scope, instance: undefined }),
+        ),
+      )
     : [];
   const instance = answers
     .flatMap((answer) => answer?.chart?.instances ?? [])

@@ -30,8 +30,8 @@ const small = { isDense: true, isStacked: true, isBare: true };
 const choices: readonly Options[] = [
   { columns: 6, places: 12 },
   { columns: 8, places: 8, isDense: true },
-  { columns: 4, places: 8, isDense: true },
   { columns: 6, places: 12, isDense: true, isStacked: true },
+  { columns: 4, places: 8, isDense: true },
   { columns: 4, places: 8, ...small },
   { columns: 3, places: 6, ...small },
   { columns: 2, places: 4, ...small },
@@ -74,12 +74,21 @@ function arrange(
     columns: Math.ceil(options.columns / sharing),
     places: Math.max(2, options.places / sharing),
   };
-  const areas = tallies.map((tally) => podArea(tally, facts, context, share));
+  const areas = tallies.map((tally) =>
+    podArea(
+      tally,
+      facts,
+      context,
+      tally.isDeleted && sharing > 1 && options.isBare
+        ? { ...share, columns: 1, places: 2 }
+        : share,
+    ),
+  );
   const cards = tallies.map((tally) =>
     countCard(tally, context, { isStacked, hasOwnerLink: owner !== undefined }),
   );
-  const rise = isStacked ? 30 : owner || isDense ? 36 : 46;
-  const transfers = isDense ? [] : transferLinks(tallies);
+  const rise = isStacked ? 27 : owner || isDense ? 36 : 46;
+  const transfers = isStacked ? [] : transferLinks(tallies);
   const workloads = grid(cards.length + outlines.length, [...cards, ...outlines, ...areas], {
     gap: [transfers.length > 0 ? 36 : isDense ? 8 : 20, rise],
   });

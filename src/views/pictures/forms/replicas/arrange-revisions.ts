@@ -7,7 +7,7 @@ import { say as common } from '../../../../lib/picture/words/common.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, type History, lastChangeOf } from '../../object-histories.ts';
-import { heading, partOf, shortImage, shortName } from '../../object-items.ts';
+import { heading, partOf, shortName } from '../../object-items.ts';
 import { sampleOf } from '../../sample.ts';
 import type { Actor } from './actors.ts';
 import { type Facts, isPastDeadline, templateChangeOf } from './facts.ts';
@@ -81,7 +81,7 @@ function arrange(
     { gap: isDense ? 8 : 16 },
   );
   const links = shown
-    .filter(({ isDeleted }) => !isDeleted)
+
     .map((tally): Link => {
       const { object, first } = tally.holder;
       const ends = {
@@ -89,8 +89,20 @@ function arrange(
         to: partOf(object, context).id,
         axis: 'y',
       } as const;
+      if (tally.isDeleted)
+        return {
+          ...ends,
+          style: 'dashed',
+          isBroken: true,
+          addedIn: 'replicaset-deleted',
+          label: isDense ? undefined : text('caption', say('noRollback'), { tone: 'failed' }),
+        };
       if (tally !== current)
-        return { ...ends, style: 'relation', label: text('caption', say('old')) };
+        return {
+          ...ends,
+          style: 'relation',
+          label: text('caption', say(!isDense && readyIn(tally) > 0 ? 'stillReady' : 'old')),
+        };
       if (!first)
         return {
           ...ends,
@@ -249,10 +261,17 @@ function podItems(
       note,
     ];
   }
+  const isKept =
+    !isDense &&
+    tally.found > 0 &&
+    tally.changes.length === 0 &&
+    tally === facts.current &&
+    templateChangeOf(facts.deployment);
   const shown = sampleOf(pods, facts.rollout ? 3 : 5, sortOfPod);
   return [
     ...shown.map((pod) => podPill(pod, facts, context, isDense)),
     moreItem(pods.length - shown.length),
+    isKept && text('caption', say('unchanged'), { tone: 'ready' }),
     note,
   ];
 }
@@ -279,7 +298,7 @@ function setCard(
         ],
         { names: ['revision'], gap: 4 },
       ),
-    imagePair(image, {}, isDense ? briefImage(image) : shortImage(image)),
+    imagePair(image, {}, briefImage(image)),
     removedIn
       ? text('caption', common('deleted'), { addedIn: removedIn })
       : row(
@@ -295,16 +314,20 @@ function setCard(
           { gap: 4 },
         ),
   ];
-  const pods = !removedIn && column(podItems(tally, facts, context, options), { gap: 3 });
+  const pods =
+    !removedIn && column(podItems(tally, facts, context, options), { gap: 3, keepsSize: true });
   const isBeside =
     options.pods === 'beside' && pods && pods.items.some(({ type }) => type === 'group');
-  const title = isDense ? text('caption', object.kind) : heading(object);
+  const title = isDense
+    ? text('caption', object.kind)
+    : { ...heading(object), columns: facts.rollout ? 2 : 1, gap: [7, 0] as const };
+  const hasRoomForTitle = options.hasStacks === true || !context.fields.has('revisions');
   const gap = facts.rollout || isDense ? 1 : 6;
   return box(
     'card',
     isBeside
       ? [row([column([title, ...about], { gap }), pods], { gap: 12 })]
-      : [title, ...about, pods],
+      : [hasRoomForTitle && title, ...about, pods],
     {
       ...partOf(object, context),
       padding: isDense ? [6, 4] : [12, gap + 4],
@@ -312,6 +335,7 @@ function setCard(
       addedIn,
       removedIn,
       badge: removedIn ?? addedIn,
+      grows: true,
     },
   );
 }

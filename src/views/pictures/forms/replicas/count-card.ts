@@ -41,6 +41,14 @@ function foundFigures({ holder, found, foundBefore, imbalance, changes }: Tally)
   if (!imbalance) return [[text('number', String(found))]];
   const { id, size } = imbalance;
   const hasMoved = holder.first !== undefined && foundBefore !== imbalance.found;
+  // The controller may start to correct while a command still deletes, so the difference is never whole.
+  const corrected = changes.filter(
+    ({ cause }) => cause === (id === 'gap' ? 'created' : 'removed'),
+  ).length;
+  const caption =
+    corrected > size && found !== imbalance.found
+      ? say(id === 'gap' ? 'lowest' : 'highest')
+      : say(id === 'gap' ? 'missing' : 'tooMany', size);
   const figures: Figure[] = [
     [
       text('number', String(imbalance.found), {
@@ -48,7 +56,7 @@ function foundFigures({ holder, found, foundBefore, imbalance, changes }: Tally)
         badge: id,
         addedIn: hasMoved ? id : undefined,
       }),
-      text('caption', say(id === 'gap' ? 'missing' : 'tooMany', size), {
+      text('caption', caption, {
         tone: 'accent',
         addedIn: id,
       }),
@@ -64,7 +72,7 @@ function foundFigures({ holder, found, foundBefore, imbalance, changes }: Tally)
   return figures;
 }
 
-/** A badge goes beside the word, since among the figures it would look like one of them. */
+/** A badge goes at the edge, since among the figures it would look like one of them. */
 function counter(
   word: 'wanted' | 'found',
   figures: readonly Figure[],
@@ -82,16 +90,17 @@ function counter(
     return index === 0 ? [figure] : [isSmall ? step : below(step), figure];
   });
   const [badge] = figures.flatMap(([number]) => number.badge ?? []);
-  const title = row(
-    [
-      badge !== undefined && text('caption', '', { badge }),
-      text('caption', say(word), { tone: 'plain' }),
-    ],
-    { gap: 4, minHeight: 22 },
-  );
-  return isSmall
-    ? row([title, ...items], { gap: 4 })
-    : column([title, row(items, { gap: 4 })], { gap: 0, minHeight: 76 });
+  const title = text('caption', say(word), { tone: 'plain' });
+  if (isSmall)
+    return row([title, ...items, badge !== undefined && text('caption', '', { badge })], {
+      gap: 4,
+    });
+  return box('area', [title, row(items, { gap: 4 })], {
+    gap: 0,
+    minHeight: 77,
+    padding: [12, 2],
+    badge,
+  });
 }
 
 export function countCard(
@@ -102,12 +111,15 @@ export function countCard(
   const { holder } = tally;
   const { object } = holder;
   const { fields } = context;
-  const part = { ...partOf(object, context), padding: [12, 5] } as const;
+  const part = { ...partOf(object, context), padding: [isStacked ? 6 : 12, 5] } as const;
   if (tally.isDeleted) {
     const removedIn = deletionMoment(holder);
     return box(
       'card',
-      [heading(object), text('caption', common('deleted'), { addedIn: removedIn })],
+      [
+        { ...heading(object), columns: isStacked ? 1 : 2 },
+        text('caption', common('deleted'), { addedIn: removedIn }),
+      ],
       {
         ...part,
         removedIn,
@@ -151,5 +163,5 @@ export function countCard(
   } as const;
   return isStacked
     ? column([...about, row(counters, { gap: 14 })], { ...options, gap: 2 })
-    : row([column(about, { gap: 6 }), ...counters], { ...options, gap: 30 });
+    : row([column(about, { gap: 6 }), ...counters], { ...options, gap: 14 });
 }

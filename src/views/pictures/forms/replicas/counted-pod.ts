@@ -18,7 +18,7 @@ import { changesBy, deletionCause, isGone, isServing, type Tally } from './tally
 
 export interface PodOptions {
   readonly isDense: boolean;
-  /** Whether to leave out the unchanged labels that match the selector. */
+  /** Whether to leave out the unchanged labels that match the selector, and a deleted Pod's image. */
   readonly isBare: boolean;
   /** The moment whose number is on the arrow to the Pods. */
   readonly onArrow?: string | undefined;
@@ -75,7 +75,6 @@ export function countedPod(
   const badge = [
     addedIn === 'added' ? addedIn : undefined,
     relabellingOf(pod) && 'relabelled',
-    removedIn,
     addedIn,
   ].find((each) => each !== undefined && each !== onArrow);
   const scheduled = first ? undefined : 'scheduled';
@@ -86,7 +85,7 @@ export function countedPod(
       return {
         ...word,
         addedIn: removedIn,
-        badge: [badge, onArrow].includes(removedIn) ? undefined : removedIn,
+        badge: onArrow === removedIn ? undefined : removedIn,
       };
     if (tally && changesBy(tally, 'adopted').some((each) => each.pod === pod))
       return row([
@@ -105,6 +104,7 @@ export function countedPod(
       isDense ? text('name', shortName(object)) : heading(object),
       ...labelItems(pod, tally ?? facts.tallies.at(-1), context, isBare),
       fields.has('image') &&
+        !(isBare && deletion) &&
         imagePair(imagesOf(object.spec)[0] ?? '', { field: { path: 'spec.containers.0.image' } }),
       fields.has('node') &&
         (nodeName
@@ -131,7 +131,7 @@ export function countedPod(
       addedIn,
       removedIn,
       badge,
-      padding: isDense ? [6, 4] : [11, 8],
+      padding: isDense ? [badge ? 10 : 6, 4] : [11, 8],
       gap: isDense ? 1 : 3,
     },
   );

@@ -40,7 +40,7 @@ export interface Tally {
   /** A ReplicaSet, or a Deployment that stands for all of its ReplicaSets. */
   readonly holder: History<Workload>;
   readonly sets: readonly History<ReplicaSet>[];
-  /** The Pods that belong to it, or did when they were deleted. Those that joined come last. */
+  /** The Pods that belong to it, or did when they were deleted. Oldest first. */
   readonly pods: readonly History<Pod>[];
   readonly changes: readonly CountChange[];
   readonly wanted: number;
@@ -98,10 +98,14 @@ export function tallyOf(
       }),
     )
     .sort((a, b) => a.at - b.at);
-  const joinedAt = new Map(changes.filter(({ step }) => step > 0).map(({ pod, at }) => [pod, at]));
+  const createdAt = ({ object }: History<Pod>): string => object.metadata.creationTimestamp ?? '';
   const pods = all
     .filter((pod) => belongs(pod.object) && (!isGone(pod) || deletionOf(pod)))
-    .sort((a, b) => (joinedAt.get(a) ?? 0) - (joinedAt.get(b) ?? 0) || byName(a.object, b.object));
+    .sort(
+      (a, b) =>
+        Number(createdAt(a) > createdAt(b)) - Number(createdAt(a) < createdAt(b)) ||
+        byName(a.object, b.object),
+    );
   const found = pods.filter(isActive).length;
   const foundBefore = changes.reduce((count, { step }) => count - step, found);
   const isDeleted = isGone(holder) || holder.object.metadata.deletionTimestamp !== undefined;
