@@ -15,10 +15,9 @@ names:
   stray: 'pods.filter(p, size(p.metadata.ownerReferences) == 0 && p.metadata.generateName != "")'
   # The Pod that the last task asks to isolate.
   faulty: 'pods.filter(p, p.metadata.generateName.startsWith("shop-"))'
-pane: application
 steps:
   - id: set-one-adrift
-    subject: {show: replicas, of: deploy/web}
+    subject: {show: replicas, of: [deploy/web, pods], fields: [replicaset, selector], numbers: [relabelled, gap, created]}
     predict:
       id: how-many-run
       done: 'stray != null'
@@ -47,6 +46,7 @@ steps:
       - {id: deleted-one, when: 'start.pods.exists(s, !(s.metadata.name in po))'}
     wait: 30s
   - id: lose-the-family
+    subject: {show: replicas, of: [deploy/web, pods], fields: [deployment, replicaset], laterFields: [owner], numbers: [deployment-deleted, replicaset-deleted, collected]}
     predict:
       id: who-stays
       done: '!("web" in deploy)'
@@ -57,6 +57,7 @@ steps:
         all-four: 'size(pods) == 4'
       ordered: true
       answer: the-stray
+      pick: {the-stray: '{stray}'}
     goals:
       - id: deployment-is-gone
         cel: 'size(deployments) == 0'
@@ -71,6 +72,7 @@ steps:
       - {id: it-was-you, when: '!(start.stray.metadata.name in po)'}
     wait: 30s
   - id: find-a-home
+    subject: {show: replicas, of: [deploy/web, pods], fields: [deployment, replicaset, selector, owner], numbers: [relabelled, adopted, created]}
     predict:
       id: how-many-new
       done: 'size(replicasets) > 0'
@@ -82,6 +84,7 @@ steps:
       answer: two
     goals:
       - id: it-has-an-owner
+        outline: deploy/web
         cel: 'start.pods.exists(s, s.metadata.name in po && size(po[s.metadata.name].metadata.ownerReferences) > 0)'
       - id: three-serve
         cel: 'size(pods) == 3 && pods.all(p, p.status.containerStatuses.exists(c, c.ready))'
@@ -98,6 +101,7 @@ steps:
         when: 'size(pods) > 0 && start.pods.all(s, !(s.metadata.name in po))'
     wait: 30s
   - id: one-is-enough
+    subject: {show: replicas, of: [deploy/web, pods], fields: [replicaset, times], numbers: [scaled, removed, gone]}
     predict:
       id: how-many-listed
       done: 'deploy["web"].spec.replicas == 1'
@@ -115,6 +119,7 @@ steps:
     wait: 60s
   - id: select-by-label
     edition: 2
+    subject: {show: labels, of: pods, selector: env=test, numbers: [selector, matched, deleted]}
     setup:
       files: [pods.yaml]
       run: ['kubectl delete deployments,replicasets,pods --all', 'kubectl apply -f pods.yaml']
@@ -129,6 +134,7 @@ steps:
     wait: 20s
   - id: your-turn
     edition: 2
+    subject: {show: labels, of: [svc/shop, pods], numbers: [selector, relabelled, matched]}
     setup:
       files: [deployments.yaml, shop-service.yaml]
       run: ['kubectl delete deployments,replicasets,pods --all', 'kubectl apply -f deployments.yaml -f shop-service.yaml']

@@ -18,9 +18,9 @@ names:
   # A Pod that no ReplicaSet created or owns.
   yours: 'pods.filter(p, p.metadata.generateName == "" && size(p.metadata.ownerReferences) == 0)'
   nights: 'pods.filter(p, p.metadata.ownerReferences.exists(o, o.name == "night"))'
-pane: application
 steps:
   - id: one-more
+    subject: {show: replicas, of: [rs/day, pods], fields: [replicaset, selector, controller], numbers: [added, surplus, removed]}
     predict:
       id: how-many
       done: 'events.exists(e, e.reason == "SuccessfulDelete")'
@@ -42,6 +42,7 @@ steps:
       - {id: another-number, when: 'rs["day"].spec.replicas != 3'}
     wait: 30s
   - id: another-recipe
+    subject: {show: replicas, of: [rs/day, pods], fields: [replicaset, image, controller], numbers: [template, kept]}
     predict:
       id: how-many-are-new
       done: 'rs["day"].spec.template.spec.containers[0].image.contains("1.31")'
@@ -63,6 +64,7 @@ steps:
         when: 'pods.exists(p, p.spec.containers[0].image.contains("1.31")) && !rs["day"].spec.template.spec.containers[0].image.contains("1.31")'
     wait: 30s
   - id: all-new
+    subject: {show: replicas, of: [rs/day, pods], fields: [replicaset, image, controller], numbers: [gap, created]}
     # Editing the Pods would meet the goal without the ReplicaSet.
     deny: [kubectl set image pod, kubectl edit pod, kubectl patch pod]
     goals:
@@ -77,6 +79,7 @@ steps:
       - {id: the-old-file, when: '"day" in rs && !rs["day"].spec.template.spec.containers[0].image.contains("1.31")'}
     wait: 30s
   - id: night-shift
+    subject: {show: replicas, of: [replicasets, pods], fields: [replicaset, selector, owner], numbers: [applied, gap, created]}
     open: day.yaml
     predict:
       id: how-many-for-two
@@ -89,6 +92,7 @@ steps:
       answer: six
     goals:
       - id: night-is-there
+        outline: rs/night
         cel: 'size(replicasets) == 2 && replicasets.all(r, r.spec.selector.matchLabels["app"] == "web" && r.spec.replicas == 3)'
       - id: both-are-content
         cel: 'size(replicasets) == 2 && replicasets.all(r, r.status.readyReplicas == r.spec.replicas)'
@@ -102,6 +106,7 @@ steps:
       - {id: overtime, when: 'rs["day"].spec.replicas > 3'}
     wait: 30s
   - id: day-is-over
+    subject: {show: replicas, of: [replicasets, pods], fields: [replicaset, selector, owner], numbers: [replicaset-deleted, adopted, surplus, removed]}
     predict:
       id: how-many-are-left
       done: '!("day" in rs)'
@@ -122,10 +127,11 @@ steps:
       - {id: took-them-along, when: '!("day" in rs) && !events.exists(e, e.reason == "SuccessfulDelete" && e.involvedObject.name == "night")'}
       - {id: only-the-number, when: '"day" in rs && rs["day"].spec.replicas == 0'}
     camera:
-      - {cue: taken-in, when: 'pods.filter(p, p.metadata.ownerReferences.exists(o, o.name == "night")).size() > 3', follow: rs/night, depth: pods, view: all}
+      - {cue: taken-in, when: 'pods.filter(p, p.metadata.ownerReferences.exists(o, o.name == "night")).size() > 3'}
     wait: 30s
   - id: generate-a-manifest
     edition: 2
+    subject: {show: replicas, of: deploy/shop, fields: [deployment, replicaset, image], numbers: [applied, replicaset-created, created]}
     setup:
       run: ['kubectl delete deployments,replicasets,pods --all']
       until: 'size(pods) == 0'
@@ -133,12 +139,14 @@ steps:
       - id: file-is-saved
         cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop")'
       - id: shop-runs
+        outline: deploy/shop
         cel: 'deploy["shop"].spec.replicas == 3 && deploy["shop"].status.readyReplicas == 3 && deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.30"'
     hints:
       - {id: apply-the-file}
     wait: 30s
   - id: edit-the-object
     edition: 2
+    subject: {show: replicas, of: deploy/shop, fields: [rollout], numbers: [template, replicaset-created, rolled]}
     predict:
       id: how-many-this-time
       done: 'deploy["shop"].spec.template.spec.containers[0].image.contains("1.31")'
@@ -157,6 +165,7 @@ steps:
     wait: 60s
   - id: your-turn
     edition: 2
+    subject: {show: replicas, of: deploy/blog, fields: [labels], numbers: [applied, created]}
     setup:
       run: ['kubectl delete deployments,replicasets,pods --all']
       until: 'size(pods) == 0'

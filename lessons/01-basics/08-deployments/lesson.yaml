@@ -18,9 +18,9 @@ names:
   gren: 'replicasets.filter(r, r.spec.template.spec.containers[0].image.contains("gren"))'
   blue: 'replicasets.filter(r, r.spec.template.spec.containers[0].image.contains("blue"))'
   stuck: 'pods.filter(p, p.spec.containers[0].image.contains("gren"))'
-pane: application
 steps:
   - id: another-colour
+    subject: {show: replicas, of: deploy/web, fields: [rollout], numbers: [template, replicaset-created, rolled]}
     open: web.yaml
     predict:
       id: what-is-left
@@ -44,6 +44,7 @@ steps:
       - {id: door-was-closed, when: 'serving < 3 && (!("web" in deploy) || deploy["web"].metadata.uid != start.deploy["web"].metadata.uid)'}
     wait: 60s
   - id: a-slip
+    subject: {show: replicas, of: deploy/web, fields: [rollout], numbers: [template, stuck, deadline]}
     predict:
       id: after-the-tea
       done: 'wanted.contains("gren")'
@@ -62,6 +63,7 @@ steps:
       - {id: too-early, when: 'gren != null && !wanted.contains("gren")'}
     wait: 3m
   - id: the-way-back
+    subject: {show: replicas, of: deploy/web, fields: [revisions], numbers: [template, replicaset-scaled, removed]}
     predict:
       id: how-many-new
       done: '!wanted.contains("gren")'
@@ -84,6 +86,7 @@ steps:
       - {id: all-thrown-away, when: '!("web" in deploy) || deploy["web"].metadata.uid != start.deploy["web"].metadata.uid'}
     wait: 60s
   - id: blue-after-all
+    subject: {show: replicas, of: deploy/web, fields: [revisions], numbers: [scaled, template, replicaset-scaled]}
     predict:
       id: how-many-blue
       done: 'wanted.contains("blue") && deploy["web"].spec.replicas != 3'
@@ -104,6 +107,7 @@ steps:
       - {id: forgot-it-all, when: '!("web" in deploy) || deploy["web"].metadata.uid != start.deploy["web"].metadata.uid'}
     wait: 60s
   - id: tidy-up
+    subject: {show: replicas, of: deploy/web, fields: [rollout], laterFields: [revisions], numbers: [replicaset-deleted]}
     predict:
       id: how-much-history
       done: 'size(replicasets) == 1'
@@ -122,6 +126,7 @@ steps:
     wait: 60s
   - id: your-turn
     edition: 2
+    subject: {show: replicas, of: deploy/shop, fields: [rollout], laterFields: [strategy], numbers: [template, rolled]}
     setup:
       apply: [shop.yaml]
       run: ['kubectl delete deployment/web service/web --ignore-not-found']

@@ -17,9 +17,9 @@ setup:
 names:
   wanted: 'deploy["web"].spec.template.spec.containers[0].image'
   serving: 'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size()'
-pane: application
 steps:
   - id: new-version
+    subject: {show: replicas, of: deploy/web, fields: [rollout], numbers: [template, replicaset-created, rolled]}
     predict:
       id: who-goes-first
       done: 'wanted == "nginx:1.31"'
@@ -30,12 +30,13 @@ steps:
         new-one-first: 'serving == 3 && pods.exists(p, !(p.metadata.name in start.po))'
       answer: new-one-first
     camera:
-      - {cue: one-too-many, when: 'size(pods) > 3', view: all}
+      - {cue: one-too-many, when: 'size(pods) > 3'}
     goals:
       - id: all-are-new
         cel: 'size(pods) == 3 && serving == 3 && pods.all(p, p.spec.containers[0].image == "nginx:1.31")'
       - {id: never-closed, always: 'serving >= 3'}
   - id: two-digits-swapped
+    subject: {show: replicas, of: deploy/web, fields: [rollout], numbers: [template, stuck]}
     predict:
       id: what-visitors-see
       done: 'wanted == "nginx:1.81"'
@@ -46,13 +47,14 @@ steps:
         the-page: 'serving == 3'
       answer: the-page
     camera:
-      - {cue: no-such-thing, when: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))', view: all}
+      - {cue: no-such-thing, when: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))'}
     goals:
       - id: it-waits
         cel: 'serving == 3 && pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))'
         holdFor: 5s
       - {id: never-closed, always: 'serving >= 3'}
   - id: never-mind
+    subject: {show: replicas, of: deploy/web, fields: [revisions], numbers: [template, removed]}
     goals:
       - id: as-before
         cel: 'wanted == "nginx:1.31" && size(pods) == 3 && serving == 3'

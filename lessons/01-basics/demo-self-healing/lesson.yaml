@@ -12,11 +12,13 @@ names:
   counter: 'replicasets'
 steps:
   - id: three-please
+    subject: {show: replicas, of: deploy/web, fields: [node], numbers: [applied, created, scheduled, started]}
     camera:
-      - {cue: nobody-said-where, when: 'size(pods) == 3', follow: deploy/web, view: all}
+      - {cue: nobody-said-where, when: 'size(pods) == 3'}
     goals:
       - {id: three-run, assert: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}}
   - id: one-has-to-go
+    subject: {show: replicas, of: deploy/web, fields: [], numbers: [deleted, gap, created]}
     setup:
       run: ['kubectl expose deployment web --port=80', {wait: 2s}]
       visitors: svc/web
@@ -30,11 +32,12 @@ steps:
         a-successor: 'size(pods) == 3 && pods.exists(p, !(p.metadata.name in start.po))'
       answer: a-successor
     camera:
-      - {cue: somebody-noticed, when: 'pods.exists(p, !(p.metadata.name in start.po))', view: all, highlight: ['{replacement}']}
+      - {cue: somebody-noticed, when: 'pods.exists(p, !(p.metadata.name in start.po))', highlight: ['{replacement}']}
     goals:
       - id: three-again
         cel: 'size(pods) == 3 && pods.exists(p, !(p.metadata.name in start.po)) && pods.all(p, p.status.containerStatuses.exists(c, c.ready))'
   - id: only-the-program
+    subject: {show: pod, of: '{web}', fields: [restarts], laterFields: [kubelet], numbers: [exited, restarted]}
     predict:
       id: who-helps
       done: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.terminated) || c.restartCount > 0))'
@@ -48,7 +51,7 @@ steps:
       - id: started-again
         cel: 'size(pods) == 3 && pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && c.ready))'
   - id: who-counts
-    pane: application
+    subject: {show: replicas, of: deploy/web, fields: [deployment, replicaset], numbers: [replicaset-deleted, collected, replicaset-created, created]}
     predict:
       id: what-becomes-of-three
       done: '!start.replicasets.exists(r, replicasets.exists(n, n.metadata.uid == r.metadata.uid))'
