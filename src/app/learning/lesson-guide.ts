@@ -41,6 +41,9 @@ export const lessonGuide: Guide = {
   get news() {
     return lesson.goals.map(({ isMet }) => isMet).join();
   },
+  get isGuessing() {
+    return lesson.canGuess;
+  },
   get isSolved() {
     return lesson.isSolved;
   },

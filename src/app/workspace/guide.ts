@@ -40,6 +40,8 @@ export interface Guide {
   /** Changes when the side panel has something new to read. */
   readonly news?: string;
   readonly isSolved?: boolean;
+  /** Whether the side panel asks for a prediction. */
+  readonly isGuessing?: boolean;
   /** Whether a solution is being shown, whose inputs and files are not the user's. */
   readonly isDemonstrating?: boolean;
   /** Whether the director may refuse a command. */

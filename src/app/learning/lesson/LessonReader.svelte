@@ -200,6 +200,8 @@
     margin: 0;
     padding: 0;
     font-size: 14px;
+    font-weight: 640;
+    letter-spacing: 0;
   }
   /* A phone has one line, and the menu leads to earlier steps. */
   :global(.reader) header.head.brief {

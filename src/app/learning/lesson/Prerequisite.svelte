@@ -11,21 +11,28 @@
 </script>
 
 {#if missed}
-  <div>
-    <p>
-      {messages.current.buildsOn}<a href="#lesson={missed.id}">
-        {missed.title[i18n.lessonLanguage]}
-      </a>
-    </p>
+  <div class="rest">
+    <div class="room">
+      <p>
+        {messages.current.buildsOn}<a href="#lesson={missed.id}">
+          {missed.title[i18n.lessonLanguage]}
+        </a>
+      </p>
+    </div>
   </div>
 {/if}
 
 <style>
-  div {
-    display: grid;
+  .rest {
+    position: relative;
     flex: 1;
-    align-content: end;
     margin-top: calc(-1 * var(--gap));
+  }
+  .room {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    align-content: end;
     container-type: size;
   }
   @container (max-height: 50px) or ((max-width: 300px) and (max-height: 90px)) {

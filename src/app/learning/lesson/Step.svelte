@@ -65,9 +65,7 @@
   let wantsQuiz = $state(false);
   const isInQuiz = $derived(wantsQuiz && hasOutcome);
   const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
-  const isUntried = $derived(
-    look === 'ready' && !question && !lesson.goals.some(({ isMet }) => isMet),
-  );
+  const isUntried = $derived(!isSolved && !question && !lesson.goals.some(({ isMet }) => isMet));
   const hasGoals = $derived(!isInQuiz && lesson.goals.length > 0);
   /** While "I'm stuck" is the only button, it shares a row with the heading of the guess or the goals. */
   const isHelpInCorner = $derived(
@@ -246,12 +244,12 @@
     }
   }
   /* On a phone, the first action stays at the lower edge while the text before it is read. */
-  :global(.stacked:not(.keyboard))
+  :global(.stacked:not(.keyboard) .has-more)
     .task.untried
-    > :global(:is(.lesson-button, .fault):enabled:not(.typed, :is(.lesson-button, .fault) ~ *)) {
+    > :global(:is(.lesson-button, .fault):not(.typed, :is(.lesson-button, .fault) ~ *)) {
     position: sticky;
     bottom: var(--button);
-    box-shadow: 0 0 0 4px var(--paper);
+    box-shadow: 0 4px 5px 9px var(--paper);
   }
   .space {
     flex: 1;

@@ -13,3 +13,12 @@ export function consoleRowsFor(transcript: string, maxRows = usualMaxRows): numb
   const command = lines.slice(0, -1).findLastIndex((line) => prompt.test(line));
   return Math.max(minRows, lines.length - Math.max(0, command));
 }
+
+/** Returns the rows of the last command and its output in a narrow console, without the next prompt. */
+export function wrappedRowsFor(transcript: string, columns: number): number {
+  const lines = transcript
+    .slice(-4_000)
+    .split('\n')
+    .slice(-consoleRowsFor(transcript, Infinity), -1);
+  return lines.reduce((sum, { length }) => sum + (Math.ceil(length / columns) || 1), 0);
+}

@@ -12,7 +12,7 @@
   import TerminalGrid from '../console/TerminalGrid.svelte';
   import { isNarrow } from '../../ui/breakpoints.ts';
   import { takesText } from './shortcuts.ts';
-  import { consoleRowsFor } from '../console/console-rows.ts';
+  import { consoleRowsFor, wrappedRowsFor } from '../console/console-rows.ts';
   import { FEW_ROWS } from './pane-sizes.ts';
   import { panes } from './panes.svelte.ts';
   import { shows } from './controls.ts';
@@ -32,6 +32,8 @@
 
   /** The width in pixels from which two terminals fit side by side. */
   const SPLIT_WIDTH = 800;
+  /** The width in pixels of a character below a phone's task, with its share of the padding. */
+  const SMALL_CELL = 8;
 
   let plainButton = $state<HTMLElement>();
   let width = $state(0);
@@ -63,7 +65,7 @@
     return untrack(() =>
       feed.subscribe(({ text }, isWhole) => {
         if (isWhole || !text.includes('\n') || !lifecycle.hasStarted) return;
-        output = { step: panes.step, rows: consoleRowsFor(feed.transcript, 40) - 1 };
+        output = { step: panes.step, rows: wrappedRowsFor(feed.transcript, width / SMALL_CELL) };
       }),
     );
   });

@@ -61,6 +61,8 @@
   class:welcoming={lifecycle.isDemo}
   class:tall={!isNarrow()}
   class:stacked={stack}
+  class:guessing={guide.current.isGuessing}
+  class:without-bars={stack?.hidesBars}
   class:keyboard={keyboard.isOpen}
   style:--main={stack && `${stack.main}px`}
   class:maximised={panes.maximised}
@@ -221,11 +223,18 @@
       'panel' minmax(var(--task), 1fr) 'console' max-content 'help' max-content 'tabs' auto
       / minmax(0, 1fr);
   }
-  .page.stacked:not(.keyboard):has(:global(.prediction)) {
-    --task: 300px;
+  .page.stacked.guessing {
+    --task: 340px;
   }
   .page.stacked.keyboard {
     --task: 130px;
+  }
+  .without-bars .playback,
+  .without-bars :global(.picture-bar) {
+    display: none;
+  }
+  .stacked [data-area='panel'] {
+    border-top: 1px solid var(--hairline);
   }
   .stacked .help {
     max-height: 22dvh;

@@ -135,7 +135,13 @@ class Panes {
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
     shares: settings.paneShares,
     phone: isNarrow()
-      ? { tab: this.#phoneTab, isOutputAbove: this.#isOutputAbove, keyboard: keyboard.current, drawing: this.main === 'close-up' ? this.#drawingHeight : undefined }
+      ? {
+          tab: this.#phoneTab,
+          isOutputAbove: this.#isOutputAbove,
+          keyboard: keyboard.current,
+          isGuessing: guide.current.isGuessing && !lifecycle.isScrubbing && !this.closeUpTarget,
+          drawing: this.main === 'close-up' ? this.#drawingHeight : undefined,
+        }
       : undefined,
   });
   readonly layout = $derived(

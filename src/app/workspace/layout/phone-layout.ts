@@ -14,6 +14,7 @@ export interface PhoneWishes {
   readonly isOutputAbove: boolean;
   /** The height in pixels that the close-up's drawing needs, while one is shown. */
   readonly drawing?: number | undefined;
+  readonly isGuessing?: boolean | undefined;
   /** Set while the on-screen keyboard is open: where it types, and the window's height without it. */
   readonly keyboard?: { readonly pane: Pane; readonly fullHeight: number } | undefined;
 }
@@ -24,12 +25,14 @@ export interface Stack {
   readonly main: number;
   /** The most rows of output that the console shows. */
   readonly rows: number;
+  /** Whether the playback bar and the close-up's controls give their room to an open guess. */
+  readonly hidesBars?: boolean;
 }
 
 const CHART = 96;
 const HEIGHT_FOR_CHART = 660;
 const HEIGHT_FOR_STACK = 540;
-const USUAL_VIEW = 230;
+const USUAL_VIEW = 260;
 const EDITOR = 320;
 
 export const canStack = (height: number, { hasTask, hasPanel, phone }: Wishes): boolean =>
@@ -70,7 +73,9 @@ export function phoneLayout(window: Size, wishes: Wishes, areas: Areas, sizes: P
   const chart = Math.min(sizes.chart, isChartCramped ? FOLDED_CHART : CHART);
   const layout = { areas, sizes: { ...sizes, chart }, isChartCramped };
   if (!canStack(window.height, wishes) || areas.panel === undefined) return layout;
-  const { drawing, keyboard } = wishes.phone ?? {};
+  const { drawing, keyboard, isGuessing } = wishes.phone ?? {};
+  if (isGuessing && drawing !== undefined && areas.main === 'main')
+    return { ...layout, stack: { main: drawing, rows: 4, hidesBars: true } };
   const viewHeight = drawing === undefined ? USUAL_VIEW : drawing + PICTURE_BAR_HEIGHT;
   if (areas.main === undefined) return { ...layout, stack: { main: 0, rows: keyboard ? 5 : 12 } };
   return { ...layout, stack: { main: areas.main === 'editor' ? EDITOR : viewHeight, rows: 4 } };

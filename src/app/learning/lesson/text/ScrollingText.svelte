@@ -29,14 +29,19 @@
   let readHeight: number | undefined;
   /** The children's latest requests. They wait here while the panel is hidden. */
   let requests: { reveal?: HTMLElement; announce?: HTMLElement } = {};
+  /** What was last revealed. It stays in view when the box is resized, until the user takes over. */
+  let revealed: HTMLElement | undefined;
+  let boxHeight = 0;
 
   export const hasUnread = (): boolean => more?.isUnread ?? false;
   export const focus = (): void => box.focus({ preventScroll: true });
   export const readOn = (): void => scrollBy(geometry.pageOf(box, geometry.restBelow(box)));
   export const readBack = (): void => scrollBy(-geometry.pageOf(box, box.scrollTop));
 
-  const scrollBy = (top: number): void =>
+  function scrollBy(top: number): void {
+    revealed = undefined;
     box.scrollBy({ top, behavior: settings.isMotionReduced ? 'instant' : 'smooth' });
+  }
 
   function measureMore(): typeof more {
     if (!geometry.hasTextBelow(box)) return undefined;
@@ -62,7 +67,12 @@
   function update(): void {
     // A scroll event can arrive after the component was removed.
     if (!box || box.clientHeight === 0) return;
-    if (requests.reveal?.isConnected) scrollBy(geometry.distanceTo(box, requests.reveal));
+    const target = requests.reveal ?? (box.clientHeight === boxHeight ? undefined : revealed);
+    boxHeight = box.clientHeight;
+    if (target?.isConnected) {
+      scrollBy(geometry.distanceTo(box, target));
+      revealed = target;
+    }
     quote = quoteOf(requests.announce ?? quote?.note);
     requests = {};
     more = measureMore();
@@ -78,12 +88,19 @@
         requests[type] = target as HTMLElement;
         update();
       });
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
+      box.addEventListener(type, () => (revealed = undefined), { passive: true });
     queueMicrotask(update);
     return () => sizes.disconnect();
   });
 </script>
 
-<div class="scrolling" style:--button="{geometry.BUTTON}px" style:--end="{geometry.END}px">
+<div
+  class="scrolling"
+  class:has-more={more}
+  style:--button="{geometry.BUTTON}px"
+  style:--end="{geometry.END}px"
+>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
     class="scroller"

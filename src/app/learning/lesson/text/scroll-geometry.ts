@@ -28,7 +28,10 @@ export function placeOfNote(box: Element, note: HTMLElement): 'above' | 'in view
 
 /** Returns how much of the remaining distance can be scrolled without skipping a line. */
 export function pageOf(box: Element, rest: number): number {
-  const visible = box.clientHeight - BUTTON;
+  const sticky = [...box.querySelectorAll('button')].find(
+    (each) => getComputedStyle(each).position === 'sticky',
+  );
+  const visible = box.clientHeight - BUTTON - (sticky?.offsetHeight ?? 0);
   return rest <= visible ? rest : Math.max(visible - OVERLAP, OVERLAP);
 }
 
