@@ -81,7 +81,7 @@ pod:
     name: Pod
     definition: Kubernetes 运行的最小单位：共用一个 IP 地址的一个或多个容器。
 
-# your-first-manifest
+# your-first-manifest, your-first-service
 manifest:
   en:
     name: manifest

@@ -5,7 +5,9 @@
  */
 (() => {
   const { lesson, steps: stepList, lang, seed, setCode } = document.body.dataset;
-  const steps = stepList.split(' ');
+  /** The steps of each edition of the lesson, the newest first. */
+  const editions = stepList.split('|').map((each) => each.split(' '));
+  const steps = editions.flat();
   const isExam = 'exam' in document.body.dataset;
   const fragment = `#${isExam ? 'exam' : 'lesson'}=${lesson}${seed ? `&seed=${seed}` : ''}`;
   const maxSuspendData = 4096;
@@ -23,7 +25,7 @@
     elsewhere: 'Only your assigned lesson is reported to the learning platform.',
     back: 'Return to it',
     earlier: (count) =>
-      `Your score for ${count} of ${steps.length} steps is kept. On this computer, the lesson continues from an earlier step.`,
+      `Your score for ${count} of ${takenSteps().length} steps is kept. On this computer, the lesson continues from an earlier step.`,
     examUnsaved:
       'The learning platform has not saved your score. Check your connection, or download the result file in the review.',
     practice: 'An attempt in practice mode is not reported to the learning platform.',
@@ -41,7 +43,7 @@
     elsewhere: '只有布置给你的那一课会上报到学习平台。',
     back: '返回那一课',
     earlier: (count) =>
-      `你已完成 ${steps.length} 步中的 ${count} 步，成绩会保留。在这台电脑上，课程将从较早的一步继续。`,
+      `你已完成 ${takenSteps().length} 步中的 ${count} 步，成绩会保留。在这台电脑上，课程将从较早的一步继续。`,
     examUnsaved: '学习平台没有保存你的成绩。请检查网络连接，或在考试回顾中下载成绩文件。',
     practice: '练习模式的成绩不会上报到学习平台。',
     otherDraw: '只有布置给你的那套题会上报到学习平台。',
@@ -103,6 +105,11 @@
   // fitted. Its revision shows whether another computer has saved since this one did.
   const stored = /^1;([^;]*);(\d+);(.*)$/.exec(get('cmi.suspend_data')) ?? ['', '', '0', ''];
   const solved = new Set(stored[1].split(',').filter((step) => steps.includes(step)));
+  const shareOf = (ids) => ids.filter((id) => solved.has(id)).length / ids.length;
+  /** Returns the newest edition that starts with the solved steps; after work in several, the furthest. */
+  const takenSteps = () =>
+    editions.find((ids) => ids.slice(0, solved.size).every((id) => solved.has(id))) ??
+    editions.reduce((best, ids) => (shareOf(ids) > shareOf(best) ? ids : best));
   let revision = Number(stored[2]);
   let packedSession = stored[3];
   let step = get('cmi.core.lesson_location');
@@ -181,8 +188,9 @@
     set('cmi.core.exit', 'suspend');
     if (hasCredit && isExam) answers.push(...setExamScore());
     else if (hasCredit) {
-      const score = Math.max(earlierScore, Math.round((100 * solved.size) / steps.length));
-      const status = solved.size === steps.length ? 'completed' : 'incomplete';
+      const share = shareOf(takenSteps());
+      const score = Math.max(earlierScore, Math.round(100 * share));
+      const status = share === 1 ? 'completed' : 'incomplete';
       // An LMS need not support these two.
       set('cmi.core.score.min', 0);
       set('cmi.core.score.max', 100);

@@ -6,6 +6,7 @@ title:
 lessons:
   - what-is-kubernetes
   - your-first-manifest
+  - your-first-service
   - your-first-pod
   - a-pod-drifts-away
   - one-too-many

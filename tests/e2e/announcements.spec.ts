@@ -23,7 +23,7 @@ test('a step, a mistake, the output, a goal and a prediction are each announced 
 }) => {
   const heard = await listen(page);
   await openLesson(page, 'what-is-kubernetes');
-  await expect.poll(heard).toMatch(/Step 1 of 4\. A busy website.*Goals\. You have listed/);
+  await expect.poll(heard).toMatch(/Step 1 of 6\. A busy website.*Goals\. You have listed/);
   await run(page, 'kubctl get nodes');
   await expect.poll(heard).toMatch(/command not found.*kubectl get nodes/);
   await run(page, 'kubectl get nodes');
@@ -31,7 +31,7 @@ test('a step, a mistake, the output, a goal and a prediction are each announced 
   await expect.poll(heard).toMatch(/worker-2 Ready.*Goal reached.*Step complete.*press F9/);
   await pressNext(page);
   await atStep(page, 1);
-  await expect.poll(heard).toMatch(/Step 2 of 4.*Where will nginx run/);
+  await expect.poll(heard).toMatch(/Step 2 of 6.*Where will nginx run/);
   for (const text of ['A busy website', 'not found', 'worker-2 Ready', 'Step complete'])
     expect(heard().split(text), text).toHaveLength(2);
   expect(heard()).not.toContain('learner@laptop');

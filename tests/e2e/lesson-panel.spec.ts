@@ -3,6 +3,7 @@ import { expect, type Page, test } from '@playwright/test';
 import {
   askForHints,
   atStep,
+  crashTheWebsite,
   chooseHelp,
   finishStep,
   guess,
@@ -106,17 +107,21 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   await advanceUntil(page, inPanel(page, '.outcome'));
   await readToEnd(page);
 
-  await page.getByRole('button', { name: 'Step 1 of 4' }).press('Enter');
+  await page.getByRole('button', { name: 'Step 1 of 6' }).press('Enter');
   await expect(inPanel(page, '.earlier')).toContainText(explanation);
   await expect(inPanel(page, '.task')).toBeHidden();
   await expect(inClusterView(page, /^Pod web/)).toBeAttached();
   await keyboard.press('F9');
   await atStep(page, 1);
+  await keyboard.press('F9');
+  await crashTheWebsite(page);
+  await readToEnd(page);
 
   // A question does not interrupt a line that is being typed.
+  await consoleField(page).focus();
   await keyboard.type('echo');
   await keyboard.press('F9');
-  await atStep(page, 2);
+  await atStep(page, 4);
   await expect(consoleField(page)).toBeFocused();
   await inPanel(page, '.option').filter({ hasText: 'One image' }).press('Enter');
   await expect(inPanel(page, '.foot .big')).toBeFocused();
@@ -125,7 +130,7 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   await expect(inPanel(page, '.outcome')).toBeInViewport();
   await readToEnd(page);
   await keyboard.press('Enter');
-  await atStep(page, 3);
+  await atStep(page, 5);
   await expect(inPanel(page, '.scroller')).toBeFocused();
   expect(errors).toEqual([]);
 });

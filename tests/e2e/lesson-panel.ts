@@ -4,7 +4,7 @@ import { expect, type FrameLocator, type Locator, type Page } from '@playwright/
 import { parse } from 'yaml';
 import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import type { LessonView } from '../../src/worker/protocol.ts';
-import { advanceUntil, consoleText, untilFinished } from './page.ts';
+import { advance, advanceUntil, consoleText, untilFinished } from './page.ts';
 
 /** The test hooks that src/app/main.ts exposes. */
 declare const kubarium: { readonly world: { readonly lesson: LessonView } };
@@ -104,6 +104,19 @@ export async function finishStep(page: Page): Promise<void> {
   const step = await inPanel(page, '.scroller').elementHandle();
   await pressNext(page);
   await step?.waitForElementState('hidden');
+}
+
+/** Solves the first lesson's steps 3 and 4: opens the page, crashes its server, and opens it again. */
+export async function crashTheWebsite(page: Page): Promise<void> {
+  await atStep(page, 2);
+  await press(page, '.task .visit');
+  await finishStep(page);
+  await atStep(page, 3);
+  await guess(page);
+  await press(page, '.task .fault');
+  await advance(page, 5_000);
+  await press(page, '.task .visit');
+  await advanceUntil(page, inPanel(page, '.outcome'));
 }
 
 export const editorLines = (page: Page): Locator =>

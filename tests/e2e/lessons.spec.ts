@@ -4,6 +4,7 @@ import { expect, test } from '@playwright/test';
 import {
   answerQuestions,
   atStep,
+  crashTheWebsite,
   chooseInMenu,
   editorShows,
   finishStep,
@@ -36,10 +37,12 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   await atStep(page, 1);
   await run(page, 'kubectl run web --image=nginx; kubectl get pods');
   await finishStep(page);
-  await atStep(page, 2);
+  await crashTheWebsite(page);
+  await finishStep(page);
+  await atStep(page, 4);
   await answerQuestions(page);
   await finishStep(page);
-  await atStep(page, 3);
+  await atStep(page, 5);
   await run(page, 'kubectl run cache --image=redis');
   const finish = page.getByRole('button', { name: 'Finish' });
   await advanceUntil(page, inPanel(page, '.outcome'));
@@ -55,7 +58,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
 
   await page.getByLabel('Your name').fill('Mei <b>');
   const sheet = page.getByRole('dialog').locator('article');
-  await expect(sheet).toContainText(/Mei <b>.*Kubernetes.*4 of 4 steps.*20\d\d/s);
+  await expect(sheet).toContainText(/Mei <b>.*Kubernetes.*6 of 6 steps.*20\d\d/s);
   await page.emulateMedia({ media: 'print' });
   await expect(sheet).toBeVisible();
   await expect(page.locator('.page')).toBeHidden();
@@ -77,7 +80,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   await page.getByRole('button', { name: 'Mei <b>' }).click();
   const review = page.frameLocator('.review iframe');
   const notice = review.locator('.notice');
-  await expect(notice).toContainText('Verified: Mei <b> solved 4 of 4 steps.');
+  await expect(notice).toContainText('Verified: Mei <b> solved 6 of 6 steps.');
   await notice.getByRole('button', { name: 'View certificate' }).click();
   await expect(review.locator('article')).toContainText('Mei <b>');
   expect(errors).toEqual([]);

@@ -42,15 +42,15 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
   });
   const rows = page.locator('.marks tbody tr');
   await expect(rows).toHaveText([
-    /小明.*1 of 4/s,
-    /0 of 4.*Stored mark: 2/s,
+    /小明.*1 of 6/s,
+    /0 of 6.*Stored mark: 2/s,
     /damaged/,
     /Add its pack/,
   ]);
   await drop(page, { 'pack.json': readFileSync('tests/fixtures/pack-version-1.json', 'utf8') });
   await expect(rows.last()).toContainText(/增加一个副本\s*0 of 1/);
   expect(await downloadBy(page, 'Download CSV')).toContain(
-    `\r\n"'=1+1 小明","what-is-kubernetes",1,4,25,"yes",`,
+    `\r\n"'=1+1 小明","what-is-kubernetes",1,6,17,"yes",`,
   );
 
   const stored = () =>
@@ -64,7 +64,7 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
     });
   const before = await stored();
   await rows.first().click();
-  await expect(page.frameLocator('.review iframe').locator('.notice')).toContainText('1 of 4');
+  await expect(page.frameLocator('.review iframe').locator('.notice')).toContainText('1 of 6');
   await page.getByRole('button', { name: 'Back to the table' }).click();
   await expect(rows).toHaveCount(4);
   expect(await stored()).toEqual(before);

@@ -5,6 +5,7 @@ import {
   answerQuestions,
   apply,
   atStep,
+  crashTheWebsite,
   editorLines,
   editorShows,
   finishStep,
@@ -19,15 +20,14 @@ import {
   advanceUntil,
   collectErrors,
   holdClock,
-  readyPods,
   reloadHeld,
   run,
   untilFinished,
   waitForServiceWorker,
 } from './page.ts';
 
-const solution = (name: string): string =>
-  readFileSync(`lessons/01-basics/02-manifests/solutions/${name}`, 'utf8');
+const solution = (name: string, lesson = '02-manifests'): string =>
+  readFileSync(`lessons/01-basics/${lesson}/solutions/${name}`, 'utf8');
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -63,10 +63,12 @@ for (const [language, network] of [
     await untilFinished(page, () => press(page, '.task .command'));
     await run(page, 'kubectl get pods');
     await finishStep(page);
-    await atStep(page, 2);
+    await crashTheWebsite(page);
+    await finishStep(page);
+    await atStep(page, 4);
     await answerQuestions(page);
     await finishStep(page);
-    await atStep(page, 3);
+    await atStep(page, 5);
     await run(page, 'kubectl run cache --image=redis');
     await finishStep(page);
     await expect(inPanel(page, '.listing')).toContainText('kubectl get nodes');
@@ -79,14 +81,16 @@ for (const [language, network] of [
     await expect(page.locator('.sheets')).toBeInViewport({ ratio: 1 });
     expect(await apply(page)).toBe('deployment.apps/web created');
     await finishStep(page);
-    await atStep(page, 1);
-    await answerQuestions(page);
-    await finishStep(page);
-    await atStep(page, 2);
+    for (const index of [1, 2]) {
+      await atStep(page, index);
+      await answerQuestions(page);
+      await finishStep(page);
+    }
+    await atStep(page, 3);
     await pasteManifest(page, solution('web.yaml'));
     expect(await apply(page)).toBe('deployment.apps/web configured');
     await finishStep(page);
-    await atStep(page, 3);
+    await atStep(page, 4);
     await guess(page);
     await untilFinished(page, () => press(page, '.task .command'));
     await run(page, 'kubectl apply -f web.yaml');
@@ -100,23 +104,45 @@ for (const [language, network] of [
     await pasteManifest(page, solution('shop.yaml'));
     expect(await apply(page)).toBe('deployment.apps/shop created');
     await finishStep(page);
-    await editorShows(page, 'service.yaml');
+    await editorShows(page, 'blog.yaml');
     await apply(page);
-    await advance(page, 3_000);
-    await press(page, '.task .visit');
+    await advanceUntil(page, page.locator('.help-message', { hasText: /gap|空没填/ }));
+    await typeManifest(page, solution('filled.yaml'));
+    expect(await apply(page)).toBe('deployment.apps/blog created');
+    await finishStep(page);
+    await inPanel(page, '.foot .next').click();
+
+    await expect(page).toHaveURL(/#lesson=your-first-service$/);
+    await atStep(page, 0);
+    await run(page, 'kubectl get pods --show-labels');
+    await finishStep(page);
+    await atStep(page, 1);
+    await answerQuestions(page);
+    await finishStep(page);
+    await editorShows(page, 'service.yaml');
+    await guess(page);
+    expect(await apply(page)).toBe('service/web created');
+    await finishStep(page);
+    const visit = async (): Promise<void> => {
+      await advance(page, 3_000);
+      await press(page, '.task .visit');
+    };
+    await atStep(page, 3);
+    await visit();
+    await finishStep(page);
+    await editorShows(page, 'service.yaml');
+    await guess(page);
+    await pasteManifest(page, solution('service.yaml', '03-labels-and-ports'));
+    expect(await apply(page)).toBe('service/web configured');
+    await visit();
     await finishStep(page);
 
-    await editorShows(page, 'blog.yaml');
-    await expect(editorLines(page)).toHaveText('');
-    await typeManifest(page, solution('blog.yaml'));
-    expect(await apply(page)).toBe('deployment.apps/blog created\nservice/blog created');
-    await advanceUntil(page, async () => (await readyPods(page, 'blog').count()) === 2);
-    await advance(page, 3_000);
-    await page.locator('#tab-browser').click();
-    await page.locator('.browser input').fill('worker-1:30081');
-    await page.keyboard.press('Enter');
+    await editorShows(page, 'blog-service.yaml');
+    await typeManifest(page, solution('blog-service.yaml', '03-labels-and-ports'));
+    expect(await apply(page)).toBe('service/blog created');
+    await visit();
+    await advanceUntil(page, page.frameLocator('.browser iframe').getByText('It works!'));
     await finishStep(page);
-    await expect(page.frameLocator('.browser iframe').getByText('It works!')).toBeVisible();
     await expect(inPanel(page, 'a[href="#cheat-sheet"]')).toBeVisible();
     expect(errors).toEqual([]);
   });

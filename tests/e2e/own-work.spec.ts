@@ -54,7 +54,7 @@ test('the best result survives a reset of the lesson, is handed in, and can be r
   await button(page, 'Reset the open lesson').click();
   await expect(page.locator('.notice')).toContainText('restarted');
   await page.goBack();
-  await expect(banner(page)).toContainText('Your best result: 1 of 4');
+  await expect(banner(page)).toContainText('Your best result: 1 of 6');
   await run(page, 'echo practice');
   const file = await handIn(page);
   expect(file.result.reached).toHaveLength(1);
@@ -91,7 +91,7 @@ test('on plain HTTP, two tabs share their progress, and the lesson opens where t
   await run(page, 'echo first tab');
   await waitUntilStored(page, 'echo first tab');
   await run(other, 'kubectl get nodes');
-  await expect(banner(page)).toContainText('Your best result: 1 of 4');
+  await expect(banner(page)).toContainText('Your best result: 1 of 6');
   await other.close();
 
   // Handing in writes this tab's progress, and leaving the lesson saves its session.
@@ -128,7 +128,7 @@ test('a link earns nothing in another browser, and is its author’s own work', 
   await expect(banner(other)).toContainText('do not count as your work');
   await chooseInMenu(other, 'Hand in');
   await other.getByLabel('Your name').fill('Bo');
-  await expect(other.getByRole('dialog')).toContainText('0 of 4');
+  await expect(other.getByRole('dialog')).toContainText('0 of 6');
   await expect(button(other, 'Save as a file')).toBeDisabled();
   await other.keyboard.press('Escape');
   await button(other, 'Go to my own session').click();

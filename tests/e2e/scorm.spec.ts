@@ -72,7 +72,7 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   const first = await launch(page, 'ada');
   await first.locator('.xterm').click();
   await page.keyboard.type('kubectl get nodes\n');
-  await expect.poll(async () => (await cmiOf(page)).core.score.raw).toBe('25');
+  await expect.poll(async () => (await cmiOf(page)).core.score.raw).toBe('17');
   const { suspend_data: before } = await cmiOf(page);
   await pressNext(first);
   await expect(first.locator('.reader li.here')).toContainText('Step 2');
@@ -90,7 +90,7 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   // Another course starts empty. A new attempt in the first course continues.
   for (const [folder, step, raw] of [
     ['course-2/', 'Step 1', '0'],
-    ['', 'Step 2', '25'],
+    ['', 'Step 2', '17'],
   ]) {
     const again = await launchItem(page, folder + launchPage, 'ada');
     await expect(again.locator('.reader li.here')).toContainText(step);
@@ -103,7 +103,12 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   const kept = { core: { score, lesson_status, lesson_location }, suspend_data };
   const resumed = await launch(page, 'ada-elsewhere', kept);
   await expect(resumed.locator('.reader li.solved')).toHaveCount(1);
-  expect((await leave(page)).core.score.raw).toBe('25');
+  expect((await leave(page)).core.score.raw).toBe('17');
+
+  // Steps that were solved in the lesson's first edition count against its four.
+  const earlier = { core: {}, suspend_data: '1;list-the-nodes,run-a-container,check-yourself;0;' };
+  await launch(page, 'cy', earlier);
+  expect((await leave(page)).core.score.raw).toBe('75');
 
   // An exam has no score until it is handed in, and its answers follow the learner.
   const begun = await launchItem(page, examPage, 'ada');

@@ -48,10 +48,10 @@ describe('the rejects of built-in lessons', () => {
       'RoleBinding monitor exists, but in the namespace default, not in shop.',
     ],
     [
-      'your-first-manifest',
+      'your-first-service',
       'node-port-taken',
       true,
-      'Service blog in blog.yaml, ports.nodePort: wanted 30081, found 30080.',
+      'Service blog in blog-service.yaml, ports.nodePort: wanted 30081, found 30080.',
     ],
     [
       'your-first-pod',

@@ -110,12 +110,21 @@ async function playFirstLesson(): Promise<void> {
   await orca.press('ctrl+u');
   await run('kubectl get nodes');
   await hear('.outcome', /worker-2.*Ready/, /You have listed the nodes/, /Step complete/, /F9/);
-  await next('is a package with a program', /Where will nginx run/);
+  await next('is a packaged program', /Where will nginx run/);
   await choose('On your laptop');
   await run('kubectl run web --image=nginx');
   await hear('.goals .met', /web created/, /The Pod web/);
   await run('kubectl get pods');
   await hear('.outcome', /Running/, /On your laptop/, /Step complete/);
+  await next('Your web server is running');
+  await choose(':30080');
+  await hear('.outcome', /Welcome to nginx/, /Your website is online/);
+  await next('Programs crash', /What happens to your website/);
+  await choose('It comes back');
+  await choose('Kill');
+  await hear('.goals .met', /nginx has crashed/);
+  await choose(':30080');
+  await hear('.outcome', /You fixed nothing/);
   await next('tell the new terms apart', /a second time/);
   await choose('Two images');
   await hear('.verdict p', /both Pods use the same one/);
@@ -139,12 +148,13 @@ async function playSecondLesson(): Promise<void> {
   await hear('body', /kind colon Deployment/);
   await apply();
   await hear('.outcome', /web created/, /Step complete/);
-  await next('Question 1');
-  await choose('To one item');
-  await hear('.verdict .good', /line up after/);
-  await next('Question 2');
-  await choose('matchLabels');
-  await hear('.verdict .good', /marks the Pods/);
+  await next('Manifests are written in');
+  await choose('It would be outside');
+  await hear('.verdict .good', /would stand beside/);
+  await next('Step complete');
+  await next('describes one Pod');
+  await choose('two containers each');
+  await hear('.verdict .good', /every Pod gets/);
   await next('Step complete');
   await next('More visitors are coming');
   await goToLine(6);
@@ -157,7 +167,7 @@ async function playSecondLesson(): Promise<void> {
   await run('kubectl scale deployment web --replicas=5');
   await hear('.goals .met', /web scaled/, /You have scaled/);
   await run('kubectl apply -f web.yaml');
-  await hear('.outcome', /web configured/, /undid your change/);
+  await hear('.outcome', /web configured/, /set it back/);
   await next('it has two mistakes');
   await run('kubectl apply -f shop.yaml');
   await hear(consoleWith('line 16'), /line 16/);
@@ -168,17 +178,41 @@ async function playSecondLesson(): Promise<void> {
   await goToLine(6);
   await orca.press('End', 'Left', 'Left', 'Left', 's');
   await run('kubectl apply -f shop.yaml');
-  await hear('.outcome', /shop created/, /found the first mistake/);
-  await next('Visitors cannot reach');
-  await run('kubectl apply -f service.yaml');
-  await hear('.goals .met', /web created/);
-  await choose('worker-1:30080');
-  await hear('.outcome', /Welcome to nginx/, /Your request reached/);
-  await next('put our blog online');
-  await run('(cat web.yaml; echo ---; cat service.yaml) > blog.yaml');
-  await run("sed -i 's/web/blog/; s/30080/30081/; s/nginx:.*/httpd:2.4/; s/s: 3/s: 2/' blog.yaml");
+  await hear('.outcome', /shop created/, /must pass two checks/);
+  await next('finish the manifest');
+  await run("sed 's/web/blog/; s/nginx:.*/httpd:2.4/; s/s: 3/s: 2/' web.yaml > blog.yaml");
   await run('kubectl apply -f blog.yaml');
-  await hear('.goals .met:has-text("httpd")', /blog created/, /Two blog Pods/);
+  await hear('.outcome', /blog created/, /Two blog Pods/);
+  await next('Lesson finished', /What you learned/);
+}
+
+async function playThirdLesson(): Promise<void> {
+  await goTo('console');
+  await choose('Next lesson');
+  await hear('.goals', /Two applications run here/);
+  await run('kubectl get pods --show-labels');
+  await hear('.outcome', /Step complete/);
+  await next('puts the label on');
+  await choose('matchLabels');
+  await hear('.verdict .good', /marks the Pods/);
+  await next('Step complete');
+  await next('Visitors cannot reach');
+  await choose('All four');
+  await run('kubectl apply -f service.yaml');
+  await hear('.outcome', /web created/);
+  await next('picks one program');
+  await choose('worker-1:30080');
+  await hear('.outcome', /Welcome to nginx/, /The browser connected/);
+  await next('the Service sends visitors');
+  await choose('An error');
+  await run("sed -i 's/tPort: 80/tPort: 8080/' service.yaml; kubectl apply -f service.yaml");
+  await hear('.goals .met', /web configured/);
+  await choose('worker-1:30080');
+  await hear('.outcome', /refused the connection/);
+  await next('put our blog online');
+  await run("sed 's/web/blog/; s/30080/30081/' service.yaml > blog-service.yaml");
+  await run('kubectl apply -f blog-service.yaml');
+  await hear('.goals .met:has-text("30081")', /blog created/);
   await goTo('panel');
   await tabTo('.pane-tabs [aria-selected=true]');
   await pressUntil('Right', '#tab-browser:focus');
@@ -189,7 +223,7 @@ async function playSecondLesson(): Promise<void> {
   await orca.press('ctrl+a');
   await orca.type('worker-1:30081');
   await orca.press('Return');
-  await hear('.outcome', /start page of httpd/);
+  await hear('.outcome', /with its start page/);
   await next('Lesson finished', /What you learned/);
 }
 
@@ -199,6 +233,7 @@ try {
   await page.bringToFront();
   await playFirstLesson();
   await playSecondLesson();
+  await playThirdLesson();
 } finally {
   const silent = results.filter((isHeard) => !isHeard).length;
   const words = orca.utterances.join(' ').split(' ').length;

@@ -18,7 +18,7 @@ const picture = (name: string, details: Partial<Picture> & Pick<Picture, 'arrang
 });
 
 const playManifests = ({ held, url }: Fixture): Promise<void> =>
-  playLesson(held, url, lessonNamed('your-first-manifest'), 3);
+  playLesson(held, url, lessonNamed('your-first-manifest'), 4);
 
 async function deployWebsite({ held, url }: Fixture): Promise<void> {
   await held.openHeld(url);

@@ -1,11 +1,11 @@
 format: 1
 id: your-first-manifest
-minutes: 15
+minutes: 10
 requires: [what-is-kubernetes]
 topic: basics
 difficulty: beginner
 bullets: [K1.1, D1.2]
-teaches: [manifest, manifest.apply, deployment, service.node-port]
+teaches: [manifest, manifest.apply, deployment]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
 controls: [editor, application, browser, layout]
 world:
@@ -15,21 +15,36 @@ world:
   random: by-purpose
 setup:
   files: [web.yaml]
-pane: application
 steps:
   - id: apply-a-manifest
+    subject: {of: deploy/web, fields: [spec.replicas, pods], path: apply, numbers: [created, pods-added]}
     open: web.yaml
     goals:
-      - {id: web-runs, cel: 'deploy["web"].status.readyReplicas >= 2'}
+      - {id: web-runs, cel: 'deploy["web"].status.readyReplicas >= 2', outline: deploy/web}
     hints:
       - {id: by-command}
     wait: 30s
+  - id: read-the-indentation
+    edition: 2
+    subject: {of: deploy/web, fields: [nesting, spec.replicas]}
+    open: web.yaml
+    questions:
+      - {id: without-spaces, options: [same, leaves-spec, joins-metadata], answer: leaves-spec}
+  - id: read-the-template
+    edition: 2
+    subject: {of: deploy/web, fields: [nesting, spec.replicas, spec.template.spec.containers.name, image]}
+    open: web.yaml
+    questions:
+      - {id: second-item, options: [more-pods, in-each-pod, one-each], answer: in-each-pod}
   - id: read-the-yaml
+    lastEdition: 1
+    subject: {of: deploy/web, fields: [nesting, spec.template.spec.containers.name, image]}
     open: web.yaml
     questions:
       - {id: whose-image, options: [deployment, container, metadata], answer: container}
       - {id: what-must-match, options: [name, match-labels, nothing], answer: match-labels}
   - id: change-the-manifest
+    subject: {of: deploy/web, fields: [spec.replicas, pods], path: apply, numbers: [applied, pods-added]}
     open: web.yaml
     goals:
       - {id: file-says-three, cel: 'fromYaml(files["web.yaml"]).exists(d, d.spec.replicas == 3)'}
@@ -41,6 +56,7 @@ steps:
       - {id: invalid-yaml, when: 'size(fromYaml(files["web.yaml"])) == 0'}
     wait: 20s
   - id: change-it-by-hand
+    subject: {of: deploy/web, fields: [spec.replicas, pods], path: apply, numbers: [changed, applied, pods-removed]}
     predict:
       id: who-wins
       done: 'deploy["web"].metadata.generation >= start.deploy["web"].metadata.generation + 2 && deploy["web"].spec.replicas != 5'
@@ -58,11 +74,13 @@ steps:
       - {id: file-changed, when: '!fromYaml(files["web.yaml"]).exists(d, d.spec.replicas == 3)'}
     wait: 20s
   - id: fix-the-errors
+    subject: {of: deploy/shop, fields: [spec.replicas, spec.replica, checks], path: apply, numbers: [unreadable, refused, created]}
     setup: {files: [shop.yaml]}
     open: shop.yaml
     goals:
       - {id: explained, history: {used: [kubectl explain]}}
       - id: shop-runs
+        outline: deploy/shop
         cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && fromYaml(files["shop.yaml"]).exists(d, d.spec.replicas == 2)'
     hints:
       - {id: line-up}
@@ -75,7 +93,47 @@ steps:
         when: 'fromYaml(files["shop.yaml"]).exists(d, has(d.spec.template.spec.image))'
       - {id: deleted-the-line, when: 'deploy["shop"].spec.replicas == 1'}
     wait: 20s
+  - id: fill-the-gaps
+    edition: 2
+    subject: {of: deploy/blog, fields: [spec.replicas, spec.___, image, pods], path: apply, numbers: [created, pods-added]}
+    setup:
+      files: [blog.yaml]
+      run: ['kubectl delete deployment shop --ignore-not-found']
+    open: blog.yaml
+    goals:
+      - id: written
+        cel: >-
+          fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 2
+          && podSpecOf(d).containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$")))
+      - id: blog-runs
+        cel: 'podSpecOf(deploy["blog"]).containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$")) && isReady(deploy["blog"], 2)'
+    hints:
+      - {id: four-lines}
+      - {id: the-example}
+      - id: gap-left
+        when: 'files["blog.yaml"].contains("_") && typed.exists(t, t.matches("(apply|create) .*blog.yaml"))'
+        lasting: true
+      - id: invalid-yaml
+        when: '!files["blog.yaml"].contains("_") && size(fromYaml(files["blog.yaml"])) == 0'
+      - id: wrong-kind
+        when: '!files["blog.yaml"].contains("_") && fromYaml(files["blog.yaml"])[0].kind != "Deployment"'
+      - id: wrong-name
+        when: '!files["blog.yaml"].contains("_") && fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name != "blog")'
+      - id: wrong-number
+        when: >-
+          !files["blog.yaml"].contains("_") && fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog"
+          && (!has(d.spec.replicas) || d.spec.replicas != 2))
+      - id: wrong-image
+        when: '!files["blog.yaml"].contains("_") && !podSpecOf(deploy["blog"]).containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$"))'
+      - id: not-applied
+        when: '!files["blog.yaml"].contains("_") && size(fromYaml(files["blog.yaml"])) > 0 && !("blog" in deploy) && !typed.exists(t, t.matches("(apply|create) .*blog"))'
+      - id: by-commands
+        when: '"blog" in deploy && files["blog.yaml"].contains("kind: ___")'
+    wait: 30s
+  # Edition 1 ended with these two steps, which became the lesson your-first-service.
   - id: open-the-page
+    lastEdition: 1
+    subject: {show: service, of: [svc/web, deploy/web], fields: [ports], path: browser, numbers: []}
     setup:
       files: [service.yaml]
       run: ['kubectl delete deployment shop --ignore-not-found']
@@ -88,6 +146,8 @@ steps:
       - {id: too-early, when: '!("web" in svc) && requests.exists(r, r.from == "laptop" && r.status == 0)'}
     wait: 20s
   - id: your-turn
+    lastEdition: 1
+    subject: {of: [svc/blog, deploy/blog], numbers: []}
     open: blog.yaml
     goals:
       - id: written
@@ -143,9 +203,12 @@ solutions:
     change-it-by-hand: ['kubectl scale deployment web --replicas=5', {wait: 5s}, 'kubectl apply -f web.yaml']
     fix-the-errors:
       - 'kubectl apply -f shop.yaml'
+      - {write: shop.yaml, from: solutions/shop-indented.yaml}
+      - 'kubectl apply -f shop.yaml'
       - 'kubectl explain deployment.spec'
       - {write: shop.yaml, from: solutions/shop.yaml}
       - 'kubectl apply -f shop.yaml'
+    fill-the-gaps: [{write: blog.yaml, from: solutions/filled.yaml}, 'kubectl apply -f blog.yaml']
     open-the-page: ['kubectl apply -f service.yaml', {wait: 3s}, {visit: 'http://worker-1:30080'}]
     your-turn:
       - {write: blog.yaml, from: solutions/blog.yaml}
@@ -159,6 +222,8 @@ solutions:
     fix-the-errors:
       - 'kubectl explain deploy.spec.replicas'
       - "sed -i 's/replica:/replicas:/; s/ image:/  image:/' shop.yaml; kubectl apply -f shop.yaml"
+    fill-the-gaps:
+      - "sed 's/web/blog/; s/nginx:1.30/httpd:2.4/; s/replicas: 3/replicas: 2/' web.yaml > blog.yaml; kubectl create -f blog.yaml"
     open-the-page: ['kubectl create -f service.yaml', {wait: 3s}, {visit: 'http://worker-2:30080'}]
     your-turn:
       - "(cat service.yaml; echo ---; cat web.yaml) | sed 's/web/blog/; s/30080/30081/; s/nginx:1.30/httpd:2.4/; s/replicas: 3/replicas: 2/' > blog.yaml; kubectl create -f blog.yaml"
@@ -200,82 +265,44 @@ rejects:
       run: ["sed -i '/replica:/d; s/ image:/  image:/' shop.yaml; kubectl apply -f shop.yaml"]
       fails: [explained, shop-runs]
       hint: deleted-the-line
-  opened-too-early:
-    open-the-page:
-      run: [{visit: 'http://worker-1:30080'}]
-      fails: [service-exists, page-opened]
-      hint: too-early
+  applied-with-gaps:
+    fill-the-gaps: {run: ['kubectl apply -f blog.yaml'], fails: [written, blog-runs], hint: gap-left}
   not-applied:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}]
-      fails: [blog-runs, blog-exposed, blog-opened]
-      hint: not-applied
+    fill-the-gaps: {run: [{write: blog.yaml, from: solutions/filled.yaml}], fails: [blog-runs], hint: not-applied}
+  last-gap-left:
+    fill-the-gaps:
+      run: [{write: blog.yaml, from: solutions/filled.yaml}, "sed -i 's/httpd:2.4/___/' blog.yaml; kubectl apply -f blog.yaml"]
+      fails: [written, blog-runs]
+      hint: gap-left
   invalid-yaml:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/ image:/image:/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-runs, blog-exposed, blog-opened]
+    fill-the-gaps:
+      run: [{write: blog.yaml, from: solutions/filled.yaml}, "sed -i 's/replicas: /replicas:/' blog.yaml; kubectl apply -f blog.yaml"]
+      fails: [written, blog-runs]
       hint: invalid-yaml
-  no-separator:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i '/^---/d' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-runs, blog-opened]
-      hint: no-separator
+  small-kind:
+    fill-the-gaps:
+      run: [{write: blog.yaml, from: solutions/filled.yaml}, "sed -i 's/Deployment/deployment/' blog.yaml; kubectl apply -f blog.yaml"]
+      fails: [written, blog-runs]
+      hint: wrong-kind
   kept-the-name:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/name: blog/name: web/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-runs, blog-exposed, blog-opened]
-      hint: kept-the-name
-  labels-differ:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/^        app: blog/        app: web/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-runs, blog-opened]
-      hint: labels-differ
-  kept-the-label:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/app: blog/app: web/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-runs, blog-opened]
-      hint: kept-the-label
+    fill-the-gaps:
+      run: [{write: blog.yaml, from: solutions/filled.yaml}, "sed -i 's/name: blog/name: web/' blog.yaml; kubectl apply -f blog.yaml"]
+      fails: [written, blog-runs]
+      hint: wrong-name
+  wrong-key:
+    fill-the-gaps:
+      run: [{write: blog.yaml, from: solutions/filled.yaml}, "sed -i 's/replicas/pods/' blog.yaml; kubectl apply -f blog.yaml"]
+      fails: [written, blog-runs]
+      hint: wrong-number
   kept-the-image:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/httpd:2.4/nginx:1.30/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-runs, blog-opened]
+    fill-the-gaps:
+      run: [{write: blog.yaml, from: solutions/filled.yaml}, "sed -i 's/httpd:2.4/nginx:1.30/' blog.yaml; kubectl apply -f blog.yaml"]
+      fails: [written, blog-runs]
       hint: wrong-image
-  selects-others:
-    your-turn:
-      run:
-        - {write: blog.yaml, from: solutions/blog.yaml}
-        - "sed -i 's/^    app: blog/    app: web/' blog.yaml; kubectl apply -f blog.yaml"
-        - {wait: 3s}
-        - {visit: 'http://worker-1:30081'}
-      fails: [written, blog-opened]
-      hint: selects-others
-  wrong-target-port:
-    your-turn:
-      run:
-        - {write: blog.yaml, from: solutions/blog.yaml}
-        - "sed -i 's/targetPort: 80/targetPort: 30081/' blog.yaml; kubectl apply -f blog.yaml"
-        - {wait: 15s}
-        - {visit: 'http://worker-1:30081'}
-      fails: [blog-opened]
-      hint: wrong-target-port
-  no-node-port:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i '/type:/d' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-exposed, blog-opened]
-      hint: no-node-port
-  node-port-taken:
-    your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/30081/30080/' blog.yaml; kubectl apply -f blog.yaml"]
-      fails: [written, blog-exposed, blog-opened]
-      hint: node-port-taken
   without-a-manifest:
-    your-turn:
-      run:
-        - 'kubectl create deployment blog --image=httpd:2.4 --replicas=2'
-        - 'kubectl create service nodeport blog --tcp=80:80 --node-port=30081'
-        - {wait: 15s}
-        - {visit: 'http://worker-1:30081'}
+    fill-the-gaps:
+      run: ['kubectl create deployment blog --image=httpd:2.4 --replicas=2']
       fails: [written]
       hint: by-commands
 waive:
-  G4 fix-the-errors/drop: The first apply only shows the error. A learner who sees the mistakes in the editor may skip it.
+  G4 fix-the-errors/drop: The first two attempts only show the errors. A learner who sees the mistakes in the editor may skip them.

@@ -1,7 +1,7 @@
 format: 1
 id: your-first-pod
 minutes: 12
-requires: [your-first-manifest]
+requires: [your-first-service]
 topic: workloads
 difficulty: beginner
 bullets: [K1.1, K1.4, K3.2, D3.4]

@@ -5,6 +5,8 @@ export interface ScormLesson {
   readonly id: string;
   readonly title: string;
   readonly steps: readonly string[];
+  /** The steps of each edition, if one has inserted or retired a step. */
+  readonly editions?: readonly (readonly string[])[] | undefined;
   /** Set for a mock exam or a practice set, which has no steps. */
   readonly isExam?: true;
   /** The seed that every learner gets, and the code of the practice set that it draws. */
@@ -73,7 +75,7 @@ const dataAttribute = (name: string, value: string | number | undefined): string
 
 /** @param language without one, each learner gets the language of their browser. */
 export const launchPageOf = (
-  { id, title, steps, isExam, seed, setCode }: ScormLesson,
+  { id, title, steps, editions = [steps], isExam, seed, setCode }: ScormLesson,
   language = '',
 ): string =>
   `<!doctype html>
@@ -93,9 +95,18 @@ export const launchPageOf = (
     </style>
     <script defer src="${launchScript}"></script>
   </head>
-  <body data-lesson="${id}" data-steps="${escape(steps.join(' '))}" data-lang="${language}"${isExam ? ' data-exam' : ''}${dataAttribute('seed', seed)}${dataAttribute('set-code', setCode)}>
+  <body data-lesson="${id}" data-steps="${stepList(editions)}" data-lang="${language}"${isExam ? ' data-exam' : ''}${dataAttribute('seed', seed)}${dataAttribute('set-code', setCode)}>
     <p id="message" role="status"></p>
     <noscript>This lesson needs JavaScript. 这一课需要启用 JavaScript。</noscript>
   </body>
 </html>
 `;
+
+/** `a b c|a c`, the newest edition first. */
+const stepList = (editions: readonly (readonly string[])[]): string =>
+  escape(
+    editions
+      .map((ids) => ids.join(' '))
+      .toReversed()
+      .join('|'),
+  );

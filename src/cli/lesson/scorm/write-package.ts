@@ -86,6 +86,7 @@ export function scormFiles(
       id,
       title: words[lessonLanguageFor(language)].title,
       steps: lesson.steps.map((step) => step.id),
+      editions: lesson.editions,
     };
   });
   if (seed !== undefined && !lessons.some(({ isExam }) => isExam))

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import { messages as en } from '../../src/app/locales/en/picture-words.ts';
+import { flawsOf } from '../../src/lib/picture/flaws.ts';
+import { layOutPicture } from '../../src/lib/picture/layout.ts';
+import { pictureRooms } from '../../src/lib/picture/rooms.ts';
+import { DiagramHarness } from '../../src/views/diagrams/testing.ts';
+import { drawForm } from '../../src/views/pictures/draw-form.ts';
+import { readFields } from '../../src/views/pictures/forms/objects/field-values.ts';
+import { printPicture } from '../../src/views/pictures/testing.ts';
+
+const harness = new DiagramHarness();
+
+/** Runs commands, and draws what they did. The picture must fit every room. */
+async function after(commands, targets, { fields = ['summary', 'pods'], ...options } = {}) {
+  const { engine } = harness;
+  const { observer, now: start } = engine;
+  harness.run(...commands);
+  harness.advance(15_000);
+  const changes = observer.changeLog.since(start);
+  const all = [...observer.objects.values(), ...changes.deleted];
+  const objects = targets.flatMap((target) =>
+    all.filter(({ kind, metadata }) => `${kind}/${metadata.name}` === target),
+  );
+  const context = { world: engine, observer, objects, changes, machines: [], outlines: [] };
+  const picture = await drawForm('objects', { ...context, fields: new Set(fields), ...options });
+  globalThis.rows?.push({ name: targets.join(), picture }); // TMP
+  for (const room of Object.values(pictureRooms))
+    expect.soft(flawsOf(picture, layOutPicture(picture, room, en)), `${room.width} px`).toEqual([]);
+  return picture;
+}
+
+const textAfter = async (...args) => printPicture(await after(...args), en);
+const withFile = { path: 'apply', fields: ['spec.replicas', 'pods'] };
+const apply = 'kubectl apply -f web.yaml';
+
+test('a file creates its object, whose Pods are inside it', async () => {
+  const write =
+    'kubectl create deployment web --image=nginx --replicas=2 --dry-run=client -o yaml > web.yaml';
+  expect(await textAfter([write, apply], ['Deployment/web'], withFile)).toMatchInlineSnapshot();
+});
+
+test('a file that differs from the cluster is marked, unless the learner is to find that', async () => {
+  expect(
+    await textAfter(['kubectl scale deploy web --replicas=1'], ['Deployment/web'], withFile),
+  ).toMatchInlineSnapshot();
+  expect(await textAfter([], ['Deployment/web'], { ...withFile, hidesCauses: true })).not.toMatch(
+    /≠|differs/,
+  );
+});
+
+test('kubectl and the API server each show the error that they found', async () => {
+  const commands = [
+    "sed -i 's/replicas: /replica:/' web.yaml",
+    apply,
+    "sed -i 's/replica:/replica: /' web.yaml",
+    apply,
+  ];
+  expect(await textAfter(commands, ['Deployment/web'], withFile)).toMatchInlineSnapshot();
+});
+
+test('references are links, and only within a namespace', async () => {
+  harness.run(
+    'kubectl create configmap settings --from-literal=MODE=test',
+    'kubectl create configmap settings -n kube-public',
+    'kubectl set env deploy/web --from=configmap/settings',
+    'kubectl expose deploy web --port=80; sleep 20',
+  );
+  const targets = ['Ingress/site', 'Service/web', 'Deployment/web', 'ConfigMap/settings'];
+  expect(
+    await textAfter(['kubectl create ingress site --rule=a.example/=web:80'], targets),
+  ).toMatchInlineSnapshot();
+});
+
+test('a Secret shows that a value changed, and no value by any path', async () => {
+  const secret = (value) =>
+    `echo '{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "db"}, "stringData": {"password": "${value}"}}' > db.json; kubectl apply -f db.json`;
+  const fields = ['summary', 'metadata.annotations', 'data.password'];
+  const picture = await after([secret('hunter1'), secret('hunter2')], ['Secret/db'], {
+    path: 'apply',
+    fields,
+  });
+  expect(JSON.stringify(picture)).not.toMatch(/hunter|aHVudGVy/);
+  expect(printPicture(picture, en)).toContain('(was ••••) → ••••');
+});
+
+test('an added label, a removed one, a deleted object and an outline', async () => {
+  const commands = [
+    'kubectl label service web app- example.com/team=blue',
+    'kubectl delete secret db',
+  ];
+  const options = { fields: ['labels'], outlines: [{ kind: 'Pod', name: 'cache' }] };
+  expect(await textAfter(commands, ['Service/web', 'Secret/db'], options)).toMatchInlineSnapshot();
+});
+
+test('of many Pods with long names, the failing one stays', async () => {
+  const name = 'a-deployment-with-a-very-long-name-indeed';
+  harness.run(`kubectl create deployment ${name} --image=nginx --replicas=12; sleep 20`);
+  const command = `kubectl set image $(kubectl get pods -l app=${name} -o name | tail -1) nginx=nosuch`;
+  expect(await textAfter([command], [`Deployment/${name}`])).toMatch(/(ErrImagePull|BackOff)/);
+  expect(await textAfter([], [`Deployment/${name}`])).toContain('+6 more · 11/12 Pods ready');
+});
+
+test.each([
+  ['spec.containers.image', ['image a', 'image b']],
+  ['spec.containers[1].image', ['image b']],
+  ['spec.containers[web].env', ['MODE live']],
+  ['metadata.labels[a.b/c]', ['labels a.b/c=d']],
+  ['spec.constructor.name', []],
+])('the path %s', (path, lines) => {
+  const containers = [
+    { name: 'web', image: 'a', env: [{ name: 'MODE', value: 'live' }] },
+    { image: 'b' },
+    null,
+  ];
+  const pod = { metadata: { labels: { 'a.b/c': 'd', e: 'f' } }, spec: { containers } };
+  expect(readFields(pod, [path]).map(({ label, value }) => `${label} ${value}`)).toEqual(lines);
+});
+globalThis.rows = [];
+test('TMP', async () => {
+  (await import('node:fs')).writeFileSync('/tmp/start-rows.json', JSON.stringify(globalThis.rows));
+}); // TMP
