@@ -23,7 +23,6 @@ async function after(commands, targets, { fields = ['summary', 'pods'], ...optio
   );
   const context = { world: engine, observer, objects, changes, machines: [], outlines: [] };
   const picture = await drawForm('objects', { ...context, fields: new Set(fields), ...options });
-  globalThis.rows?.push({ name: targets.join(), picture }); // TMP
   for (const room of Object.values(pictureRooms))
     expect.soft(flawsOf(picture, layOutPicture(picture, room, en)), `${room.width} px`).toEqual([]);
   return picture;
@@ -36,13 +35,34 @@ const apply = 'kubectl apply -f web.yaml';
 test('a file creates its object, whose Pods are inside it', async () => {
   const write =
     'kubectl create deployment web --image=nginx --replicas=2 --dry-run=client -o yaml > web.yaml';
-  expect(await textAfter([write, apply], ['Deployment/web'], withFile)).toMatchInlineSnapshot();
+  expect(await textAfter([write, apply], ['Deployment/web'], withFile)).toMatchInlineSnapshot(`
+    "Your laptop
+      file web.yaml, kind Deployment name web replicas 2
+    Cluster
+      Deployment web new, replicas 2
+        Pod web-…k7fxd, new
+        Pod web-…svxv6, new
+    file web.yaml → Deployment web new: kubectl apply
+    1. Deployment web was created.
+    2. Deployment web got 2 new Pods."
+  `);
 });
 
 test('a file that differs from the cluster is marked, unless the learner is to find that', async () => {
-  expect(
-    await textAfter(['kubectl scale deploy web --replicas=1'], ['Deployment/web'], withFile),
-  ).toMatchInlineSnapshot();
+  expect(await textAfter(['kubectl scale deploy web --replicas=1'], ['Deployment/web'], withFile))
+    .toMatchInlineSnapshot(`
+    "Your laptop
+      file web.yaml, kind Deployment name web replicas 2 ≠, differs from the cluster
+      kubectl scale
+    Cluster
+      Deployment web, replicas (was 2) → 1
+        Pod web-…k7fxd, Running
+        Pod web-…svxv6, deleted
+    file web.yaml can lead to Deployment web: kubectl apply
+    kubectl scale → Deployment web
+    1. kubectl scale changed replicas of Deployment web.
+    2. A Pod of Deployment web was deleted."
+  `);
   expect(await textAfter([], ['Deployment/web'], { ...withFile, hidesCauses: true })).not.toMatch(
     /≠|differs/,
   );
@@ -55,7 +75,25 @@ test('kubectl and the API server each show the error that they found', async () 
     "sed -i 's/replica:/replica: /' web.yaml",
     apply,
   ];
-  expect(await textAfter(commands, ['Deployment/web'], withFile)).toMatchInlineSnapshot();
+  expect(
+    await textAfter(commands, ['Deployment/web'], {
+      ...withFile,
+      fields: [...withFile.fields, 'checks'],
+    }),
+  ).toMatchInlineSnapshot(`
+    "Your laptop
+      file web.yaml, kind Deployment name web
+      kubectl, reads the YAML, (was error in line 10)
+    Cluster
+      Deployment web, replicas 1
+        Pod web-…k7fxd, Running
+      API server, checks the fields, unknown field, spec.replica
+    file web.yaml → kubectl
+    kubectl → API server: apply
+    API server does not reach Deployment web
+    1. kubectl stopped at an error, and did not apply web.yaml.
+    2. The API server refused an object in web.yaml."
+  `);
 });
 
 test('references are links, and only within a namespace', async () => {
@@ -66,9 +104,19 @@ test('references are links, and only within a namespace', async () => {
     'kubectl expose deploy web --port=80; sleep 20',
   );
   const targets = ['Ingress/site', 'Service/web', 'Deployment/web', 'ConfigMap/settings'];
-  expect(
-    await textAfter(['kubectl create ingress site --rule=a.example/=web:80'], targets),
-  ).toMatchInlineSnapshot();
+  expect(await textAfter(['kubectl create ingress site --rule=a.example/=web:80'], targets))
+    .toMatchInlineSnapshot(`
+    "Ingress site new, namespace default, host a.example / web:80
+    Service web, namespace default, type ClusterIP selector app=web port 80 targetPort 80
+    Deployment web, namespace default, replicas 1 image nginx
+      Pod web-…l97q8, Running
+    ConfigMap settings, namespace default, MODE test
+    ConfigMap settings, namespace kube-public
+    Ingress site new → Service web: uses
+    Service web → Deployment web: selects
+    Deployment web → ConfigMap settings: uses
+    1. Ingress site was created."
+  `);
 });
 
 test('a Secret shows that a value changed, and no value by any path', async () => {
@@ -89,7 +137,13 @@ test('an added label, a removed one, a deleted object and an outline', async () 
     'kubectl delete secret db',
   ];
   const options = { fields: ['labels'], outlines: [{ kind: 'Pod', name: 'cache' }] };
-  expect(await textAfter(commands, ['Service/web', 'Secret/db'], options)).toMatchInlineSnapshot();
+  expect(await textAfter(commands, ['Service/web', 'Secret/db'], options)).toMatchInlineSnapshot(`
+    "Service web, labels + example.com/team=blue (was app=web) deleted
+    Secret db, deleted
+    Pod cache, goal
+    1. kubectl label changed labels of Service web.
+    2. Secret db was deleted."
+  `);
 });
 
 test('of many Pods with long names, the failing one stays', async () => {
@@ -115,7 +169,3 @@ test.each([
   const pod = { metadata: { labels: { 'a.b/c': 'd', e: 'f' } }, spec: { containers } };
   expect(readFields(pod, [path]).map(({ label, value }) => `${label} ${value}`)).toEqual(lines);
 });
-globalThis.rows = [];
-test('TMP', async () => {
-  (await import('node:fs')).writeFileSync('/tmp/start-rows.json', JSON.stringify(globalThis.rows));
-}); // TMP

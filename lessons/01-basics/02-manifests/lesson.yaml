@@ -26,13 +26,13 @@ steps:
     wait: 30s
   - id: read-the-indentation
     edition: 2
-    subject: {of: deploy/web, fields: [nesting, spec.replicas]}
+    subject: {of: deploy/web, fields: [nesting, metadata.name, spec.replicas]}
     open: web.yaml
     questions:
       - {id: without-spaces, options: [same, leaves-spec, joins-metadata], answer: leaves-spec}
   - id: read-the-template
     edition: 2
-    subject: {of: deploy/web, fields: [nesting, spec.replicas, spec.template.spec.containers.name, image]}
+    subject: {of: deploy/web, fields: [nesting, spec.replicas, spec.template.spec.containers.name, image, pods]}
     open: web.yaml
     questions:
       - {id: second-item, options: [more-pods, in-each-pod, one-each], answer: in-each-pod}
@@ -88,7 +88,7 @@ steps:
       - id: still-invalid
         when: 'size(fromYaml(files["shop.yaml"])) == 0 && size(typed.filter(t, t.contains("apply"))) > 1'
       - id: second-error
-        when: 'fromYaml(files["shop.yaml"]).exists(d, has(d.spec.replica))'
+        when: 'fromYaml(files["shop.yaml"]).exists(d, has(d.spec.replica)) && !typed.exists(t, t.contains("explain"))'
       - id: too-far-left
         when: 'fromYaml(files["shop.yaml"]).exists(d, has(d.spec.template.spec.image))'
       - {id: deleted-the-line, when: 'deploy["shop"].spec.replicas == 1'}
@@ -203,9 +203,9 @@ solutions:
     change-it-by-hand: ['kubectl scale deployment web --replicas=5', {wait: 5s}, 'kubectl apply -f web.yaml']
     fix-the-errors:
       - 'kubectl apply -f shop.yaml'
+      - 'kubectl explain deployment.spec'
       - {write: shop.yaml, from: solutions/shop-indented.yaml}
       - 'kubectl apply -f shop.yaml'
-      - 'kubectl explain deployment.spec'
       - {write: shop.yaml, from: solutions/shop.yaml}
       - 'kubectl apply -f shop.yaml'
     fill-the-gaps: [{write: blog.yaml, from: solutions/filled.yaml}, 'kubectl apply -f blog.yaml']

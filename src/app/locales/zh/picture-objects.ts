@@ -3,7 +3,7 @@ import type { ObjectsWords } from '../../../lib/picture/words/objects.ts';
 
 export const messages: Wording<ObjectsWords> = {
   title: '对象',
-  laptop: '你的笔记本电脑',
+  laptop: '你的笔记本',
   cluster: '集群',
   file: '文件',
   apiServer: 'API 服务器',
@@ -21,6 +21,9 @@ export const messages: Wording<ObjectsWords> = {
   deleting: '删除中',
   readyPods: (ready, all) => `${ready}/${all} 个 Pod 就绪`,
   inNamespace: (name) => `命名空间 ${name}`,
+  typeOfObject: '对象的类型',
+  identity: '是哪一个',
+  wanted: '你的要求',
   eachPod: '每个 Pod',
   selects: '选中',
   uses: '使用',

@@ -20,6 +20,9 @@ export interface ObjectsWords {
   deleting: [];
   readyPods: [ready: number, all: number];
   inNamespace: [name: string];
+  typeOfObject: [];
+  identity: [];
+  wanted: [];
   eachPod: [];
   selects: [];
   uses: [];

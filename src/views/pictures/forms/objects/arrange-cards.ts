@@ -12,6 +12,7 @@ export const details = {
   full: { cards: 8, lines: 7, pods: 6, characters: 32, podNames: 'whole' },
   medium: { cards: 6, lines: 4, pods: 6, characters: 22, podNames: 'end' },
   small: { cards: 6, lines: 2, pods: 0, characters: 16, podNames: 'none' },
+  names: { cards: 6, lines: 0, pods: 0, characters: 12, podNames: 'none' },
   least: { cards: 2, lines: 1, pods: 0, characters: 12, podNames: 'none' },
 } as const satisfies Record<string, Detail>;
 

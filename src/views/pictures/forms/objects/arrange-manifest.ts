@@ -21,6 +21,7 @@ interface Options {
 const slim: Detail = { ...details.medium, characters: 16, podNames: 'none' };
 const options: readonly Options[] = [
   { detail: details.full, podColumns: 3, width: 'wide' },
+  { detail: details.full, podColumns: 1, width: 'medium' },
   { detail: details.medium, podColumns: 2, width: 'medium' },
   { detail: slim, podColumns: 1, width: 'medium' },
   { detail: slim, podColumns: 1, width: 'narrow' },
@@ -51,7 +52,7 @@ function arrange(
     ...(outcome === 'accepted' && {
       style: 'path',
       addedIn: accepted,
-      badge: accepted === 'created' ? painter.badgeOf(accepted) : accepted,
+      badge: painter.badgeOf(accepted),
     }),
   };
   const labelOf = (command: string): Link['label'] =>
@@ -89,7 +90,7 @@ function arrange(
       axis: 'x',
       style: 'path',
       addedIn: 'changed',
-      badge: 'changed',
+      badge: painter.badgeOf('changed'),
     });
 
   const placed = placeCards(cards, painter, 1, relationsOf(cards.slice(0, detail.cards)));
@@ -102,6 +103,7 @@ function arrange(
       id: name,
       names: [name],
       gap: 6,
+      tone: name === 'cluster' && width !== 'narrow' ? 'network' : undefined,
       ...(width !== 'narrow' && { frame: name === 'laptop' ? 'machine' : 'area' }),
     });
   const check = (id: Refusal['id']): Items =>
@@ -119,7 +121,12 @@ function arrange(
         ...check('unreadable'),
       ]),
       side('cluster', [
-        { ...objects, id: 'objects', grows: true, minWidth: width === 'narrow' ? 150 : 220 },
+        {
+          ...objects,
+          id: 'objects',
+          grows: true,
+          minWidth: { wide: 330, medium: 220, narrow: 150 }[width],
+        },
         ...check('refused'),
       ]),
     ],

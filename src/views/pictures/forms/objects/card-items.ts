@@ -96,22 +96,27 @@ export class CardPainter {
       ...this.pods(card),
     ];
     const frame = state ? 'pod' : object.kind === 'Node' ? 'machine' : 'card';
-    return box(frame, items, { ...part, tone: state?.tone, gap: 4 });
+    return box(frame, items, {
+      ...part,
+      badge: this.badgeOf(part.addedIn),
+      tone: state?.tone,
+      gap: 4,
+    });
   }
 
   private partOf({ object, createdAt, deletedAt }: Card, added: string, removed: string): Part {
     const addedIn = createdAt === undefined ? undefined : added;
     const removedIn = deletedAt === undefined ? undefined : removed;
-    const badge = this.badgeOf(addedIn) ?? this.badgeOf(removedIn);
-    return { ...partOf(object, this.context), addedIn, removedIn, badge };
+    return { ...partOf(object, this.context), addedIn, removedIn };
   }
 
   private lines({ lines }: Card): Items {
     const { characters, lines: count } = this.detail;
-    const shown = keepBest(lines, count, ({ edits }) => edits.length);
+    const least = Number(lines.some(({ edits }) => edits.length > 0));
+    const shown = keepBest(lines, Math.max(least, count), ({ edits }) => edits.length);
     return [
       fieldTable(shown, characters, (line) => valueHistory(line, characters, this.badgeOf)),
-      moreText(lines.length - shown.length),
+      count > 0 && moreText(lines.length - shown.length),
     ];
   }
 
@@ -153,7 +158,7 @@ export class CardPainter {
       ...(word.text === 'ContainerCreating' && { text: say('starting') }),
       ...(word.text === 'Running' &&
         part.addedIn && { text: sayCommon('added'), tone: 'accent' as const }),
-      badge: this.badgeOf(part.removedIn),
+      badge: this.badgeOf(part.removedIn ?? part.addedIn),
     };
     const end = podNames === 'end' && text('name', name.length > 6 ? `…${name.slice(-5)}` : name);
     const title = podNames === 'whole' ? heading(pod.object) : row([text('caption', 'Pod'), end]);
@@ -161,6 +166,12 @@ export class CardPainter {
       podNames === 'none' && pod.lines.length === 0
         ? [row([title, state])]
         : [title, ...this.lines(pod), state];
-    return box('pod', items, { ...part, tone, gap: pod.lines.length > 0 ? 3 : 0 });
+    return box('pod', items, {
+      ...part,
+      badge: this.badgeOf(part.addedIn),
+      tone,
+      gap: pod.lines.length > 0 ? 3 : 0,
+      padding: [14, 6],
+    });
   }
 }

@@ -60,7 +60,9 @@ export function readManifest(cards: readonly Card[], context: FormContext): Mani
   const card = cardOf(document);
   const paths = ['.kind', 'metadata.name', ...context.fields];
   const live = card && !context.hidesCauses ? readFields(card.object, paths) : undefined;
-  const attempts = attemptsAt(file, context);
+  const all = attemptsAt(file, context);
+  // Errors that are fixed stay only where the checks are the subject.
+  const attempts = context.fields.has('checks') ? all : all.slice(-1);
   return {
     file,
     isInvalid: documents.length === 0 && /^\s*[^#\s]/m.test(text) && !context.hidesCauses,
