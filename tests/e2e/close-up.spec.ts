@@ -1,12 +1,15 @@
 /** The close-up in the page. tests/pictures has the content of each form. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { pictureRooms } from '../../src/lib/picture/rooms.ts';
+import { atStep, finishStep, inPanel, press } from './lesson-panel.ts';
 import {
   advance,
   advanceToCount,
   collectErrors,
   inClusterView,
   openHeld,
+  openLesson,
   readyPods,
   reloadHeld,
   run,
@@ -81,5 +84,40 @@ test('an object’s close-up replays an action, and outlasts the inspector, a re
   await expect(closeUp).toContainText('nothing to show of web at this time.');
   await button(page, 'Close this close-up').click();
   await expect(page.locator('.stage')).toBeVisible();
+  expect(errors).toEqual([]);
+});
+
+async function expectRoom(page: Page, room: keyof typeof pictureRooms): Promise<void> {
+  const { width, height } = (await page.locator('.picture-room').boundingBox())!;
+  expect(width).toBeGreaterThanOrEqual(pictureRooms[room].width);
+  expect(height).toBeGreaterThanOrEqual(pictureRooms[room].height);
+}
+
+test('a step’s picture takes a guess, stays beside the browser, and becomes a figure', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  await openLesson(page, 'what-is-kubernetes');
+  await expectRoom(page, 'full');
+  await run(page, 'kubectl get nodes');
+  await finishStep(page);
+  await expect(page.locator('.other-picks [data-pick]')).toHaveText(['On every node']);
+  await expectAccessible(page);
+  await page.locator('.picture-room [data-pick=laptop]').press('Enter');
+  await expect(inPanel(page, '.guess')).toContainText('On your laptop');
+  await expect(page.locator('[data-pick]')).toHaveCount(0);
+  await run(page, 'kubectl run web --image=nginx; kubectl get pods');
+  await finishStep(page);
+  await atStep(page, 2);
+  await press(page, '.task .command');
+  await advance(page, 2_000);
+  await expect(page.locator('.browser iframe')).toBeVisible();
+  await expectRoom(page, 'shared');
+
+  await button(page, 'Share').click();
+  await button(page, 'Make a figure…').click();
+  await expect(
+    page.frameLocator('dialog iframe').locator('.subject-picture .frame-pod'),
+  ).toHaveCount(1);
   expect(errors).toEqual([]);
 });

@@ -15,6 +15,7 @@ import {
   inClusterView,
   readyPods,
   run,
+  showNodes,
 } from './page.ts';
 import { restoreStorage } from './restore-storage.ts';
 
@@ -86,6 +87,7 @@ test('lessons of cd656bc stay finished, and one left midway opens at its step', 
   await page.goto('./#lesson=your-first-pod');
   await holdClock(page);
   await expect(page.locator('.reader .head li').nth(1)).toHaveAttribute('aria-current', 'step');
+  await showNodes(page);
   await expect(readyPods(page, 'web')).toHaveCount(1);
 
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();

@@ -18,6 +18,7 @@ import {
   openLesson,
   reloadHeld,
   run,
+  showNodes,
   untilFinished,
   waitUntilStored,
 } from './page.ts';
@@ -126,6 +127,7 @@ test('a newcomer’s first lesson has few controls, and a menu has the others', 
     ':is(button, a, select, [role=slider], [role=separator]):not(.term):visible',
   );
   expect(await controls.count()).toBeLessThanOrEqual(15);
+  await showNodes(page);
   const picture = page.locator('.stage .picture');
   await expect(picture).toContainText('worker-1');
   await expect(picture).not.toContainText('kubelet');

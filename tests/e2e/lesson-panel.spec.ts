@@ -22,6 +22,7 @@ import {
   openLesson,
   reloadHeld,
   run,
+  showNodes,
   startCommand,
   storeText,
   untilFinished,
@@ -74,7 +75,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await expect(inPanel(page, '.outcome')).toContainText(`You guessed: ${wrong}`);
   await expect(inPanel(page, '.outcome')).toContainText(`The answer: ${right}`);
 
-  await page.locator('g.pod', { hasText: 'web' }).first().click();
+  await page.locator('.subject-picture .is-text', { hasText: 'web' }).first().click();
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('web');
   // A trial click fails if something covers the element.
   await inPanel(page, '.task p').first().click({ trial: true });
@@ -237,6 +238,7 @@ test("a lesson does not change the user's own cluster, and the user can return t
   await reader.getByRole('button', { name: 'Lessons' }).click();
   await page.locator('a.title[href="#lesson=your-first-pod"]').click();
   await atStep(page, 0);
+  await showNodes(page);
   await expect(inClusterView(page, /^Deployment mine/)).toHaveCount(0);
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await page.getByRole('button', { name: /^Your own cluster/ }).click();

@@ -164,7 +164,8 @@ test('Begin shows the first step before the worker has loaded, and a newer choic
   await page.getByRole('button', { name: 'Begin' }).click();
   const task = inPanel(page, '.task');
   await expect(task).toContainText('A busy website');
-  await expect(readyPods(page, 'web-')).toHaveCount(0);
+  await expect(page.locator('.close-up')).toBeVisible();
+  await expect(page.locator('.stage')).toBeHidden();
   await page.goBack();
   await expect(inPanel(page, '.welcome')).toBeVisible();
   await page.goForward();

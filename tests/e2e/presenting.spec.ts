@@ -30,10 +30,13 @@ test("a presenter's remote steps a demo forwards and back in the projector windo
   await advanceUntil(page, caption.filter({ hasText: 'We only described the state' }));
   await projector.reload();
   await expect(caption).toContainText('We only described the state');
-  const deployment = projector.locator('[data-tree]', { hasText: 'Deployment web' });
-  await expect(deployment).toBeAttached();
+  const pods = projector.locator('.subject-picture .frame-pod');
+  await expect(pods).toHaveCount(3);
+  await page.getByRole('button', { name: 'Play again' }).click();
+  await page.getByRole('button', { name: 'Show number 1' }).click();
+  await expect(pods.first()).toHaveCSS('opacity', '0');
   await projector.keyboard.press('PageUp');
-  await expect(deployment).toHaveCount(0);
+  await expect(pods).toHaveCount(0);
   await expect(onward).toContainText('Run');
   await expect(projector.locator('body')).not.toContainText('Who started');
   expect([...errors, ...projectorErrors]).toEqual([]);

@@ -1,6 +1,14 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { expect, test } from '@playwright/test';
-import { advanceUntil, collectErrors, consoleText, holdClock, inClusterView, run } from './page.ts';
+import {
+  advanceUntil,
+  collectErrors,
+  consoleText,
+  holdClock,
+  inClusterView,
+  run,
+  showNodes,
+} from './page.ts';
 
 let serving: ChildProcess | undefined;
 test.afterEach(() => serving?.kill('SIGINT'));
@@ -42,7 +50,11 @@ test('the page shows the served cluster and shares changes with API clients', as
   const headers = { 'content-type': 'application/json' };
   const answer = await fetch(pods, { method: 'POST', headers, body });
   expect(answer.status).toBe(201);
-  await expect(inClusterView(page, /^Pod from-outside.*Running/)).toBeAttached();
+  await inClusterView(page, /^Pod from-outside.*Running/).press('Enter');
+  await page.locator('#tab-close-up').click();
+  await expect(page.locator('.subject-picture')).toContainText('nginx:1.27');
+  await page.getByRole('button', { name: 'Close this close-up' }).click();
+  await page.keyboard.press('Escape');
 
   // API clients see the page's changes.
   await run(page, 'kubectl delete pod from-outside --now');
@@ -71,6 +83,7 @@ test('a lesson that is started from a served page runs in its own cluster @relea
   await expect(own.locator('.reader .task')).toBeVisible();
   await holdClock(own);
   await run(own, 'kubectl run web --image=nginx');
+  await showNodes(own);
   await advanceUntil(own, inClusterView(own, /^Pod web.*Running/));
   const pods = await fetch(`${printed.get('API')}/api/v1/namespaces/default/pods`);
   expect(await pods.json()).toMatchObject({ items: [] });

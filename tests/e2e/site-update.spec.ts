@@ -8,6 +8,7 @@ import {
   readyPods,
   reloadHeld,
   run,
+  showNodes,
   startCommand,
   waitUntilStored,
 } from './page.ts';
@@ -77,6 +78,7 @@ async function finishLesson(page: Page, pods: readonly string[]): Promise<void> 
   await expectBuild(page, 'dist');
   await atStep(page, 2);
   await advance(page, 5_000);
+  await showNodes(page);
   expect(pods).toHaveLength(4);
   await expect.poll(() => podNames(page)).toEqual(pods);
   await expect(page.locator('.notice')).toContainText('keeps the earlier model of CPU and memory');

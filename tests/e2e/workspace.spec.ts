@@ -18,19 +18,22 @@ const pane = (page: Page, name: string) => page.locator(`.pane[data-pane=${name}
 const rows = (page: Page) => page.locator('.xterm-rows > div');
 const selectedTab = (page: Page) => page.locator('.pane-tabs [aria-selected=true]');
 
-test('the console has 12 rows of 100 columns beside a lesson and below the editor', async ({
+test('a step’s file gets the full height, and without it the console has 11 rows of 100 columns', async ({
   page,
 }) => {
   const errors = collectErrors(page);
   await openLesson(page, 'your-first-manifest');
   await editorShows(page, 'web.yaml');
+  expect((await pane(page, 'editor').boundingBox())?.height).toBeGreaterThan(600);
+  await page.locator('#toggle-editor').click();
   await run(page, "printf '%0100d\\n' 7");
   await expect.poll(() => consoleText(page)).toMatch(/^0{99}7\s*$/m);
-  await expect(rows(page)).toHaveCount(12);
+  await expect(rows(page)).toHaveCount(11);
   await expect(rows(page).last()).toBeInViewport({ ratio: 1 });
   await expect(pane(page, 'main')).toBeInViewport({ ratio: 1 });
 
   await test.step('Alt+M maximises the pane with the focus, and the task stays', async () => {
+    await page.locator('#toggle-editor').click();
     await page.locator('.monaco-editor').first().click();
     await page.keyboard.press('Alt+m');
     await expect(pane(page, 'console')).toBeHidden();
@@ -46,7 +49,7 @@ test('the console has 12 rows of 100 columns beside a lesson and below the edito
     await expect(selectedTab(page)).toHaveText('Browser');
     await page.getByRole('button', { name: 'Maximise the main pane' }).click();
     await page.evaluate(() => (location.hash = '#lesson=what-is-kubernetes'));
-    await expect(selectedTab(page)).toHaveText('Nodes');
+    await expect(selectedTab(page)).toHaveText('Close-up');
     await expect(pane(page, 'console')).toBeVisible();
     await expect(pane(page, 'editor')).toBeHidden();
   });
