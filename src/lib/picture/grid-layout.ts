@@ -74,6 +74,11 @@ export class GridLayout {
     return size;
   }
 
+  /** Returns the moment with which a replay shows this one. */
+  replayedWith(moment: string | undefined): string | undefined {
+    return this.moments.find(({ followers }) => followers?.includes(moment ?? ''))?.id ?? moment;
+  }
+
   /** Returns a part's badge, unless its moment has no number. */
   badgesOf({ badge }: Part, x: number, y: number, id: string): Shape[] {
     const moment = this.moments.find((each) => each.id === badge);
@@ -86,8 +91,8 @@ export class GridLayout {
     const id = part.id ?? path;
     const inherited = {
       owner: part.key ?? around.owner,
-      addedIn: part.addedIn ?? around.addedIn,
-      removedIn: part.removedIn ?? around.removedIn,
+      addedIn: this.replayedWith(part.addedIn) ?? around.addedIn,
+      removedIn: this.replayedWith(part.removedIn) ?? around.removedIn,
     };
     const placed = { ...area, ...inherited, id };
     if (part.type === 'dots') return [{ type: 'dots', part, ...placed }];

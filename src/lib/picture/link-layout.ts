@@ -48,7 +48,11 @@ export function placeLink(link: Link, from: Rectangle, to: Rectangle, grid: Grid
       };
 
   const { id = `${link.from}>${link.to}`, label, addedIn, removedIn } = link;
-  const inherited = { owner: link.key, addedIn, removedIn };
+  const inherited = {
+    owner: link.key,
+    addedIn: grid.replayedWith(addedIn),
+    removedIn: grid.replayedWith(removedIn),
+  };
   const [x, y] = point(along, across);
   // The label is above the line or on its right, and the number is on the other side.
   const clearance = link.isBroken ? 12 : 7;

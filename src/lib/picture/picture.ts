@@ -25,6 +25,8 @@ export interface Moment {
 
 export interface NumberedMoment extends Moment {
   readonly number: number;
+  /** The ids of the moments without a number that followed it. A replay shows them with it. */
+  readonly followers?: readonly string[];
 }
 
 /** A colour with one meaning. `accent` is for what the last action changed, and `network` for Pod and Service addresses. */

@@ -15,9 +15,15 @@ export async function drawForm(
 ): Promise<Picture> {
   const { arrangements, moments } = await forms[name].draw(context);
   const order = numbers ?? moments.toSorted((a, b) => a.at - b.at).map(({ id }) => id);
+  const byTime = moments.filter(({ id }) => order.includes(id)).toSorted((a, b) => a.at - b.at);
   const numbered = order.flatMap((id, index) => {
     const moment = moments.find((each) => each.id === id);
-    return moment ? { ...moment, number: index + 1 } : [];
+    const followers = moments
+      .filter(
+        (each) => !order.includes(each.id) && byTime.findLast(({ at }) => at <= each.at) === moment,
+      )
+      .map((each) => each.id);
+    return moment ? { ...moment, number: index + 1, followers } : [];
   });
   return { title: forms[name].title, arrangements, moments: numbered };
 }

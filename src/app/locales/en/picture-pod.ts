@@ -21,6 +21,7 @@ export const messages: Wording<PodWords> = {
   nodeIsOff: 'node is off',
   exited: '✕ exited',
   killed: '✕ killed',
+  killedAndReplaced: 'killed, replaced',
   stopped: 'stopped',
   exitCode: (code) => `exit code ${code}`,
   restartCount: 'restarts',

@@ -21,6 +21,7 @@ export const messages: Wording<PodWords> = {
   nodeIsOff: '节点已断电',
   exited: '✕ 已退出',
   killed: '✕ 被终止',
+  killedAndReplaced: '被终止，已替换',
   stopped: '已停止',
   exitCode: (code) => `退出码 ${code}`,
   restartCount: '重启次数',

@@ -20,6 +20,7 @@ export interface PodWords {
   nodeIsOff: [];
   exited: [];
   killed: [];
+  killedAndReplaced: [];
   stopped: [];
   exitCode: [code: number];
   restartCount: [];

@@ -13,7 +13,7 @@ export function momentsOf({ nodes, pods, command, page, service }: Facts): Momen
     ...momentAt('answered', command?.list?.at, say('clusterAnswered')),
     ...momentAt('requested', page?.at, server ? say('podAnswered', server) : say('noPodAnswered')),
     ...nodes.flatMap(nodeMoments),
-    ...pods.toReversed().flatMap(podMoments),
+    ...pods.flatMap(podMoments).toSorted((a, b) => a.at - b.at),
     ...momentAt(
       'endpoints',
       service?.changedAt,
@@ -46,14 +46,18 @@ function nodeMoments(facts: NodeFacts): Moment[] {
 function podMoments(facts: PlacedPod): Moment[] {
   const { pod, machine, createdAt, deletedAt, evictedBy } = facts;
   const { name } = pod.metadata;
-  return [
-    ...momentAt('stored', createdAt, say('podWasStored', name)),
+  const end = [
     ...momentAt(
       'expired',
       evictedBy === 'taint' ? deletedAt : undefined,
       say('tolerationEnded', name),
     ),
     ...momentAt('deleted', deletedAt, say(evictedBy ? 'podWasEvicted' : 'podWasDeleted', name)),
+    ...momentAt('removed', facts.removedAt, say('podWasRemoved', name)),
+  ];
+  if (facts.isGone) return end;
+  return [
+    ...momentAt('stored', createdAt, say('podWasStored', name)),
     ...momentAt(
       'replaced',
       facts.isReplacement ? createdAt : undefined,
@@ -64,6 +68,6 @@ function podMoments(facts: PlacedPod): Moment[] {
     ...momentAt('started', facts.startedAt, say('containerStarted', name)),
     ...momentAt('exited', facts.exit?.at, say('containerExited', name)),
     ...momentAt('restarted', facts.restart?.at, say('containerWasRestarted', name)),
-    ...momentAt('removed', facts.removedAt, say('podWasRemoved', name)),
+    ...end,
   ];
 }

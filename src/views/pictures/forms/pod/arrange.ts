@@ -92,6 +92,7 @@ function kubeletCard(
       text('title', 'kubelet'),
       text('caption', say('onNode', shorten(view.node ?? '', 16)), { names: [view.node ?? ''] }),
       wait &&
+        left > 0 &&
         column([
           space({ height: 4 }),
           text('caption', say('backOff', Math.ceil(left / 1000)), { tone: 'warning' }),

@@ -280,7 +280,11 @@ export class Inside {
           row([
             hasOldPause && text('title', common('added'), { tone: 'accent' }),
             text('title', say('pause')),
-            isKilled && text('title', say('killed'), { tone: 'failed', addedIn: 'pause-killed' }),
+            isKilled &&
+              text('title', say(newPauseAt ? 'killedAndReplaced' : 'killed'), {
+                tone: 'failed',
+                addedIn: 'pause-killed',
+              }),
           ]),
         this.context.fields.has('address') && this.address(),
         newPauseAt !== undefined && this.actor('new-address'),
