@@ -34,7 +34,7 @@ export interface SceneMessages {
   readonly cut: string;
   readonly cordoned: string;
   /** Says where the laptop is, in full and in short. */
-  readonly outside: readonly [string, string];
+  readonly outside: readonly string[];
   /** Labels a Pod that has a container with a stand-in image. */
   readonly standIn: string;
   readonly allReady: string;

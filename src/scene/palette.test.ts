@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { row, text } from '../lib/picture/items.ts';
 import { layOutPicture } from '../lib/picture/layout.ts';
-import { Palette, VERSION_COLOURS } from './palette.ts';
+import { coloursOfVersions, Palette } from './palette.ts';
 import { pairColours } from './picture/pair-colours.ts';
 
 const series = (start: string, length: number): string[] =>
@@ -62,8 +62,17 @@ it("a picture's images differ, and have the colours of the visitors' chart", () 
     {},
   );
   expect(new Set(pairColours(shapes).values()).size).toBe(2);
-  expect([...pairColours(shapes, ['web:1']).values()]).toEqual([
-    VERSION_COLOURS[1],
-    VERSION_COLOURS[0],
-  ]);
+  expect([...pairColours(shapes, ['web:1']).values()]).toEqual(
+    coloursOfVersions(['web:1', 'web:2']).toReversed(),
+  );
+});
+
+it("a colour's name gets that colour, in the chart too", () => {
+  const palette = new Palette();
+  palette.setLive(new Set(series('app=', 5)));
+  const pairs = ['demo:blue', 'demo:purple', 'track=green', 'track=blue'];
+  expect(pairs.map((pair) => palette.hueOf(pair))).toEqual([3, 0, 1, 3]);
+  expect(coloursOfVersions(['demo:blue', 'demo:purple', 'demo:1', 'demo:2'])).toEqual(
+    ['hue-3', 'hue-0', 'ready', 'hue-4'].map((name) => `var(--${name})`),
+  );
 });

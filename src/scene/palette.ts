@@ -4,15 +4,38 @@ import { fnv1a } from '../kernel/fnv.ts';
 /** The number of hues. No state uses them. */
 export const LABEL_HUES = 6;
 
-/** The colours of the images that have answered visitors, in the order of their first answers. */
-export const VERSION_COLOURS: readonly string[] = [
-  'ready',
-  'hue-3',
-  'hue-1',
-  'hue-5',
-  'packet',
-  'hue-4',
-].map((name) => `var(--${name})`);
+/** The colours that are nearest to each hue. */
+const HUE_NAMES = [
+  'purple violet',
+  'green',
+  'teal cyan',
+  'blue',
+  'yellow orange brown',
+  'red pink',
+];
+
+/** Returns the hue of a value or tag that ends in a colour's name. */
+function namedHue(pair: string): number | undefined {
+  const name = /[=:-]([a-z]+)$/.exec(pair)?.[1] ?? '';
+  const hue = HUE_NAMES.findIndex((names) => names.split(' ').includes(name));
+  return hue < 0 ? undefined : hue;
+}
+
+const VERSION_COLOURS = ['ready', 'hue-3', 'hue-4', 'hue-5', 'hue-0', 'hue-2'];
+
+/** Returns the CSS colours of the images that have answered visitors. A later image changes no earlier colour. */
+export function coloursOfVersions(images: readonly string[]): string[] {
+  const used: string[] = [];
+  for (const [index, image] of images.entries()) {
+    const hue = namedHue(image);
+    const wanted = hue === undefined ? VERSION_COLOURS : [`hue-${hue}`, ...VERSION_COLOURS];
+    used.push(
+      wanted.find((each) => !used.includes(each)) ??
+        (VERSION_COLOURS[index % VERSION_COLOURS.length] as string),
+    );
+  }
+  return used.map((name) => `var(--${name})`);
+}
 
 /** Returns a label's key, or an image's name without its tag. */
 const keyOf = (pair: string): string => pair.replace(/[=@].*|:[^/]*$/, '');
@@ -79,12 +102,14 @@ export class Palette {
   }
 
   #assign(pair: string): number {
-    const usual = usualHue(pair);
+    const named = namedHue(pair);
+    const usual = named ?? usualHue(pair);
     if (this.#hues.size >= MAX_PAIRS) return usual;
     const costs = Array.from({ length: LABEL_HUES }, (_, step) =>
       this.#cost(pair, (usual + step) % LABEL_HUES),
     );
-    const hue = (usual + costs.indexOf(Math.min(...costs))) % LABEL_HUES;
+    const isNamed = named !== undefined && this.#cost(pair, named) < COSTS.sameKey.shown;
+    const hue = isNamed ? named : (usual + costs.indexOf(Math.min(...costs))) % LABEL_HUES;
     this.#hues.set(pair, { key: keyOf(pair), hue });
     this.observer?.changed();
     return hue;

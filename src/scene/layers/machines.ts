@@ -82,7 +82,10 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const edge = isRoomy ? 12 : 8;
   const room = box.width - 2 * edge - (glyph.plateTaken ?? 0);
   // The name is at the bottom of a machine box, but above the laptop's screen.
-  const isBelow = detail === 'bar' || (isFull && machine.role !== 'workstation');
+  const isBelow =
+    machine.role === 'workstation'
+      ? detail === 'bar' && !hasCaptionRow(glyph)
+      : detail === 'bar' || isFull;
   const y = isBelow ? round(box.height - 8) : isFull ? 23 : 16;
   const widthOf = (words: string): number => textWidth(words) * (isRoomy ? 13 / 11 : 1);
   const status = glyph.isPlain
@@ -116,7 +119,7 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   setAttrs(kind, { x: round(box.width - edge), y });
   setText(kind, isNode && hasRoom ? 'Node' : '');
   if (machine.role !== 'workstation') return;
-  const isUnder = !isBelow && hasCaptionRow(glyph);
+  const isUnder = hasCaptionRow(glyph);
   const free = isUnder ? box.width - edge : parts === '' ? left - start : 0;
   const caption = childOf(g, 'text', 'outside');
   setAttrs(caption, isUnder ? { x: edge, y: y + LINE } : { x: round(edge + start), y });

@@ -1,5 +1,5 @@
 import type { Shape } from '../../lib/picture/shapes.ts';
-import { palette, VERSION_COLOURS } from '../palette.ts';
+import { coloursOfVersions, palette } from '../palette.ts';
 
 /**
  * Returns the CSS colours of a picture's labels and images, by the shape's id.
@@ -13,7 +13,7 @@ export function pairColours(
   function colourOf(pair: string): string {
     if (versions.length === 0 || /[=! ]/.test(pair)) return `var(--hue-${palette.hueOf(pair)})`;
     if (!images.includes(pair)) images.push(pair);
-    return VERSION_COLOURS[images.indexOf(pair) % VERSION_COLOURS.length] as string;
+    return coloursOfVersions(images)[images.indexOf(pair)] as string;
   }
   return new Map(
     shapes.flatMap((shape): [string, string][] =>

@@ -51,6 +51,7 @@ describe('the line of an error', () => {
       both,
       11,
     ],
+    ['The request is invalid: patch: Invalid value: "": unknown field "spec.ports"', both, 10],
     ['Unable to connect to the server', pod, undefined],
   ])('%s', (error, text, line) => expect(lineOfError(error, text)).toBe(line));
 });

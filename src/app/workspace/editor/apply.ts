@@ -53,7 +53,9 @@ export function lineOfError(error: string, manifest: string): number | undefined
     ({ document }) => documents.length === 0 || documents.includes(document),
   );
   const field =
-    /(?:unknown field "|is invalid:[\s*[]+|struct field \w*\.)([\w.[\]]+)/.exec(error)?.[1] ?? '';
+    /(?:unknown field "|" is invalid:[\s*[]+(?!patch:)|struct field \w*\.)([\w.[\]]+)/.exec(
+      error,
+    )?.[1] ?? '';
   const indexes = field.includes('[') ? /^$/g : /\.\d+\b/g;
   // A missing field has no line, so its parent is shown.
   for (const steps = field.match(/\w+/g) ?? []; steps.length > 0; steps.pop()) {

@@ -36,7 +36,11 @@ export function pointInEditor({ code }: ManifestEditor, host: HTMLElement): () =
     marks.set(
       lines.map((line) => ({
         range: { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: 1 },
-        options: { isWholeLine: true, className: 'pointed-line' },
+        options: {
+          isWholeLine: true,
+          className: 'pointed-line',
+          marginClassName: 'pointed-margin',
+        },
       })),
     );
     const [first] = lines;

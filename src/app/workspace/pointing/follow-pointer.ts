@@ -7,7 +7,7 @@ let handled: Event | undefined;
 
 /** Returns the function that stops listening. The element is the source of its pointing. */
 export function followPointer(
-  element: Element & GlobalEventHandlers,
+  element: Element,
   referentAt: (event: PointerEvent) => Referent | undefined,
 ): () => void {
   const listening = new AbortController();
@@ -25,7 +25,9 @@ export function followPointer(
   ): void =>
     element.addEventListener(
       type,
-      (event) => (event.pointerType === 'touch') === isTouch && handle(event),
+      (event) =>
+        ((event as PointerEvent).pointerType === 'touch') === isTouch &&
+        handle(event as PointerEvent),
       { signal: listening.signal },
     );
   listen('pointermove', false, point);

@@ -23,7 +23,7 @@ function kindOf({ type, id, part }: Shape, model: SceneModel): string | undefine
   if (type === 'text' && part.field?.path.endsWith('.image')) return 'image';
   if (part?.key === undefined && !(type === 'group' && part.frame === 'outline')) return undefined;
   // A deleted object and an outline have their kind only in their id.
-  return kindOfKey(part.key ?? '', model) ?? /^[A-Z]\w+(?=\/)/.exec(id)?.[0].toLowerCase();
+  return kindOfKey(part?.key ?? '', model) ?? /^[A-Z]\w+(?=\/)/.exec(id)?.[0].toLowerCase();
 }
 
 /** Returns a shape's field, and the fields of the owners from which it was copied. */

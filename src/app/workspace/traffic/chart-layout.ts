@@ -3,14 +3,12 @@ import { bucketMs, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
 import type { TrafficBucket, VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { TimeSpan } from '../timeline/scale.ts';
 import type { ChartScale } from './time-axis.ts';
-import { VERSION_COLOURS } from '../../../scene/palette.ts';
+import { coloursOfVersions } from '../../../scene/palette.ts';
 
 /** Narrower buckets are drawn together. */
 const MIN_COLUMN_PX = 8;
 /** The opacity of each version's colour. Neighbours differ in it, for readers who cannot tell the hues apart. */
-const VERSION_TINTS = [28, 52, 28, 48, 26, 48].map(
-  (percent, index) => `${VERSION_COLOURS[index]} ${percent}%`,
-);
+const VERSION_PERCENTS = [28, 52, 28, 48, 26, 48];
 
 export interface Extent {
   readonly left: number;
@@ -85,8 +83,11 @@ export const peakRateOf = (buckets: readonly TrafficBucket[]): number =>
 export const versionsOf = (buckets: readonly TrafficBucket[]): string[] =>
   Object.keys(sumBuckets(buckets).versions);
 
-export const versionColour = (versions: readonly string[], version: string): string =>
-  `color-mix(in srgb, ${VERSION_TINTS[versions.indexOf(version) % VERSION_TINTS.length] ?? 'var(--leaving) 35%'}, transparent)`;
+export function versionColour(versions: readonly string[], version: string): string {
+  const index = versions.indexOf(version);
+  const colour = coloursOfVersions(versions)[index] ?? 'var(--leaving)';
+  return `color-mix(in srgb, ${colour} ${VERSION_PERCENTS[index % VERSION_PERCENTS.length] ?? 35}%, transparent)`;
+}
 
 /** Returns a round number for the end of an axis that reaches `value`. */
 export function roundUp(value: number): number {
