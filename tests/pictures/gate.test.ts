@@ -5,6 +5,12 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { templateFiles } from '../../src/cli/lesson/author/lesson-template.ts';
 import { timedCheck } from '../../src/cli/lesson/timed-check.ts';
+import { checkSubjects } from '../../src/cli/lesson/subjects/check-subjects.ts';
+import type { CheckOutcome } from '../../src/lesson/check/findings.ts';
+import type { PictureSubject } from '../../src/lesson/lesson.ts';
+import type { LessonSource } from '../../src/lesson/read/index.ts';
+import { box } from '../../src/lib/picture/items.ts';
+import { smallLesson } from '../lessons/small-lesson.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'subjects-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -30,9 +36,9 @@ async function check(
 }
 
 const withSubject =
-  (subject: string, more = '') =>
+  (subject: string) =>
   (yaml: string): string =>
-    yaml.replace(/subject: .*/, `subject: ${subject}`) + more;
+    yaml.replace(/subject: .*/, `subject: ${subject}`);
 
 it('passes the template', async () => {
   expect(await check((yaml) => yaml)).toEqual({ problems: [], warnings: [] });
@@ -63,19 +69,45 @@ it('reports named objects that do not fit', async () => {
       `{of: [${pods.join()}], fields: [summary, labels, address, node, spec.volumes], beside: browser}`,
     ),
   );
-  expect(problems).toContainEqual(expect.stringContaining('has no room for pod/'));
+  expect(problems).toContainEqual(expect.stringContaining('has no room for all of pod/'));
 });
 
-it('reports a picture that is too small, and applies waivers', async () => {
-  const selector = Array.from({ length: 4 }, (_, i) => `a-label-with-a-very-long-key-${i}=value`);
-  const subject = `{show: labels, of: [pods, pod/none], selector: '${selector.join()}', beside: browser}`;
-  const waive = 'waive: {G19 subject one-more: Optional., G19 numbers one-more: Unused.}';
-  expect(await check(withSubject(subject, waive))).toMatchInlineSnapshot(`
-    {
-      "problems": [],
-      "warnings": [
-        "the waiver "G19 numbers one-more" is unused: remove it",
-      ],
-    }
-  `);
+/** Checks a step whose picture is one box of 800 px. */
+function checkWidePicture(keys: string, lessonKeys?: Record<string, string>): CheckOutcome {
+  const source = smallLesson([`goals: [{id: g, cel: 'size(pods) > 0'}], ${keys}`], lessonKeys);
+  const [step] = source.lesson.steps;
+  const picture = {
+    title: '',
+    moments: [],
+    arrangements: [{ root: box('card', [], { minWidth: 800 }), links: [] }],
+  };
+  const played = {
+    step,
+    subject: step.subject as PictureSubject,
+    before: picture,
+    during: picture,
+    after: picture,
+    picks: {},
+    missing: [],
+    named: new Map(),
+  };
+  return checkSubjects(source as unknown as LessonSource, [played], { isOwn: true });
+}
+
+it('reports a picture that is too small beside the editor, and only warns if nobody declared it', () => {
+  const findings = ['before', 'after'].map((time) => ({
+    cause: expect.stringContaining(`too small to read ${time}`),
+  }));
+  expect(checkWidePicture('subject: {of: pods}')).toEqual({ problems: [] });
+  expect(checkWidePicture('subject: {of: pods}, open: a.yaml').problems).toMatchObject(findings);
+  expect(checkWidePicture('open: a.yaml')).toMatchObject({ problems: [], warnings: findings });
+});
+
+it('applies waivers, and reports an unused one', () => {
+  const waive =
+    '{G19 size s0: For a projector., G19 numbers s0: Unused., G4 s0/other: Not of this gate.}';
+  expect(checkWidePicture('subject: {of: pods, beside: browser}', { waive })).toMatchObject({
+    problems: [],
+    warnings: [{ cause: 'the waiver "G19 numbers s0" is unused: remove it' }],
+  });
 });

@@ -103,18 +103,22 @@ function closeUpOf(
   { goals }: Step,
 ): Pick<PictureSubject, 'form' | 'fields' | 'path'> | undefined {
   const [first] = reads;
+  if (first === undefined || !isNamed(first)) return undefined;
   const fields = reads.map(fieldOf);
-  if (
-    !first ||
-    !isNamed(first) ||
-    fields.some((field) => field !== 'spec.replicas' && !undrawnFields.test(field))
-  )
-    return undefined;
-  if (/^(Deployment|ReplicaSet)$/.test(first.kind) && fields.includes('spec.replicas'))
+  const readsOnly = (drawn: RegExp): boolean =>
+    fields.some((field) => drawn.test(field)) &&
+    fields.every((field) => drawn.test(field) || undrawnFields.test(field));
+  if (/^(Deployment|ReplicaSet)$/.test(first.kind) && readsOnly(/^spec\.replicas$/))
     return { form: 'replicas', fields: [] };
-  if (first.kind === 'Pod' && fields.some((field) => field.includes('containerStatuses')))
-    return { form: 'pod', fields: ['restarts'] };
-  if (first.kind === 'Service' && goals.some(({ traffic }) => traffic))
+  if (
+    first.kind === 'Pod' &&
+    readsOnly(/ontainerStatuses|ontainers(\.\*\.(name|image|restartPolicy))?$/)
+  )
+    return {
+      form: 'pod',
+      fields: fields.some((field) => field.endsWith('restartCount')) ? ['restarts'] : [],
+    };
+  if (first.kind === 'Service' && readsOnly(undrawnFields) && goals.some(({ traffic }) => traffic))
     return { form: 'service', fields: ['address', 'count'], path: 'request' };
   return undefined;
 }

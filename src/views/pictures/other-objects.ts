@@ -17,7 +17,7 @@ export interface OtherObject {
   readonly failingPod: Pod | undefined;
 }
 
-/** Returns the objects to add to a drawing that has these keys, the newest first. */
+/** Returns the objects to add to a drawing that has these keys: the failing ones first, then the newest. */
 export type OthersBeside = (drawn: ReadonlySet<string>) => OtherObject[];
 
 export function otherObjects(
@@ -59,7 +59,9 @@ export function otherObjects(
       if (!isRepresented) return [{ object, failingPod }];
       return failingPod && !failing.some(isDrawn) ? [{ object: failingPod, failingPod }] : [];
     });
-    return [...new Map(others.map((other) => [other.object, other])).values()];
+    return [...new Map(others.map((other) => [other.object, other])).values()].toSorted(
+      (a, b) => Number(!a.failingPod) - Number(!b.failingPod),
+    );
   };
 }
 

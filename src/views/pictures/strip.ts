@@ -19,7 +19,11 @@ const places: readonly StripPlace[] = [
   { isBeside: true, isStacked: true, maxObjects: 5 },
   { isBeside: false, isStacked: true, maxObjects: 3 },
   { isBeside: false, isStacked: false, maxObjects: 1 },
+  { isBeside: false, isStacked: true, maxObjects: 1 },
 ];
+
+/** A list that is cut anyway, such as an add-on's objects, must not outweigh the subject. */
+const maxOfMany = 2;
 
 export function withStrip(
   arrangements: readonly Arrangement[],
@@ -36,12 +40,13 @@ export function withStrip(
     // The ids of shapes derive from that of their root, and must not change with the strip.
     const drawing = { ...root, id: root.id ?? 'root', keepsSize: true };
     return places.map(({ isBeside, isStacked, maxObjects }) => {
+      const count = others.length > maxObjects ? Math.min(maxObjects, maxOfMany) : others.length;
       const strip = (isStacked ? column : row)(
         [
           ...outlines.map((outline) => outlineBox(outline, { columns: 2 })),
           others.length > 0 && text('caption', say('alsoCreated')),
-          ...others.slice(0, maxObjects).map((other) => smallBox(other, context)),
-          others.length > maxObjects && text('caption', say('more', others.length - maxObjects)),
+          ...others.slice(0, count).map((other) => smallBox(other, context)),
+          others.length > count && text('caption', say('more', others.length - count)),
         ],
         { id: 'strip', gap: [8, 5], keepsSize: true },
       );
@@ -68,7 +73,9 @@ function smallBox({ object, failingPod }: OtherObject, context: FormContext): Gr
       key: uid,
       names: [name],
       frame: object.kind === 'Pod' ? 'pod' : 'card',
-      tone: failingPod ? 'failed' : 'plain',
+      padding: [12, 4],
+      keepsSize: true,
+      tone: failingPod && 'failed',
     },
   );
 }

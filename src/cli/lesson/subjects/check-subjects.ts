@@ -9,6 +9,7 @@ import { itemsIn } from '../../../lib/picture/items.ts';
 import { layOutPicture } from '../../../lib/picture/layout.ts';
 import type { Item, Picture } from '../../../lib/picture/picture.ts';
 import { pictureRooms } from '../../../lib/picture/rooms.ts';
+import type { PictureLayout } from '../../../lib/picture/shapes.ts';
 import type { Size } from '../../../lib/picture/text-size.ts';
 import type { StepPictures } from './play-pictures.ts';
 
@@ -57,7 +58,8 @@ export function checkSubjects(
 export const roomOf = ({ step, subject }: StepPictures): Size =>
   (step.open ?? subject.beside) === undefined ? pictureRooms.full : pictureRooms.shared;
 
-const itemsOf = ({ arrangements: [first] }: Picture): Item[] => (first ? itemsIn(first.root) : []);
+const itemsOf = ({ arrangements }: Picture, index = 0): Item[] =>
+  arrangements[index] ? itemsIn(arrangements[index].root) : [];
 
 function findMissing(pictures: StepPictures): string[] {
   const { subject, missing, picks = {} } = pictures;
@@ -88,20 +90,33 @@ function findUnreadable(pictures: StepPictures): string[] {
     const layouts = [en, zh].map((words) => layOutPicture(picture, room, words));
     const layout = layouts.find(({ fits }) => !fits);
     if (layout === undefined) {
-      // A form's smaller arrangements only count some objects.
-      const folded = [...pictures.named].filter(
-        ([uid]) =>
-          itemsOf(picture).some(({ key }) => key === uid) &&
-          layouts.some(({ shapes }) => !shapes.some(({ owner }) => owner === uid)),
-      );
+      const folded = [...new Set(layouts.flatMap((each) => findFolded(pictures, picture, each)))];
       return folded.length === 0
         ? []
-        : `the picture has no room for ${folded.map(([, target]) => target).join(', ')} ${time} the action; ${advice}`;
+        : `the picture has no room for all of ${folded.join(', ')} ${time} the action; ${advice}`;
     }
     const needed = [layout.width, layout.height]
       .map((length) => Math.ceil(length * layout.scale))
       .join('x');
     return `the picture is too small to read ${time} the action: it needs ${needed} px and has ${room.width}x${room.height}; ${advice}`;
+  });
+}
+
+/** Returns the named targets that a layout's smaller arrangement leaves out, or some of whose fields it does. */
+function findFolded(
+  { named, subject }: StepPictures,
+  picture: Picture,
+  { arrangement }: PictureLayout,
+): string[] {
+  const partsOf = (uid: string, index: number): string[] =>
+    itemsOf(picture, index)
+      .filter(({ key }) => key === uid)
+      .flatMap(itemsIn)
+      // The other forms choose their details themselves.
+      .map(({ field }) => (subject.form === 'objects' && field ? field.path : uid));
+  return [...named].flatMap(([uid, target]) => {
+    const kept = new Set(partsOf(uid, arrangement));
+    return partsOf(uid, 0).every((part) => kept.has(part)) ? [] : target;
   });
 }
 
