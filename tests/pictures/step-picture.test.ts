@@ -74,9 +74,9 @@ describe('in one cluster', () => {
     ).toMatchInlineSnapshot(`
       "Deployment web, replicas 2
       also created
+      Deployment web -n shop ImagePullBackOff
       Secret any
       ConfigMap settings
-      Deployment web -n shop ImagePullBackOff
       Namespace shop"
     `);
   });
@@ -86,8 +86,8 @@ describe('in one cluster', () => {
     expect(await after()).toMatchInlineSnapshot(`
       "Deployment web, replicas 1
       also created
-      Secret any
       Deployment web -n shop ErrImagePull
+      Secret any
       Namespace shop"
     `);
   });
