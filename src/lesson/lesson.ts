@@ -129,7 +129,7 @@ export interface Step extends Permissions {
   readonly camera?: readonly Cue[];
   /** Faults that the step injects automatically. */
   readonly faults?: readonly ScriptedFault[];
-  /** What the step shows. Defaults to the whole cluster. */
+  /** Defaults to the whole cluster. */
   readonly subject?: StepSubject;
   /** The objects that are drawn as outlines while a goal is unmet, as targets, by goal. */
   readonly outlines?: Readonly<Record<string, readonly string[]>>;

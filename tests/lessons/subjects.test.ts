@@ -129,6 +129,14 @@ describe('a subject from the goals', () => {
       `cel: 'jobs.exists(j, j.metadata.name == "a" && isReady(j))'`,
       'objects of job/a [summary,pods] outlines [job/a]',
     ],
+    [
+      `cel: 'po["a"].status.containerStatuses[0].restartCount > 0'`,
+      'pod of pod/a [restarts] outlines [pod/a]',
+    ],
+    [
+      "traffic: {to: svc/web, success: '>0'}",
+      'service of service/web [address,count] outlines [service/web]',
+    ],
     [`cel: 'files["a"] == "b"'`, 'nodes'],
     [`cel: 'po["a"].spec.nodeName == "worker-1"'`, 'nodes'],
     [`cel: 'size(allPods) > 9'`, 'nodes'],

@@ -26,6 +26,7 @@ steps:
       answer: original
     wait: 5s
   - id: add-a-container
+    subject: {of: pod/api, fields: [spec.containers.name, spec.ephemeralContainers.name, spec.ephemeralContainers.image]}
     predict:
       id: what-ps-shows
       done: 'files["ps.txt"].contains("PID")'

@@ -8,7 +8,6 @@ import { isPractice } from '../../lesson/exam/check/check-practice.ts';
 import { isIncident } from '../../lesson/incident/selection.ts';
 import { noCache } from '../../lesson/check/play-cache.ts';
 import { checkRestore } from '../../worker/restore/check-restore.ts';
-import { runSubjectGate } from './subjects/run-subject-gate.ts';
 import { descriptions } from '../descriptions.ts';
 
 /** The options of a check as plain data, which can be sent to another thread. */
@@ -46,7 +45,9 @@ export async function timedCheck(
     verdict.problems.length === 0 &&
     !options.isRestoreOnly &&
     folder.read(`${id}/lesson.yaml`) !== undefined;
-  const subjects = hasSubjects ? await runSubjectGate(folder, id, options.step, cache) : undefined;
+  // Other commands start faster without the views.
+  const gate = hasSubjects ? await import('./subjects/run-subject-gate.ts') : undefined;
+  const subjects = await gate?.runSubjectGate(folder, id, options.step, cache);
   const warnings = [...(verdict.warnings ?? []), ...(subjects?.warnings ?? [])];
   return {
     ...verdict,

@@ -39,7 +39,7 @@ export interface LessonView {
   readonly advice: readonly string[];
   /** The newest camera cue of this step. */
   readonly cue?: CueView;
-  /** What the current step shows. */
+  /** The subject of the current step. */
   readonly subject?: SubjectView;
   /** The times of the lesson's scripted faults in all steps. The learner did not cause these. */
   readonly troubleAt?: readonly number[];

@@ -112,7 +112,9 @@ function closeUpOf(
     return { form: 'replicas', fields: [] };
   if (
     first.kind === 'Pod' &&
-    readsOnly(/ontainerStatuses|ontainers(\.\*\.(name|image|restartPolicy))?$/)
+    readsOnly(
+      /\.(c|initC)ontainerStatuses|\.(c|initC)ontainers(\.\*\.(name|image|restartPolicy))?$/,
+    )
   )
     return {
       form: 'pod',

@@ -39,12 +39,19 @@ export function readsOfGoal(goal: Goal, names: Lesson['names']): GoalRead[] {
 }
 
 function targetOfObject({ kind, metadata }: PartialObject): ObjectTarget {
-  const { name, namespace } = (metadata ?? {}) as Partial<Record<string, string>>;
-  return { kind, name, namespace: namespace ?? defaultNamespaceOf(kind) };
+  const { name, namespace } = (metadata ?? {}) as Record<string, unknown>;
+  return {
+    kind,
+    name: typeof name === 'string' ? name : undefined,
+    namespace: typeof namespace === 'string' ? namespace : defaultNamespaceOf(kind),
+  };
 }
 
+/** The object has not been validated yet. */
 const readsOfObject = (object: PartialObject): GoalRead[] =>
-  leafPaths(object).map((path) => ({ ...targetOfObject(object), path }));
+  typeof object.kind === 'string'
+    ? leafPaths(object).map((path) => ({ ...targetOfObject(object), path }))
+    : [];
 
 function leafPaths(value: unknown, path: readonly string[] = []): (readonly string[])[] {
   if (Array.isArray(value)) return value.flatMap((item) => leafPaths(item, [...path, '*']));
@@ -52,7 +59,7 @@ function leafPaths(value: unknown, path: readonly string[] = []): (readonly stri
   return Object.entries(value).flatMap(([key, inner]) => leafPaths(inner, [...path, key]));
 }
 
-/** What is known of a part of an expression: objects or their field, a string, or nothing. */
+/** The known value of a part of an expression: objects or their field, a string, or nothing. */
 type Value = (GoalRead & { readonly isCollection?: boolean }) | string | undefined;
 type Bindings = ReadonlyMap<string, Value>;
 

@@ -1,4 +1,4 @@
-/** What a step shows. */
+/** A step's subject: the picture or the view that it shows. */
 
 /** The ways in which a subject can be drawn. */
 export type FormName =
@@ -72,7 +72,7 @@ export interface ViewSubject extends SubjectExtras {
   readonly show: LessonPane | 'none';
 }
 
-/** What the page needs to know of a subject. It asks the director for the picture. */
+/** The parts of a subject that the page needs. It asks the director for the picture. */
 export interface SubjectView extends Partial<
   Pick<PictureSubject, 'form' | 'beside' | 'numbers' | 'reveal'>
 > {

@@ -5,7 +5,7 @@ export interface Picture {
   readonly title: Phrase;
   /** Ways to draw the same facts, best first. The layout takes the first that is readable. */
   readonly arrangements: readonly Arrangement[];
-  /** What the last action caused, in the order of the numbers. */
+  /** The effects of the last action, in the order of the numbers. */
   readonly moments: readonly NumberedMoment[];
 }
 
@@ -41,13 +41,13 @@ export type Tone =
   | 'network'
   | 'node';
 
-/** What any part of a picture may have. `badge`, `addedIn` and `removedIn` are ids of moments. */
+/** The properties that any part of a picture may have. `badge`, `addedIn` and `removedIn` are ids of moments. */
 export interface Part {
   /** Stays the same while the picture changes, so that the shape moves. Links end at ids. */
   readonly id?: string | undefined;
   /** The selection's key: an object's uid, or `machine/NAME`. */
   readonly key?: string | undefined;
-  /** What a text may call it: a name, an address, or the id of a glossary term. */
+  /** The words that a text may use for it: a name, an address, or the id of a glossary term. */
   readonly names?: readonly string[] | undefined;
   /** The manifest's field that it shows, such as `spec.ports.0.port`. The object defaults to the nearest `key`. */
   readonly field?: { readonly path: string; readonly uid?: string } | undefined;
@@ -56,7 +56,7 @@ export interface Part {
   readonly badge?: string | undefined;
   /** A replay hides it before this moment. */
   readonly addedIn?: string | undefined;
-  /** It is struck out from this moment on. */
+  /** The moment from which it is struck out. */
   readonly removedIn?: string | undefined;
 }
 

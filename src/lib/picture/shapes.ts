@@ -7,7 +7,7 @@ export interface Rectangle extends Size {
   readonly y: number;
 }
 
-/** What a shape takes from the groups around it. */
+/** The properties that a shape takes from the groups around it. */
 export interface Inherited {
   /** The nearest `key`. */
   readonly owner?: string | undefined;

@@ -17,14 +17,14 @@ export interface Outline {
 export interface FormContext {
   readonly world: ObservedWorld;
   readonly observer: Observer;
-  /** The subject's objects, including those that were deleted during `changes`. */
+  /** The subject's objects, including some that were deleted during the step. */
   readonly objects: readonly ApiObject[];
   readonly machines: readonly string[];
   /** Only these are drawn, so that a picture has nothing that was not taught. */
   readonly fields: ReadonlySet<string>;
   readonly path: string | undefined;
   readonly selector?: string | undefined;
-  /** What happened since the last action; in a step with `numbers`, since the step began. */
+  /** The changes since the last action; in a step with `numbers`, since the step began. */
   readonly changes: Changes;
   readonly outlines: readonly Outline[];
   /** Whether the learner is to find a fault. The form then draws states and values, but marks no mismatch. */
