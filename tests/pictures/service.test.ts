@@ -45,7 +45,7 @@ test('shows a ping beside a request', async () => {
       Pod client
       forwarding rule, (was to 10.97.1.36:8080), to 10.244.1.3:80
       Pod client
-      to 10.97.1.36 no port, ✕ no rule matches
+      same rule: only port 8080, ✕ no port, no answer
     answers
     Pod far, 10.244.2.3:80
     0
@@ -55,7 +55,7 @@ test('shows a ping beside a request', async () => {
     Pod client → forwarding rule: wget
     forwarding rule can lead to Pod far
     forwarding rule → Pod near
-    Pod client → to 10.97.1.36 no port: ping
+    Pod client → same rule: only port 8080: ping
     1. The ping from client matched no rule, and got no answer.
     2. client sent a request to 10.97.1.36:8080.
     3. A rule on the node changed its destination to 10.244.1.3:80.

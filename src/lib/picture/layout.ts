@@ -1,6 +1,6 @@
 /** Lays a picture out for its room. The page and `lesson check` get the same result. */
 import { GridLayout } from './grid-layout.ts';
-import { placeLink } from './link-layout.ts';
+import { placeLinks } from './link-layout.ts';
 import type { Dictionary } from './phrase.ts';
 import type { Arrangement, Picture } from './picture.ts';
 import type { PictureLayout, Shape } from './shapes.ts';
@@ -36,11 +36,7 @@ export function layOutPicture(
 function place({ root, links }: Arrangement, grid: GridLayout): Size & { shapes: Shape[] } {
   const items = grid.place(root, { x: margin, y: margin, ...grid.sizeOf(root) }, 'root');
   const byId = new Map(items.map((shape) => [shape.id, shape]));
-  const lines = links.flatMap((link) => {
-    const [from, to] = [byId.get(link.from), byId.get(link.to)];
-    return from && to ? placeLink(link, from, to, grid) : [];
-  });
-  const all = [...items, ...lines];
+  const all = [...items, ...placeLinks(links, byId, grid)];
   return {
     shapes: layers.flatMap((layer) => all.filter(({ type }) => type === layer)),
     width: Math.max(...all.map(({ x, width }) => x + width)) + margin,

@@ -1,4 +1,4 @@
-/** Routes a link between two placed shapes, and places its label and its number. */
+/** Routes the links between placed shapes, and places their labels and numbers. */
 import type { GridLayout } from './grid-layout.ts';
 import type { Link } from './picture.ts';
 import { badgeSize, type Rectangle, type Shape } from './shapes.ts';
@@ -21,14 +21,66 @@ function crossings(from: Range, to: Range): Range {
     : [middleOf(from), middleOf(to)];
 }
 
-export function placeLink(link: Link, from: Rectangle, to: Rectangle, grid: GridLayout): Shape[] {
+interface Route {
+  readonly link: Link;
+  readonly axis: Axis;
+  readonly direction: 1 | -1;
+  /** Where it leaves and arrives, along its axis. */
+  readonly span: Range;
+  /** The extent of its two shapes, across its axis. */
+  readonly sides: readonly [from: Range, to: Range];
+}
+
+/** A label beside the middle of a link would touch one that moves sideways by more than this. */
+const steepBend = 14;
+
+/** Leaves out a link that lacks an end. */
+export function placeLinks(
+  links: readonly Link[],
+  shapes: ReadonlyMap<string, Rectangle>,
+  grid: GridLayout,
+): Shape[] {
+  const routes = links.flatMap((link) => {
+    const [from, to] = [shapes.get(link.from), shapes.get(link.to)];
+    return from && to ? routeOf(link, from, to) : [];
+  });
+  // The links from one side of a shape are a fan. A straight one would cross its curved neighbours.
+  const fanOf = ({ link, axis, direction }: Route): string => `${axis} ${direction} ${link.from}`;
+  const curvedFans = new Set(
+    routes.filter(({ sides }) => bendOf(crossings(...sides)) !== 0).map(fanOf),
+  );
+  return routes.flatMap((route) => {
+    const [from, to] = route.sides;
+    return placeLink(
+      route,
+      curvedFans.has(fanOf(route)) ? [middleOf(from), middleOf(to)] : crossings(from, to),
+      grid,
+    );
+  });
+}
+
+const bendOf = ([leaves, arrives]: Range): number => arrives - leaves;
+
+function routeOf(link: Link, from: Rectangle, to: Rectangle): Route {
   const gapOn = (axis: Axis): number => gapBetween(rangeOf(from, axis), rangeOf(to, axis));
   const axis = link.axis ?? (gapOn('x') > gapOn('y') ? 'x' : 'y');
   const other = axis === 'x' ? 'y' : 'x';
   const [source, target] = [rangeOf(from, axis), rangeOf(to, axis)];
   const direction = middleOf(target) > middleOf(source) ? 1 : -1;
-  const [start, end] = direction > 0 ? [source[1], target[0]] : [source[0], target[1]];
-  const [leaves, arrives] = crossings(rangeOf(from, other), rangeOf(to, other));
+  const span: Range = direction > 0 ? [source[1], target[0]] : [source[0], target[1]];
+  return { link, axis, direction, span, sides: [rangeOf(from, other), rangeOf(to, other)] };
+}
+
+/** Returns where a curve's label starts, across the axis: beyond its end if there is room, else beyond its start. */
+function besideCurve([leaves, arrives]: Range, extent: number): number {
+  const gap = 7;
+  const before = arrives - gap - extent;
+  return arrives < leaves && before >= 0 ? before : Math.max(leaves, arrives) + gap;
+}
+
+function placeLink({ link, axis, direction, span }: Route, ends: Range, grid: GridLayout): Shape[] {
+  const [[start, end], [leaves, arrives]] = [span, ends];
+  const isSteep = !link.isBroken && Math.abs(bendOf(ends)) > steepBend;
   const [along, across] = [middleOf([start, end]), middleOf([leaves, arrives])];
   const point = (a: number, b: number): Range => (axis === 'x' ? [a, b] : [b, a]);
   const at = (a: number, b: number): string => point(Math.round(a), Math.round(b)).join();
@@ -54,9 +106,9 @@ export function placeLink(link: Link, from: Rectangle, to: Rectangle, grid: Grid
     removedIn: grid.replayedWith(removedIn),
   };
   const [x, y] = point(along, across);
-  // The label is above the line or on its right, and the number is on the other side.
+  // The label is above the line or on its right, and the number is on the other side. A curve has its number on it.
   const clearance = link.isBroken ? 12 : 7;
-  const badgeOffset = (badgeSize / 2 + clearance) * (axis === 'x' ? 1 : -1);
+  const badgeOffset = isSteep ? 0 : (badgeSize / 2 + clearance) * (axis === 'x' ? 1 : -1);
   const shapes: Shape[] = [
     { type: 'link', part: link, id, x, y, width: 0, height: 0, ...paths, ...inherited },
     ...grid.badgesOf(link, ...point(along, across + badgeOffset), id),
@@ -67,5 +119,7 @@ export function placeLink(link: Link, from: Rectangle, to: Rectangle, grid: Grid
     axis === 'x'
       ? { x: x - size.width / 2, y: y - size.height - clearance }
       : { x: x + 11, y: y - size.height / 2 };
+  if (isSteep && axis === 'x') corner.y = besideCurve(ends, size.height);
+  else if (isSteep) corner.x = besideCurve(ends, size.width);
   return [...shapes, ...grid.place(label, { ...corner, ...size }, `${id}.label`, inherited)];
 }

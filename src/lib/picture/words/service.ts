@@ -27,6 +27,7 @@ export interface ServiceWords {
   toOneOf: [count: number];
   noEndpoints: [];
   noRule: [];
+  onlyPort: [port: number];
   noPort: [];
   answers: [];
   failures: [count: number];

@@ -27,6 +27,11 @@ export interface Rule {
   readonly isProxyRunning: boolean;
 }
 
+export interface Ping extends ServiceCall {
+  /** The port of the Service's rule on the ping's node, if it has one. */
+  readonly rulePort: number | undefined;
+}
+
 export interface ServiceFacts {
   readonly context: FormContext;
   readonly service: Service | undefined;
@@ -39,7 +44,7 @@ export interface ServiceFacts {
   /** The latest request, unless the Service has changed since. */
   readonly call: ServiceCall | undefined;
   readonly chosen: Backend | undefined;
-  readonly ping: ServiceCall | undefined;
+  readonly ping: Ping | undefined;
   readonly tallies: ServiceTraffic['tallies'];
 }
 
@@ -105,7 +110,7 @@ export async function readFacts(context: FormContext): Promise<ServiceFacts> {
     tallies,
     call: isCurrent ? latest : undefined,
     chosen: isCurrent ? chosen : undefined,
-    ping: showsPing ? ping : undefined,
+    ping: showsPing && port ? await withRulePort(ping, port, context) : undefined,
   };
 }
 
@@ -150,6 +155,15 @@ async function readRule(
       isProxyRunning: machine.components.get('kube-proxy')?.isRunning === true,
     }
   );
+}
+
+async function withRulePort(
+  ping: ServiceCall,
+  port: ServicePort,
+  context: FormContext,
+): Promise<Ping> {
+  const rule = await readRule(ping.service, port, ping, context);
+  return { ...ping, rulePort: rule?.endpoints && port.port };
 }
 
 function endpointsOf(

@@ -6,9 +6,8 @@ import { ipOf } from '../../../diagrams/request-path/services.ts';
 import { shorten } from '../../object-items.ts';
 import { backendLinks, backendList } from './backend-items.ts';
 import type { Backend } from './backends.ts';
-import type { ServiceCall } from './call.ts';
 import { callerBox, nodeHeading, programLabel, sentLink } from './caller-items.ts';
-import type { Rule, ServiceFacts } from './facts.ts';
+import type { Ping, Rule, ServiceFacts } from './facts.ts';
 import { serviceBox, type Width } from './service-box.ts';
 
 const ruleWidths = { wide: 270, medium: 220, narrow: 180 };
@@ -69,27 +68,28 @@ function proxyLink(from: string, rule: Rule, { context }: ServiceFacts, width: W
 const nodeBox = (node: string, items: Items): Group =>
   box('machine', items, { id: `machine/${node}`, key: `machine/${node}`, names: [node], gap: 4 });
 
-/** Returns a ping's sender, a gap, and the place where a rule would be. */
+/** Returns a ping's sender, a gap, and the rule that it does not match. */
 function pingCells(
-  { caller, node = '', address }: ServiceCall,
+  { caller, node = '', rulePort }: Ping,
   hasHeading: boolean,
   width: Width,
 ): Items {
-  const result = text('title', say('noRule'), { tone: 'failed' });
-  const end = { id: 'ping-end', addedIn: 'ping' };
   const sender = callerBox(caller, 'pinger');
-  if (width !== 'wide') return [sender, space({ width: 70 }), { ...result, ...end, badge: 'ping' }];
   const lines = [
-    row([
-      text('value', say('to', address), { names: [address], tone: 'network' }),
-      text('caption', say('noPort')),
-    ]),
-    result,
+    rulePort !== undefined &&
+      text(width === 'wide' ? 'title' : 'caption', say('onlyPort', rulePort)),
+    text('caption', say(rulePort === undefined ? 'noRule' : 'noPort'), {
+      tone: 'failed',
+      addedIn: 'ping',
+    }),
   ];
+  const end = box('card', lines, { id: 'ping-end', tone: 'failed', badge: 'ping' });
+  if (width !== 'wide')
+    return [sender, space({ width: 44 }), { ...end, gap: -2, padding: [14, 1] }];
   return [
     column([hasHeading && nodeHeading(node), sender], { gap: 3, grows: true }),
     space({ width: 80 }),
-    box('outline', lines, { ...end, tone: 'failed', badge: 'ping', minWidth: ruleWidths.wide }),
+    { ...end, minWidth: ruleWidths.wide },
   ];
 }
 
@@ -123,7 +123,7 @@ function sideways(service: Group, rule: Rule, facts: ServiceFacts): Group {
 /** The request runs down to the rule, above the Service. */
 function downwards(service: Group, rule: Rule, facts: ServiceFacts, width: Width): Group {
   const [caller, card] = [callerBox(facts.access.caller), ruleBox(rule, facts, width)];
-  if (width === 'narrow') return column([caller, card, service], { gap: 28 });
+  if (width === 'narrow') return column([caller, card, service], { gap: 26 });
   const title = nodeHeading(rule.node);
   const request = isCallerOn(rule, facts)
     ? [nodeBox(rule.node, [title, column([caller, card], { gap: 30 })])]
