@@ -305,4 +305,5 @@ rejects:
       fails: [written]
       hint: by-commands
 waive:
-  G4 fix-the-errors/drop: The first two attempts only show the errors. A learner who sees the mistakes in the editor may skip them.
+  G4 fix-the-errors/drop: The first apply only shows the error. A learner who sees the mistakes in the editor may skip it.
+  G4 fix-the-errors/drop-2: So does the second.

@@ -60,7 +60,12 @@ function itemsAt(fields: readonly FieldValue[], depth: number, padding: number):
   return firsts.map((first) => {
     const key = first.keys[depth] ?? '';
     const path = first.keys.slice(0, depth + 1).join('.');
-    const part = { id: path, names: [String(key)], field: { path }, ...start };
+    const part = {
+      id: path === template ? path : undefined,
+      names: [String(key)],
+      field: { path },
+      ...start,
+    };
     const framed = { ...part, padding: [padding, 7] } as const;
     const name = typeof key === 'number' ? '-' : `${shorten(key, characters)}:`;
     const tone = path === template ? 'ready' : undefined;
