@@ -34,7 +34,7 @@ test("a presenter's remote steps a demo forwards and back in the projector windo
   await expect(pods).toHaveCount(3);
   await page.getByRole('button', { name: 'Play again' }).click();
   await page.getByRole('button', { name: 'Show number 1' }).click();
-  await expect(pods.first()).toHaveCSS('opacity', '0');
+  await expect(pods.first()).toHaveClass(/is-missing/);
   await projector.keyboard.press('PageUp');
   await expect(pods).toHaveCount(0);
   await expect(onward).toContainText('Run');

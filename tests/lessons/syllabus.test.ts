@@ -40,7 +40,7 @@ it.each([
   ],
   ['one-too-many', 'kubectl edit pod', 'kubectl scale', 'does not allow `kubectl scale`'],
   ['one-too-many', 'kubectl edit pod', 'kubectl edt', 'unknown command "edt"'],
-  ['one-too-many', 'depth: pods', 'depth: 2', 'depth must be'],
+  ['one-too-many', 'cue: taken-in,', 'cue: taken-in, depth: 2,', 'depth must be'],
   [
     'one-goes-one-comes',
     "where, when: '",

@@ -56,9 +56,14 @@ export interface Part {
   readonly badge?: string | undefined;
   /** A replay hides it before this moment. */
   readonly addedIn?: string | undefined;
+  /** A replay draws its frame as an outline from this moment until `addedIn`. */
+  readonly missingIn?: string | undefined;
   /** The moment from which it is struck out. */
   readonly removedIn?: string | undefined;
 }
+
+/** The `addedIn` of a live state, which a replay never shows. */
+export const afterReplay = 'after-replay';
 
 export type Item = Group | Text | Dots | Meter | Space;
 

@@ -1,6 +1,6 @@
 /** Draws a picture's shapes with D3. Shapes are joined by id, so the style sheet animates their changes. */
 import { select, type Selection } from 'd3-selection';
-import type { Frame } from '../../lib/picture/picture.ts';
+import { afterReplay, type Frame } from '../../lib/picture/picture.ts';
 import { dotPitch, type PictureLayout, type Shape } from '../../lib/picture/shapes.ts';
 import { fonts, type Size } from '../../lib/picture/text-size.ts';
 import { pairColours } from './pair-colours.ts';
@@ -100,6 +100,7 @@ function classesOf(shape: Shape, { later, highlighted, selected }: Marks): strin
     type === 'link' && part.isBroken && 'is-broken',
     part?.tone && `tone-${part.tone}`,
     isLater(addedIn) && 'is-later',
+    isLater(addedIn) && part?.missingIn && !isLater(part.missingIn) && 'is-missing',
     removedIn && !isLater(removedIn) && (part?.removedIn ? 'is-removed' : 'in-removed'),
     selected?.has(id) && 'is-selected',
     highlighted?.has(id) && 'is-highlighted',

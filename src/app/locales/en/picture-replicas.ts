@@ -5,7 +5,7 @@ const pods = (count: number): string => (count === 1 ? '1 Pod' : `${count} Pods`
 const podsWere = (count: number): string => `${pods(count)} ${count === 1 ? 'was' : 'were'}`;
 const subject = (actor: string): string => (actor === 'Kubernetes' ? actor : `The ${actor}`);
 
-/** What a component is doing, by the state of its statechart. */
+/** A component's activity, by the state of its statechart. */
 const states: Readonly<Record<string, string>> = {
   down: 'not running',
   unreachable: 'unreachable',

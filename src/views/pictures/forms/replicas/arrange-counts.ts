@@ -13,7 +13,7 @@ import type { Actor } from './actors.ts';
 import { countCard } from './count-card.ts';
 import { countedPod } from './counted-pod.ts';
 import { type Facts, isWorkload } from './facts.ts';
-import { keepingOf } from './moments.ts';
+import { creationMoment, keepingOf } from './moments.ts';
 import { actorsItem, moreItem, refusalText, sortOfPod } from './shared-items.ts';
 import { changesBy, type CountChange, isByCollector, type Tally } from './tally.ts';
 
@@ -174,6 +174,10 @@ function podArea(
   return grid(evenColumns || 1, items.length > 0 ? items : [empty], {
     id: areaIdOf(tally),
     frame: 'area',
+    addedIn:
+      tally.holder.first || shown.some(({ first }) => first)
+        ? undefined
+        : creationMoment(tally.holder),
     gap: isDense ? 5 : 10,
     padding: isDense ? [5, 6] : [12, 12],
   });

@@ -149,15 +149,23 @@ function valueItems(
   now: string | number,
   before: string | number | undefined,
   moment: string,
-  badge?: string,
 ): Item[] {
   if (before === undefined || before === now) return [text('focus', String(now))];
   return [
     text('focus', String(before), { tone: 'quiet' }),
     arrow(moment),
-    text('focus', String(now), { tone: 'accent', addedIn: moment, badge }),
+    text('focus', String(now), { tone: 'accent', addedIn: moment }),
   ];
 }
+
+const wantedItems = (now: number, before: number | undefined, moment: string): Item[] => [
+  // The chart has the number of a rollout.
+  ...((before ?? now) === now || moment === 'rolled'
+    ? []
+    : [text('caption', '', { badge: moment })]),
+  text('caption', say('wanted')),
+  ...valueItems(now, before, moment),
+];
 
 const readyIn = ({ pods }: Tally): number =>
   pods.filter((pod) => isActive(pod) && isServing(pod.object)).length;
@@ -176,13 +184,10 @@ function deploymentCard(
     ...templateImage(deployment, container, briefImage),
   ]);
   const counts = [
-    row(
-      [
-        text('caption', say('wanted')),
-        ...valueItems(sizeOf(object), before && sizeOf(before), 'scaled', 'scaled'),
-      ],
-      { field: { path: 'spec.replicas' }, names: ['replicas'] },
-    ),
+    row([...wantedItems(sizeOf(object), before && sizeOf(before), 'scaled')], {
+      field: { path: 'spec.replicas' },
+      names: ['replicas'],
+    }),
     text('title', say('ready', ready), { tone: ready < sizeOf(object) ? 'warning' : 'ready' }),
   ];
   return box(
@@ -301,18 +306,7 @@ function setCard(
     imagePair(image, {}, briefImage(image)),
     removedIn
       ? text('caption', common('deleted'), { addedIn: removedIn })
-      : row(
-          [
-            text('caption', say('wanted')),
-            ...valueItems(
-              tally.wanted,
-              first && sizeOf(first),
-              scaledIn,
-              facts.rollout ? undefined : scaledIn,
-            ),
-          ],
-          { gap: 4 },
-        ),
+      : row([...wantedItems(tally.wanted, first && sizeOf(first), scaledIn)], { gap: 4 }),
   ];
   const pods =
     !removedIn && column(podItems(tally, facts, context, options), { gap: 3, keepsSize: true });

@@ -12,7 +12,7 @@ import { heading, partOf, shorten, shortName } from '../../object-items.ts';
 import { isLabelChanged, labelItem } from '../labels/label-items.ts';
 import { conditionsOf, isGeneratedKey } from '../labels/selectors.ts';
 import { type Facts, imagesOf } from './facts.ts';
-import { additionOf, relabellingOf } from './moments.ts';
+import { additionOf, creationMoment, relabellingOf } from './moments.ts';
 import { imagePair, stateOf } from './shared-items.ts';
 import { changesBy, deletionCause, isGone, isServing, type Tally } from './tally.ts';
 
@@ -77,6 +77,7 @@ export function countedPod(
     relabellingOf(pod) && 'relabelled',
     addedIn,
   ].find((each) => each !== undefined && each !== onArrow);
+  const gapMoment = tally && (tally.holder.first ? 'gap' : creationMoment(tally.holder));
   const scheduled = first ? undefined : 'scheduled';
   const { nodeName } = object.spec;
 
@@ -129,6 +130,7 @@ export function countedPod(
       ...partOf(object, context),
       tone: deletion && isServing(deletion.before) ? 'ready' : tone,
       addedIn,
+      missingIn: addedIn === 'created' ? gapMoment : undefined,
       removedIn,
       badge,
       padding: isDense ? [badge ? 10 : 6, 4] : [11, 8],

@@ -1,7 +1,14 @@
 /** The items that the picture of a count shares with that of revisions. */
 import type { Pod } from '../../../../api/types.gen.ts';
 import { grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Group, Item, Part, Text, Tone } from '../../../../lib/picture/picture.ts';
+import {
+  afterReplay,
+  type Group,
+  type Item,
+  type Part,
+  type Text,
+  type Tone,
+} from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/common.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
@@ -101,5 +108,5 @@ export function actorsItem(actors: readonly Actor[], isDense: boolean): Group | 
       },
     );
   });
-  return boxes.length > 0 && grid(2, boxes);
+  return boxes.length > 0 && grid(2, boxes, { addedIn: afterReplay });
 }
