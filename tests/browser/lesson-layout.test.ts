@@ -18,6 +18,7 @@ import type { Block, LessonModule } from '../../src/worker/protocol.ts';
 import { openingView, type Screen, screensOf } from './lesson-layout/views.ts';
 import type { LessonLanguage } from '../../src/lib/languages.ts';
 import { courses } from '../../src/app/learning/library/lessons.ts';
+import { editorState } from '../../src/app/workspace/editor/editor-state.svelte.ts';
 
 // The editor takes no room from the panel, and Monaco is slow to load.
 vi.mock('../../src/app/workspace/editor/Editor.svelte', () => ({ default: () => undefined }));
@@ -105,6 +106,16 @@ async function readToEnd(): Promise<string[]> {
   return isCut ? ['text below has no cue'] : [];
 }
 
+/** Whether the prediction is partly hidden. It may scroll only in the narrowest panel, or with very many options. */
+function isQuestionCut(options: number): boolean {
+  const { scrollHeight, clientHeight } = part('.prediction');
+  const mayScroll = boxOf('').width < 300 || options > 6;
+  return (
+    boxOf('.prediction').bottom > boxOf('').bottom + 1 ||
+    (!mayScroll && scrollHeight > clientHeight + 1)
+  );
+}
+
 /** Returns the layout problems of a screen. */
 async function faultsOf({ name, view, press: first, options, goals }: Screen): Promise<string[]> {
   const faults: string[] = [];
@@ -130,8 +141,7 @@ async function faultsOf({ name, view, press: first, options, goals }: Screen): P
   const panel = boxOf('');
   if (goals > 0 && boxOf('.pinned').height > panel.height / 3)
     faults.push('the goals are too tall');
-  if (name === 'prediction' && boxOf('.prediction').bottom > panel.bottom + 1)
-    faults.push('the question is cut off');
+  if (name === 'prediction' && isQuestionCut(options)) faults.push('the question is cut off');
   if (name === 'prediction' && inPanel('.task :is(.command, .visit, .fault):enabled').length > 0)
     faults.push('a command comes before the guess');
   if (boxOf('.scroller').height < panel.height / 3) faults.push('the text has too little room');
@@ -188,11 +198,14 @@ describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
       await open(module);
       for (const step of module.lesson.steps) {
         world.lesson = openingView(module.lesson, module.words[language], step);
+        // The real editor reports its file, for which the task then has no button.
+        editorState.path = lesson.file;
         await settle();
         const excess = Math.round(boxOf('.flow').height - boxOf('.scroller').height);
         if (inPanel('.below').length > 0) tooLong.push(`${id}, step ${step.id}: ${excess} px`);
       }
     }
+    editorState.path = undefined;
     expect(tooLong).toEqual([]);
   });
 

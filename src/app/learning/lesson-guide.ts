@@ -44,6 +44,9 @@ export const lessonGuide: Guide = {
   get isGuessing() {
     return lesson.canGuess;
   },
+  get guessHeight() {
+    return lesson.guessHeight;
+  },
   get isSolved() {
     return lesson.isSolved;
   },

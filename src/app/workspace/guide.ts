@@ -42,6 +42,8 @@ export interface Guide {
   readonly isSolved?: boolean;
   /** Whether the side panel asks for a prediction. */
   readonly isGuessing?: boolean;
+  /** The pixels that the prediction takes of the side panel. */
+  readonly guessHeight?: number;
   /** Whether a solution is being shown, whose inputs and files are not the user's. */
   readonly isDemonstrating?: boolean;
   /** Whether the director may refuse a command. */

@@ -45,6 +45,9 @@ async function playStep(user: User, step: string): Promise<void> {
   const [name = '', variant = ''] = step.split(':');
   const run = starts[name] ?? actions[name]?.run;
   if (!run) throw new Error(`There is no step “${name}”.`);
+  // On a phone, an open guess has the playback bar's room.
+  const skip = user.page.locator('.without-bars .prediction .skip');
+  if (await skip.isVisible()) await user.click(skip);
   await run(user, variant);
   await closeCatalogue(user);
   await user.settle();

@@ -142,7 +142,7 @@
   });
 </script>
 
-<ScrollingText bind:this={scroller}>
+<ScrollingText keepsThird={isAsking} bind:this={scroller}>
   <VersionNote />
   {#if lesson.stepIndex === 0 && !isSolved}<NewSteps />{/if}
   {#if leftOpen}<p {@attach readOnce}>
@@ -182,7 +182,7 @@
   {#if lesson.stepIndex === 0 && !isSolved}<Prerequisite />{/if}
 </ScrollingText>
 
-<div class="dock" class:cornered={isHelpInCorner}>
+<div class="dock" class:asking={isAsking} class:cornered={isHelpInCorner}>
   {#if step.predict && isAsking}<Prediction question={step.predict} />
   {:else if hasGoals}<Goals words={step} isExplained={hasOutcome} />{/if}
   <div class="foot" bind:this={foot}>
@@ -224,6 +224,13 @@
     --corner: 0px;
     position: relative;
     flex: none;
+  }
+  /* In a very small panel, the question scrolls rather than hides the text that it refers to. */
+  .asking {
+    display: flex;
+    flex: 0 1 auto;
+    flex-direction: column;
+    min-height: 0;
   }
   @container (min-width: 301px) {
     .cornered {

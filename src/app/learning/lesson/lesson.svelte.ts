@@ -73,6 +73,8 @@ class OpenLesson {
   isAtEnd = $state(false);
   /** Whether the next step is being set up. */
   isPreparing = $state(false);
+  /** The pixels that the open prediction's card needs, or 0. */
+  guessHeight = $state(0);
   /** The index of the earlier step that the learner is reading again. */
   rereadIndex = $state<number | undefined>();
   /** The prediction whose answer is being changed. */

@@ -61,6 +61,7 @@
   class:welcoming={lifecycle.isDemo}
   class:tall={!isNarrow()}
   class:stacked={stack}
+  style:--guess={stack && `${guide.current.guessHeight ?? 0}px`}
   class:guessing={guide.current.isGuessing}
   class:without-bars={stack?.hidesBars}
   class:keyboard={keyboard.isOpen}
@@ -224,7 +225,8 @@
       / minmax(0, 1fr);
   }
   .page.stacked.guessing {
-    --task: 340px;
+    /* The question and the title get two thirds. */
+    --task: min(1.5 * (var(--guess) + 38px), 100dvh - 260px);
   }
   .page.stacked.keyboard {
     --task: 130px;

@@ -15,11 +15,24 @@
   const uid = $props.id();
   let card: HTMLElement;
 
+  let width = $state(0);
+  $effect(() => {
+    void [question, width];
+    lesson.guessHeight = card.scrollHeight;
+    return () => (lesson.guessHeight = 0);
+  });
   $effect(() => offerFocus(card));
   $effect(() => announcer.say(() => spokenText(card), 'question'));
 </script>
 
-<div class="ask prediction" tabindex="-1" role="group" aria-labelledby={uid} bind:this={card}>
+<div
+  class="ask prediction"
+  tabindex="-1"
+  role="group"
+  aria-labelledby={uid}
+  bind:this={card}
+  bind:offsetWidth={width}
+>
   <header>{messages.current.guess}</header>
   <p class="question" id={uid}><RichText spans={question.question} /></p>
   {#each lesson.prediction?.options ?? [] as option (option)}
@@ -48,6 +61,9 @@
   }
   .ask.prediction {
     grid-template-columns: minmax(0, 1fr) auto var(--corner);
+    grid-auto-rows: max-content;
+    overflow: auto;
+    scrollbar-width: thin;
     gap: 4px 0;
     padding: 2px var(--inset) 8px;
     border-width: 1px 0 0;

@@ -14,10 +14,12 @@
   interface Props {
     /** Whether a screen reader gets the whole text when it appears. */
     isReadAloud?: boolean;
+    /** Whether it keeps a third of the panel's height, whatever is pinned below it. */
+    keepsThird?: boolean;
     children: Snippet;
   }
 
-  let { isReadAloud = false, children }: Props = $props();
+  let { isReadAloud = false, keepsThird = false, children }: Props = $props();
 
   let box: HTMLElement;
   let flow: HTMLElement;
@@ -97,6 +99,7 @@
 
 <div
   class="scrolling"
+  style:min-height={keepsThird ? '33.5cqh' : undefined}
   class:has-more={more}
   style:--button="{geometry.BUTTON}px"
   style:--end="{geometry.END}px"
