@@ -47,7 +47,9 @@ export interface PlacementWords {
   cordoned: [];
   cordonedInFull: [];
   taint: [];
-  replacement: [];
+  replacedBy: [];
+  downloaded: [];
+  restartedByKubernetes: [];
   evictedTerminating: [];
   toleration: [];
   podsTolerate: [];

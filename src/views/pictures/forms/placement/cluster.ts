@@ -91,20 +91,23 @@ function drawNode(node: NodeFacts, facts: Facts, options: Options): Arrangement 
   );
   const withImage = shown.filter((each) => fields.has('images') && hasImage(each));
   const isNameBeside = isStacked && shown.length > 0 && withImage.length === 0;
-  const about = column([
-    nodeName(node, isNameBeside || !isStacked ? 1 : 2),
-    fields.has('roles') && text('caption', say(node.isControlPlane ? 'manages' : 'runsPrograms')),
-    faultText(node),
-    fields.has('status') && statusItem(node),
-    ...markItems(node, facts, options),
-    sharedToleration(node, facts, options),
-    moreText(pods.length - shown.length),
-  ]);
+  const about = column(
+    [
+      nodeName(node, isNameBeside || !isStacked ? 1 : 2),
+      fields.has('roles') && text('caption', say(node.isControlPlane ? 'manages' : 'runsPrograms')),
+      faultText(node),
+      fields.has('status') && statusItem(node),
+      ...markItems(node, facts, options),
+      sharedToleration(node, facts, options),
+      moreText(pods.length - shown.length),
+    ],
+    { keepsSize: true },
+  );
   const cells = shown.map((each) =>
     grid(
       isStacked ? 2 : 1,
       [podItem(each, node, facts, options), withImage.includes(each) && imageCard(each, options)],
-      { gap: [18, 20], verticalAlign: isStacked ? 'end' : 'start' },
+      { gap: [18, 38], verticalAlign: isStacked ? 'end' : 'start' },
     ),
   );
   const content = cells.length > 0 && grid(options.podColumns, cells, { gap: 8, grows: true });
@@ -123,7 +126,7 @@ function drawNode(node: NodeFacts, facts: Facts, options: Options): Arrangement 
         : {
             verticalAlign: fields.has('containers') ? 'start' : undefined,
             minWidth: node.isControlPlane || !fields.has('containers') ? 0 : 196,
-            minHeight: fields.has('images') ? 205 : 140,
+            minHeight: fields.has('images') ? 245 : 140,
           },
     ),
     links: fields.has('containers')
@@ -131,6 +134,11 @@ function drawNode(node: NodeFacts, facts: Facts, options: Options): Arrangement 
           from: imageId(each),
           to: containerId(each),
           axis: isStacked ? 'x' : 'y',
+          ...(!isStacked &&
+            each.startedAt !== undefined && {
+              badge: 'started',
+              label: text('caption', say('starts'), { tone: 'accent' }),
+            }),
           style: each.startedAt ? 'path' : 'dashed',
           addedIn: each.startedAt ? 'started' : undefined,
         }))
@@ -149,17 +157,26 @@ function imageCard(placed: PlacedPod, options: Options): Group {
   const moment = placed.pulledAt ? 'pulled' : undefined;
   return box(
     'card',
-    [text('caption', say('image')), text('name', shorten(shortImage(placed.image), 18))],
+    [
+      grid(
+        options.isStacked ? 1 : 2,
+        [
+          text('caption', say('image')),
+          text('pair', shorten(shortImage(placed.image), 18), { names: [placed.image] }),
+        ],
+        { gap: [7, 0] },
+      ),
+      moment && !options.isStacked && text('caption', say('downloaded'), { tone: 'accent' }),
+    ],
     {
       id: imageId(placed),
       names: [placed.image, 'image'],
-      columns: options.isStacked ? 1 : 2,
-      tone: 'node',
+
       badge: moment,
       addedIn: moment,
       keepsSize: true,
-      gap: [7, 0],
-      padding: [14, options.isStacked ? 3 : 7],
+      minWidth: 70,
+      padding: options.isStacked ? [7, 3] : [14, 6],
     },
   );
 }

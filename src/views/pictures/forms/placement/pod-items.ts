@@ -98,7 +98,7 @@ function stateOf(
   if (tone !== 'ready') return word;
   if (createdAt)
     return placed.isReplacement || !fields.has('containers')
-      ? text('caption', placed.isReplacement && !isShort ? say('replacement') : common('added'), {
+      ? text('caption', common('added'), {
           tone: 'accent',
         })
       : word;
@@ -137,7 +137,8 @@ function containerCard(placed: PlacedPod, facts: Facts, density: Density): Group
       names: ['container'],
       tone: runs ? 'ready' : 'quiet',
       addedIn: moment,
-      badge: moment,
+      // With enough room, the number is on the arrow from its image.
+      badge: density.detail === 'full' && facts.context.fields.has('images') ? undefined : moment,
       padding: density.detail === 'full' ? [14, 8] : [14, 4],
     },
   );
@@ -161,7 +162,15 @@ function restartItems(
         addedIn: 'exited',
       }),
     restart &&
-      text('title', say('restarted'), { tone: 'ready', badge: 'restarted', addedIn: 'restarted' }),
+      text(
+        'title',
+        say(
+          detail === 'least' || !context.fields.has('containers')
+            ? 'restarted'
+            : 'restartedByKubernetes',
+        ),
+        { tone: 'ready', badge: 'restarted', addedIn: 'restarted' },
+      ),
     context.fields.has('restarts') &&
       detail !== 'least' &&
       text('caption', say('restartCount', restart ? `${count - 1} → ${count}` : count), {

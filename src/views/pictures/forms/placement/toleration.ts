@@ -21,16 +21,19 @@ const durationOf = (seconds: number): Phrase =>
   seconds === Infinity ? say('forever') : say('seconds', seconds);
 const hasExpired = ({ evictedBy, deletedAt }: PlacedPod): boolean =>
   evictedBy === 'taint' && deletedAt !== undefined;
+const isAffected = ({ fault, back, taints }: NodeFacts): boolean =>
+  (fault ?? back) !== undefined || taints[0]?.effect === 'NoExecute';
 const applies = (placed: PlacedPod): boolean =>
   hasExpired(placed) || !(placed.isGone || placed.pod.metadata.deletionTimestamp);
 
 export function podToleration(
   placed: PlacedPod,
   node: NodeFacts,
-  { context }: Facts,
+  { context, nodes }: Facts,
   label = say('toleration'),
 ): Item | false {
   if (!context.fields.has('tolerations') || !applies(placed)) return false;
+  if (!isAffected(node) && nodes.some(isAffected)) return false;
   const { pod, predecessor = pod, scheduledAt = 0 } = placed;
   const [seconds, before] = [secondsOf(pod, node), secondsOf(predecessor, node)];
   const part = {

@@ -1,5 +1,5 @@
 /** The workers side by side, below what the control plane believes about them, and above a Service. */
-import { box, changedValue, column, grid, row, text } from '../../../../lib/picture/items.ts';
+import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import { isNodeUnknown } from '../../../observer/machine-view.ts';
@@ -16,6 +16,7 @@ import {
 } from './folding.ts';
 import type { NodeFacts } from './node-facts.ts';
 import { faultText, markItems, nodeBox, nodeId, nodeName, statusItem } from './node-items.ts';
+import type { PlacedPod } from './pod-facts.ts';
 import { podItem, unplacedItem } from './pod-items.ts';
 import { sharedToleration } from './toleration.ts';
 
@@ -50,14 +51,17 @@ function arrange(facts: Facts, density: Density): Arrangement {
   );
   const nodes = shownNodes(all, facts, density);
   const hasScheduler = context.fields.has('scheduler') && !hasReports;
+  const replacement =
+    density.detail === 'least' || hasScheduler ? undefined : replacementLink(nodes, facts, density);
+  const gap = density.detail === 'full' ? (replacement ? 100 : 20) : replacement ? 24 : 8;
   const layers = column(
     [
       hasReports && controlPlane(nodes, facts, density),
       hasScheduler &&
         box('card', [text('title', say('scheduler'))], { id: 'scheduler', names: ['scheduler'] }),
       row(
-        nodes.map((node) => worker(node, facts, density)),
-        { gap: density.detail === 'full' ? 20 : 8 },
+        nodes.map((node) => worker(node, facts, density, replacement)),
+        { gap },
       ),
       service && serviceBox(service, facts),
     ],
@@ -69,24 +73,62 @@ function arrange(facts: Facts, density: Density): Arrangement {
   ];
   return {
     root: column([layers, rest.some(Boolean) && row(rest, { gap: 20 })], { gap: 6 }),
-    links: nodes.flatMap((node) => [
-      ...(hasReports && node.node ? [reportLink(node, facts, density)] : []),
-      ...(hasScheduler ? schedulerLinks(node, facts) : []),
-      ...(service ? serviceLinks(node, service, facts) : []),
-    ]),
+    links: [
+      ...nodes.flatMap((node) => [
+        ...(hasReports && node.node ? [reportLink(node, facts, density)] : []),
+        ...(hasScheduler ? schedulerLinks(node, facts) : []),
+        ...(service ? serviceLinks(node, service, facts) : []),
+      ]),
+      ...(replacement ? [replacement] : []),
+    ],
   };
 }
 
-function worker(node: NodeFacts, facts: Facts, density: Density): Group {
+const isReplaced = ({ deletedAt, owner }: PlacedPod): boolean =>
+  deletedAt !== undefined && owner !== undefined;
+const isReplacing = ({ isReplacement, deletedAt }: PlacedPod): boolean =>
+  isReplacement && deletedAt === undefined;
+
+/** Returns the arrow from one node's old Pods to their replacements, if all of these are on its neighbour. */
+function replacementLink(
+  nodes: readonly NodeFacts[],
+  { pods }: Facts,
+  { detail }: Density,
+): Link | undefined {
+  const [from = -1, to = -1] = [isReplaced, isReplacing].map((test) => {
+    const machines = new Set(pods.filter(test).map(({ machine }) => machine));
+    return machines.size === 1 ? nodes.findIndex(({ name }) => machines.has(name)) : -1;
+  });
+  if (from < 0 || to < 0 || Math.abs(from - to) !== 1) return undefined;
+  return {
+    from: `changed/${nodes[from]?.name}`,
+    to: `changed/${nodes[to]?.name}`,
+    axis: 'x',
+    style: 'dashed',
+    tone: 'accent',
+    addedIn: 'replaced',
+    label: detail === 'full' ? text('caption', say('replacedBy'), { tone: 'accent' }) : undefined,
+  };
+}
+
+function worker(
+  node: NodeFacts,
+  facts: Facts,
+  density: Density,
+  replacement: Link | undefined,
+): Group {
   const { path, fields } = facts.context;
   const pods = podsOn(node.name, facts);
   const shown = shownPods(pods, facts, density.maxPods);
   const isLeast = density.detail === 'least';
   const fault = faultText(node);
   const hasStatus = path !== 'reports' && fields.has('status');
+  const changed = replacement ? shown.filter((each) => isReplaced(each) || isReplacing(each)) : [];
+  const others = shown.filter((each) => !changed.includes(each));
   const notes = [
     moreText(pods.length - shown.length),
-    pods.every(({ isGone }) => isGone) &&
+    changed.length === 0 &&
+      pods.every(({ isGone }) => isGone) &&
       text('title', say('noPods'), {
         tone: 'quiet',
         addedIn: pods.length > 0 ? 'removed' : undefined,
@@ -102,24 +144,30 @@ function worker(node: NodeFacts, facts: Facts, density: Density): Group {
         ],
         { gap: 10, minHeight: 22 },
       ),
-      fault && hasStatus && statusItem(node),
+      fault && hasStatus && !(node.fault && node.isReady) && statusItem(node),
       ...(path === 'reports' ? [] : markItems(node, facts, density)),
       column(
         [
-          shown.length > 0 &&
+          others.length > 0 &&
             grid(
               density.podColumns,
-              shown.map((each) => podItem(each, node, facts, density)),
+              others.map((each) => podItem(each, node, facts, density)),
               { gap: isLeast ? [10, 4] : 9, keepsSize: true },
             ),
           ...notes,
         ],
         { grows: true },
       ),
+      changed.length > 0 &&
+        grid(
+          density.podColumns,
+          changed.map((each) => ({ ...podItem(each, node, facts, density), grows: true })),
+          { id: `changed/${node.name}`, gap: 9 },
+        ),
       sharedToleration(node, facts, density),
     ],
     density,
-    { minWidth: widths[density.detail], grows: true },
+    { minWidth: widths[density.detail] - (replacement ? 50 : 0), grows: true },
   );
 }
 
@@ -241,15 +289,19 @@ function schedulerLinks(node: NodeFacts, facts: Facts): Link[] {
 }
 
 function serviceBox({ object, nodes, countBefore }: ServiceFacts, { context }: Facts): Group {
-  const count = changedValue(
-    text('name', String(nodes.length), { badge: 'endpoints' }),
-    String(countBefore),
-    'endpoints',
-  );
+  const count =
+    countBefore === nodes.length
+      ? text('name', String(countBefore))
+      : row([
+          text('name', String(countBefore), { removedIn: 'endpoints' }),
+          text('name', `→ ${nodes.length}`, { tone: 'accent', addedIn: 'endpoints' }),
+        ]);
   return row(
     [
       heading(object),
-      row([text('caption', say('endpoints')), count], { names: ['endpoint', 'Endpoints'] }),
+      row([count, text('caption', say('endpoints'), { badge: 'endpoints' })], {
+        names: ['endpoint', 'Endpoints'],
+      }),
     ],
     { ...partOf(object, context), frame: 'virtual', tone: 'network', gap: 24, padding: [16, 4] },
   );

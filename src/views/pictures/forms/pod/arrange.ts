@@ -23,16 +23,15 @@ export function arrange(
 ): Arrangement {
   const { isTight, lineLength } = options;
   const hasRecord = context.fields.has('record');
-  // Old boxes are on the left of the new ones, so the kubelet's arrows then come from the right.
-  const isKubeletFirst = hasRecord || sources.length > 0;
+  const hasNeighbours = hasRecord || sources.length > 0;
   const hasKubelet =
     context.fields.has('kubelet') &&
     facts.view.node !== undefined &&
-    (options.hasKubelet || isKubeletFirst);
+    (options.hasKubelet || hasNeighbours);
   const inside = new Inside(facts, context, {
     ...options,
     hasKubelet,
-    hasOldBoxes: options.hasOldBoxes && !isKubeletFirst,
+    hasOldBoxes: options.hasOldBoxes && !hasNeighbours,
   });
   const podId = partOf(facts.pod, context).id;
   const [only, second] = inside.containers;
@@ -47,7 +46,7 @@ export function arrange(
     ],
     { gap: 6 },
   );
-  if (!isKubeletFirst) return { root: row([pod, kubelet], { gap: 100 }), links };
+  if (!hasNeighbours) return { root: row([kubelet, pod], { gap: 100 }), links };
 
   if (hasRecord)
     links.push({ from: 'api-server', to: kubelet ? 'kubelet' : podId, style: 'dashed' });

@@ -44,7 +44,7 @@ export class Inside {
   get box(): Group {
     const { facts, context, containers, padding } = this;
     const hidden = facts.containers.length - containers.length;
-    const cards = containers.flatMap((each) => [this.oldContainer(each), this.container(each)]);
+    const cards = containers.flatMap((each) => [this.container(each), this.oldContainer(each)]);
     return box(
       'pod',
       [
@@ -52,7 +52,7 @@ export class Inside {
           [heading(facts.pod), this.note(), hidden > 0 && text('caption', common('more', hidden))],
           { gap: 12 },
         ),
-        column([row(cards), this.hasNetwork && row([this.oldPause(), this.network()])], {
+        column([row(cards), this.hasNetwork && row([this.network(), this.oldPause()])], {
           gap: padding ? 12 : 20,
         }),
       ],
@@ -60,7 +60,7 @@ export class Inside {
         ...partOf(facts.pod, context),
         tone: facts.isNodeOff ? 'quiet' : podState(facts.pod, context).tone,
         removedIn: this.removedIn,
-        gap: padding ? 5 : 9,
+        gap: padding ? 7 : 9,
         padding: padding ? [10, 8] : [16, 12],
       },
     );
@@ -114,6 +114,9 @@ export class Inside {
   }
 
   private title({ role, name, path }: ContainerFacts): Item {
+    // `kubectl run` names the container like its Pod. Its image then says more.
+    if (this.facts.containers.length === 1 && name === this.facts.view.name)
+      return text('title', say(role));
     const items = [
       text('caption', say(role)),
       text('name', shorten(name, 18), { field: { path: `${path}.name` } }),
@@ -141,12 +144,15 @@ export class Inside {
         'card',
         [
           this.title(container),
-          text('title', say(this.facts.killedPause ? 'stopped' : 'exited'), { addedIn: removedIn }),
+          text('name', shortImage(container.exit?.record.image ?? container.image)),
+          text('title', say(this.facts.killedPause ? 'stopped' : 'exited'), {
+            badge: this.exitBadge,
+            addedIn: removedIn,
+          }),
         ],
         {
           id: `old/${container.name}`,
           removedIn,
-          badge: this.exitBadge,
           minWidth: oldWidth,
           padding: this.padding,
         },
@@ -183,9 +189,9 @@ export class Inside {
         row([isNew && text('title', common('added'), { tone: 'accent' }), this.title(container)]),
         row([
           text('caption', say('image')),
-          text('value', shortImage(image), {
+          text('pair', shortImage(image), {
             names: [image, 'image'],
-            ...(earlier && { tone: 'accent', badge: 'new-image', addedIn: 'new-image' }),
+            ...(earlier && { badge: 'new-image', addedIn: 'new-image' }),
             field: { path: `${path}.image` },
           }),
         ]),
@@ -259,11 +265,11 @@ export class Inside {
       box(
         'card',
         [
-          text('caption', say('pause')),
+          text('title', say('pause')),
           text('value', this.facts.killedPause?.address ?? '', { tone: 'network', removedIn }),
-          text('title', say('killed'), { addedIn: removedIn }),
+          text('title', say('killed'), { badge: removedIn, addedIn: removedIn }),
         ],
-        { id: 'old-pause', removedIn, badge: removedIn, minWidth: oldWidth, padding: this.padding },
+        { id: 'old-pause', removedIn, minWidth: oldWidth, padding: this.padding },
       )
     );
   }
