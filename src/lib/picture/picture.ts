@@ -62,7 +62,7 @@ export interface Part {
   readonly removedIn?: string | undefined;
 }
 
-/** The `addedIn` of a live state, which a replay never shows. */
+/** The `addedIn` of a live state, which a replay hides until its last moment. */
 export const afterReplay = 'after-replay';
 
 export type Item = Group | Text | Dots | Meter | Space;

@@ -92,7 +92,8 @@ export function markShapes(svg: SVGSVGElement, marks: Marks): void {
 
 function classesOf(shape: Shape, { later, highlighted, selected }: Marks): string {
   const { type, part, id, addedIn, removedIn } = shape;
-  const isLater = (moment: string | undefined): boolean => later?.has(moment ?? '') === true;
+  const isLater = (moment: string | undefined): boolean =>
+    later !== undefined && (moment === afterReplay ? later.size > 0 : later.has(moment ?? ''));
   return [
     `is-${type}`,
     type === 'group' && `frame-${part.frame ?? 'none'}`,

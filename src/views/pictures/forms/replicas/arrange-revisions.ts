@@ -2,7 +2,13 @@
 import type { Deployment, Pod } from '../../../../api/types.gen.ts';
 import { sizeOf } from '../../../../k8s/controllers/deployment/rollout.ts';
 import { box, column, type Items, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
+import {
+  afterReplay,
+  type Arrangement,
+  type Group,
+  type Item,
+  type Link,
+} from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/common.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
@@ -215,7 +221,7 @@ function deploymentCard(
 
 function podPill(
   pod: History<Pod>,
-  { rollout }: Revisions,
+  { rollout, current }: Revisions,
   context: FormContext,
   isDense: boolean,
 ): Group {
@@ -235,7 +241,13 @@ function podPill(
       ...partOf(pod.object, context),
       tone,
       removedIn,
-      addedIn: pod.first ? undefined : rollout ? 'rolled' : 'replicaset-created',
+      addedIn: pod.first
+        ? undefined
+        : rollout
+          ? 'rolled'
+          : current?.holder.first
+            ? 'replicaset-scaled'
+            : 'replicaset-created',
       padding: [9, rollout || isDense ? 2 : 5],
       gap: 0,
     },
@@ -255,7 +267,8 @@ function podItems(
   const refusal = refusalText(tally, context);
   const note = refusal
     ? { ...refusal, badge: 'refused' }
-    : pods.length === 0 && text('caption', say('noPods'));
+    : pods.length === 0 &&
+      text('caption', say('noPods'), { addedIn: tally.foundBefore > 0 ? afterReplay : undefined });
   if (place === 'counted') {
     const unusual = pods.find((pod) => sortOfPod(pod) <= 1);
     const ready = readyIn(tally);

@@ -92,7 +92,7 @@ function counter(
   const [badge] = figures.flatMap(([number]) => number.badge ?? []);
   const title = text('caption', say(word), { tone: 'plain' });
   if (isSmall)
-    return row([title, ...items, badge !== undefined && text('caption', '', { badge })], {
+    return row([badge !== undefined && text('caption', '', { badge }), title, ...items], {
       gap: 4,
     });
   return box('area', [title, row(items, { gap: 4 })], {
