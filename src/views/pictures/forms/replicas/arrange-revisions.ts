@@ -131,7 +131,7 @@ function arrange(
   return {
     root: column(
       [tree, rollout && rolloutChart(rollout, container, hasStacks), actorsItem(actors, true)],
-      { gap: 7 },
+      { gap: hasStacks ? 7 : 4 },
     ),
     links,
   };

@@ -122,6 +122,7 @@ export function countCard(
       ],
       {
         ...part,
+        padding: [12, 5],
         removedIn,
         badge: hasOwnerLink && isByCollector(deletionOf(holder)) ? undefined : removedIn,
       },
