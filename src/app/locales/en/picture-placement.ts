@@ -33,6 +33,7 @@ export const messages: Wording<PlacementWords> = {
   exited: 'exited',
   restarted: '✓ restarted',
   restartCount: (value) => `restarts ${value}`,
+  starting: 'starting',
   evicted: 'evicted',
   removed: 'removed',
   notRunning: 'stopped',

@@ -33,6 +33,7 @@ export const messages: Wording<PlacementWords> = {
   exited: '已退出',
   restarted: '✓ 已重启',
   restartCount: (value) => `重启次数 ${value}`,
+  starting: '启动中',
   evicted: '被驱逐',
   removed: '已移除',
   notRunning: '已停止',

@@ -32,6 +32,7 @@ export interface PlacementWords {
   exited: [];
   restarted: [];
   restartCount: [value: string | number];
+  starting: [];
   evicted: [];
   removed: [];
   notRunning: [];

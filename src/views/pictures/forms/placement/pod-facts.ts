@@ -63,11 +63,14 @@ export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
       .toReversed()
       .map((pod) => [ownerOf(pod)?.uid, pod]),
   );
-  const orderOf = ({ metadata }: Pod): string => `${metadata.creationTimestamp} ${metadata.name}`;
+  const isOlder = ({ metadata: a }: Pod, { metadata: b }: Pod): boolean =>
+    a.creationTimestamp === b.creationTimestamp
+      ? a.name < b.name
+      : a.creationTimestamp < b.creationTimestamp;
 
   return pods
     .filter((pod) => !isDeleted(pod, context) || histories.get(pod.metadata.uid)?.removedAt)
-    .toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1))
+    .toSorted((a, b) => (isOlder(a, b) ? -1 : 1))
     .map((pod) => {
       const history = histories.get(pod.metadata.uid) ?? emptyHistory();
       const exited = history.containers.findLast(({ record }) => record.state === 'exited');

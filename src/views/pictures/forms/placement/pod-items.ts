@@ -36,11 +36,12 @@ export function podItem(
     isReplacement && !fields.has('scheduler') ? 'replaced' : scheduledAt ? 'scheduled' : undefined;
   const isFlat = isLeast && !hasContainer;
   const name = isFlat ? text('name', shorten(shortName(pod), 15)) : heading(pod);
+  const isLong = typeof state.text === 'string' && state.text.length > 11;
   const isUsual = state.text === 'Running' && (isLeast || hasContainer);
   return box(
     'pod',
     [
-      grid(isFlat ? 2 : 1, [name, !isUsual && state], { gap: [7, 1] }),
+      grid(isFlat && !isLong ? 2 : 1, [name, !isUsual && state], { gap: [7, 1] }),
       hasContainer ? containerCard(placed, facts, density) : undefined,
       ...(hasContainer || isGone || node?.fault === 'poweredOff'
         ? []
@@ -95,6 +96,7 @@ function stateOf(
       ? text('caption', say('stillRunning'), { tone: 'ready' })
       : text('caption', say('unreachable'), { tone: 'warning', addedIn: 'failed' });
   const { tone, word } = podState(pod, context);
+  if (isShort && word.text === 'ContainerCreating') return { ...word, text: say('starting') };
   if (tone !== 'ready') return word;
   if (createdAt)
     return placed.isReplacement || !fields.has('containers')

@@ -76,9 +76,9 @@ export function podToleration(
 /** Where a node's Pods have no room for theirs, shows the shortest toleration below them. */
 export function sharedToleration(node: NodeFacts, facts: Facts, { detail }: Density): Item | false {
   if (detail !== 'least' || !facts.context.fields.has('tolerations')) return false;
-  const [first] = podsOn(node.name, facts)
-    .filter(applies)
-    .toSorted((a, b) => secondsOf(a.pod, node) - secondsOf(b.pod, node));
+  const pods = podsOn(node.name, facts).filter(applies);
+  const times = pods.map(({ pod }) => secondsOf(pod, node));
+  const first = pods[times.indexOf(Math.min(...times))];
   return (
     first !== undefined &&
     podToleration(

@@ -29,7 +29,7 @@ const densities: readonly Density[] = [
   { maxNodes: 3, maxPods: 6, podColumns: 1, detail: 'least' },
   { maxNodes: 2, maxPods: 2, podColumns: 1, detail: 'least' },
   { maxNodes: 2, maxPods: 1, podColumns: 1, detail: 'least' },
-  { maxNodes: 1, maxPods: 2, podColumns: 2, detail: 'least' },
+  { maxNodes: 1, maxPods: 2, podColumns: 1, detail: 'least' },
 ];
 
 /** The same for a node and its entry in the control plane, so that one is above the other. */

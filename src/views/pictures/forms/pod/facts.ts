@@ -29,7 +29,7 @@ export interface ContainerFacts extends ContainerView, ContainerHistory {
   /** Its path in the manifest. */
   readonly path: string;
   readonly variables: readonly string[];
-  /** Of its last run, unless it runs now. */
+  /** The exit code of its last run, unless it runs now. */
   readonly exitCode: number | undefined;
   /** Set once it is ready with another image than before. */
   readonly earlier: EarlierContainer | undefined;

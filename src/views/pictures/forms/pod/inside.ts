@@ -34,7 +34,7 @@ export class Inside {
     this.options = options;
     this.padding = options.isTight ? [9, 5] : undefined;
     const rankOf = ({ restart, exit, look, role }: ContainerFacts): number =>
-      restart ? 4 : tones[look] === 'failed' ? 3 : exit ? 2 : Number(role === 'container');
+      restart ? 4 : tones[look] === 'failed' ? 3 : exit ? 2 : Number(role !== 'initContainer');
     const kept = facts.containers
       .toSorted((a, b) => rankOf(b) - rankOf(a))
       .slice(0, options.maxContainers);
@@ -289,6 +289,7 @@ export class Inside {
             isKilled &&
               text('title', say(newPauseAt ? 'killedAndReplaced' : 'killed'), {
                 tone: 'failed',
+                badge: 'pause-killed',
                 addedIn: 'pause-killed',
               }),
           ]),
@@ -301,7 +302,7 @@ export class Inside {
         tone: 'network',
         addedIn: hasOldPause ? 'new-address' : undefined,
         removedIn: this.removedIn,
-        badge: isKilled ? 'pause-killed' : undefined,
+
         grows: true,
         padding: this.padding,
       },
