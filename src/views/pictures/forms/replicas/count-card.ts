@@ -122,7 +122,7 @@ export function countCard(
       ],
       {
         ...part,
-        padding: [12, 5],
+        padding: isStacked ? [6, 10] : part.padding,
         removedIn,
         badge: hasOwnerLink && isByCollector(deletionOf(holder)) ? undefined : removedIn,
       },
