@@ -23,7 +23,7 @@ export type Shares = Readonly<Partial<Record<SizedPane, number | undefined>>>;
 /** The visitors' chart is only a headline, shares with a console in use, or takes an idle console's room. */
 export type ChartSize = 'folded' | 'shared' | 'large';
 
-/** What the main pane is sized for, if not the cluster: a close-up, one with its sentences, or nothing. */
+/** The content that sizes the main pane, if not the cluster: a close-up, one with its sentences, or nothing. */
 export type MainContent = 'picture' | 'explained-picture' | 'none';
 
 export interface Arrangement {

@@ -15,9 +15,9 @@ export interface OpenCloseUp {
 }
 
 class ShownPicture {
-  /** It stays open while the whole cluster is shown. */
+  /** The close-up stays open while the whole cluster is shown. */
   closeUp = $state.raw<OpenCloseUp | undefined>();
-  /** What is on the screen. Both are undefined while the main pane shows another view. */
+  /** The picture on the screen. Both are undefined while the main pane shows another view. */
   picture = $state.raw<Picture | undefined>();
   layout = $state.raw<PictureLayout | undefined>();
   /** The pixels that the drawing needs on a phone. They only grow within a scene, so that the task below rarely moves. */
