@@ -126,7 +126,8 @@ export function arrangeChain(
     node,
     { ...service, keepsSize: true, minWidth: 150, minHeight: 60 },
   ];
-  const way = axis === 'x' ? row(stops, { gap: 56 }) : column(stops, { gap: 40 });
+  const way =
+    axis === 'x' ? row(stops, { gap: 56 }) : column(stops, { gap: width === 'narrow' ? 28 : 40 });
   return {
     root: row([way, backendList(shown, facts, width)], { gap: width === 'narrow' ? 44 : 70 }),
     links,

@@ -83,6 +83,16 @@ function selectorLine(service: Service, { context }: ServiceFacts, width: Width)
   ]);
 }
 
+/** Returns the old and the new `targetPort`, if it has just changed. */
+function changedTarget(before: Service | undefined, facts: ServiceFacts): Group | undefined {
+  const { port, rule, context } = facts;
+  const old = before?.spec.ports?.find(({ name }) => name === port?.name)?.targetPort;
+  if (rule || !context.fields.has('ports') || !port || !old || old === port.targetPort)
+    return undefined;
+  const [name, value] = portTexts('targetPort', facts);
+  return column([name, changedValue(value, String(old), 'changed')], { gap: 0 });
+}
+
 export function serviceBox(facts: ServiceFacts, width: Width): Group {
   const { service, context, port, rule, endpoints, call } = facts;
   const { fields, outlines, changes, path, hidesCauses } = context;
@@ -112,12 +122,13 @@ export function serviceBox(facts: ServiceFacts, width: Width): Group {
     !isDeepEqual(before.spec.selector, service.spec.selector);
   // On a phone, a ping takes the ports' room.
   const hasPorts = fields.has('ports') && !(facts.ping && width === 'narrow');
+  const target = changedTarget(before, facts);
   const items = [
     row([
       text('caption', 'Service'),
       text('name', shorten(service.metadata.name, width === 'wide' ? 32 : 16), {
         field: { path: 'metadata.name' },
-        badge: isRetyped || isReselected ? undefined : 'changed',
+        badge: isRetyped || isReselected || target ? undefined : 'changed',
       }),
     ]),
     isRetyped &&
@@ -141,6 +152,7 @@ export function serviceBox(facts: ServiceFacts, width: Width): Group {
         rule ? portPath(facts, width) : row(portTexts('port', facts)),
         ports.length > 1 && text('caption', `+${ports.length - 1}`),
       ]),
+    target,
     path === undefined &&
       text('title', say('endpoints', endpoints.now.length), {
         names: ['endpoint', 'Endpoints'],
