@@ -47,20 +47,19 @@ test('a field in the text and its line in the editor highlight each other', asyn
   await openHeld(page, '#lesson=your-first-manifest');
   await editorShows(page, 'web.yaml');
   expect(await apply(page)).toContain('created');
-  const word = inPanel(page, 'code')
-    .getByText(/^\s*image\s*$|^\s*replicas\s*$/)
-    .first();
-  const field = (await word.innerText()).trim();
-  const line = editorLines(page).locator('.view-line', { hasText: `${field}:` });
+  const field = 'replicas: 2';
+  const word = inPanel(page, 'code').filter({ hasText: field }).first();
+  const line = editorLines(page).locator('.view-line', { hasText: 'replicas:' });
   await word.hover();
   const mark = await page.locator('.pointed-line').boundingBox();
   expect(mark?.y).toBe((await line.boundingBox())?.y);
   // After a click beside the line's text, only the cursor points.
   await line.click({ position: { x: 270, y: 9 } });
   await expect.poll(() => marked(page.locator('.reader'))).toContain(field);
+  await expect(shapes(page, '.is-highlighted')).not.toHaveCount(0);
   await page.keyboard.press('ControlOrMeta+Home');
   await expect.poll(() => marked(page.locator('.reader'))).not.toContain(field);
-  await line.getByText(field).hover();
+  await line.getByText('replicas').hover();
   await expect.poll(() => marked(page.locator('.reader'))).toContain(field);
 
   // An error's line comes into view, and only the console has the error.
