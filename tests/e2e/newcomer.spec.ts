@@ -97,7 +97,7 @@ for (const [language, network] of [
     await finishStep(page);
 
     await editorShows(page, 'shop.yaml');
-    expect(await apply(page)).toContain('yaml: line');
+    expect((await apply(page)).replaceAll(/\s/g, '')).toContain('yaml:line');
     await expect(page.locator('.editor .error-line')).toBeInViewport();
     await expect(page.locator('.editor .answer')).toHaveCount(0);
     await untilFinished(page, () => press(page, '.task .command'));
