@@ -231,6 +231,17 @@ test('a node’s command on the laptop gets no sudo, and a last task names only 
   expect(await adviceFor('Find the node.')).toContain('run it on a node. Use ssh.');
 });
 
+test('a corrected file that the first attempt blocks gets its note, each time that it is applied', async () => {
+  const source = readLesson(read, 'your-first-service').value;
+  const learner = new HelpedLearner(source);
+  learner.setUp();
+  playUpTo(source, source.lesson.steps.at(-1), learner);
+  learner.begin('your-turn');
+  const { run } = source.proofs.rejects['then-renamed'];
+  expect(await after(learner, ...run)).toMatch(/^note\/port-is-held/);
+  expect(await after(learner, run.at(-1))).toMatch(/^note\/port-is-held/);
+});
+
 test('a note offers a restart once a goal is lost', async () => {
   const source = readLesson(read, 'cut-off').value;
   const { lines } = await checkMessages(source, { seed: 1, mistakes: 0, step: 'last' });

@@ -24,7 +24,14 @@ export function noteOnAction({
   command,
   actions,
 }: Situation): HelpMessage | undefined {
-  const since = actions.at(-1)?.at ?? Infinity;
+  const last = actions.at(-1);
+  // Saving a file, and the same command that fails on it again, are one attempt.
+  const isSameAttempt = ({ type, state, text }: Situation['actions'][number]): boolean =>
+    type === 'save' || (state === 'failed' && text === last?.text);
+  const first = command?.hasFailed
+    ? actions[actions.findLastIndex((each) => !isSameAttempt(each)) + 1]
+    : undefined;
+  const since = (first ?? last)?.at ?? Infinity;
   return messageOf(
     goals,
     notes.findLast(

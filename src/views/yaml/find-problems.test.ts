@@ -150,6 +150,12 @@ describe('findYamlProblems', () => {
     expect(findYamlProblems(text)).toEqual([]);
   });
 
+  it('names a gap that is not filled', () => {
+    expect(findYamlProblems('apiVersion: apps/v1\nkind: ___\nmetadata: {name: a}')).toEqual([
+      { line: 2, cause: { key: 'placeholder' } },
+    ]);
+  });
+
   it("finds only the mistakes that the lessons' files have on purpose", () => {
     const wrong = readdirSync('lessons', { recursive: true, encoding: 'utf8' })
       .map((name) => name.replaceAll('\\', '/'))
@@ -160,7 +166,10 @@ describe('findYamlProblems', () => {
             .length > 0,
       );
     expect(wrong.toSorted()).toEqual([
+      '01-basics/02-manifests/blog.yaml',
       '01-basics/02-manifests/shop.yaml',
+      '01-basics/02-manifests/solutions/shop-indented.yaml',
+      '01-basics/03-labels-and-ports/blog-service.yaml',
       '03-everyday-kubectl/06-edit-yaml-with-vim/api.yaml',
       '03-everyday-kubectl/06-edit-yaml-with-vim/shop.yaml',
       '07-security-and-extensions/05-api-versions/report.yaml',

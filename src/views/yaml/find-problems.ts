@@ -19,6 +19,8 @@ import { checkRelease } from './release-check.ts';
 
 const SEPARATOR = /^---[ \t]*(#.*)?$/;
 const TEMPLATE_ACTION = /^[^#"']*\{\{-? *([.$/]|(else|end)\b|\w+ +[.$"(\w])/;
+/** A gap in a file that a learner is to complete. */
+const PLACEHOLDER = /(^|\s)___(:|\s|$)/;
 const MAX_PROBLEMS = 50;
 /** A larger document, or one with a longer line or gap, gets only the checks that take linear time. */
 const MAX_LINES = 1000;
@@ -51,7 +53,11 @@ export function findYamlProblems(
     for (const problem of found.slice(0, MAX_PROBLEMS)) problems.push(movedDown(problem, start));
     start = end + 1;
   }
-  return problems;
+  return problems.map((problem) =>
+    PLACEHOLDER.test(lines[problem.line - 1] ?? '')
+      ? { line: problem.line, cause: { key: 'placeholder' } }
+      : problem,
+  );
 }
 
 const movedDown = ({ line, cause, fix }: YamlProblem, by: number): YamlProblem => ({

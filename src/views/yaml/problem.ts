@@ -13,6 +13,7 @@ export interface YamlCauses {
   character: { found: string; wanted: string };
   unusualSpace: object;
   tab: object;
+  placeholder: object;
   codeFence: object;
   shellLine: object;
   prompt: { found: string };

@@ -78,6 +78,7 @@ export const messages: { [Key in keyof YamlCauses]: (cause: YamlCauses[Key]) => 
     `The text of \`${field}\` must be indented more than its name. Indent its lines by ${spaces(wanted)}.`,
   unknownField: ({ field, path }) =>
     `\`${field}\` is not a field at this level. \`kubectl explain ${path}\` lists the fields.`,
+  placeholder: () => '`___` is a gap. Replace it with what belongs there.',
   tooNew: ({ found, added, release }) =>
     `\`${found}\` needs Kubernetes ${added} or later. This cluster runs ${release}.`,
   removedField: ({ field, last, release }) =>

@@ -68,6 +68,7 @@ export const messages: typeof english = {
     `\`${field}\` 的多行文本要比字段名缩进得更深。请把这些行缩进 ${wanted} 个空格。`,
   unknownField: ({ field, path }) =>
     `这一层没有 \`${field}\` 字段。用 \`kubectl explain ${path}\` 可以查看有哪些字段。`,
+  placeholder: () => '这里还有空没填。请把 `___` 换成正确的内容。',
   tooNew: ({ found, added, release }) =>
     `\`${found}\` 从 Kubernetes ${added} 起才能使用，而这个集群的版本是 ${release}。`,
   removedField: ({ field, last, release }) =>

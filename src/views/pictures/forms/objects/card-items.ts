@@ -46,7 +46,7 @@ function stateOf(pod: Card, context: FormContext): ReturnType<typeof podState> {
   return state;
 }
 
-/** What fails is folded last, and before it what has changed. */
+/** Ranks a failing card highest, then a changed one. The lowest are folded. */
 export function rankOf(card: Card, context: FormContext): number {
   const pods = card.object.kind === 'Pod' ? [card] : card.pods;
   const isFailing = pods.some((pod) => /failed|warning/.test(stateOf(pod, context).tone));

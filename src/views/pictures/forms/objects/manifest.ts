@@ -28,7 +28,7 @@ export interface Manifest {
   readonly card: Card | undefined;
   /** The last refusal of each kind. */
   readonly refusals: readonly Refusal[];
-  /** Of the last attempt, if there was one. */
+  /** The result of the last attempt, if there was one. */
   readonly outcome: Refusal['id'] | 'accepted' | undefined;
 }
 
