@@ -109,7 +109,7 @@ test('a step’s picture takes a guess, stays beside the browser, and becomes a 
   await run(page, 'kubectl run web --image=nginx; kubectl get pods');
   await finishStep(page);
   await atStep(page, 2);
-  await press(page, '.task .command');
+  await press(page, '.task .visit');
   await advance(page, 2_000);
   await expect(page.locator('.browser iframe')).toBeVisible();
   await expectRoom(page, 'shared');
