@@ -39,7 +39,7 @@ it('an invalid course, an unknown lesson and an outdated lock are reported', () 
   writeFileSync(join(folder, 'articles.yaml'), "- {id: '0.1', subject: Pods, lessons: [gone]}\n");
   const domain = '{title: A, weight: 100, topics: [{id: S1.1, subject: B, lessons: [lost]}]}';
   writeFileSync(join(folder, 'cks.yaml'), `{curriculum: v1, domains: [${domain}]}`);
-  rmSync(join(folder, '01-basics/03-pods/lesson.lock.json'));
+  rmSync(join(folder, '01-basics/04-pods/lesson.lock.json'));
   const { problems } = checkFolder(folder);
   expect(problems).toContainEqual(expect.objectContaining({ file: 'courses/empty.yaml' }));
   expect(problems).toContainEqual(expect.objectContaining({ cause: 'unknown lesson "gone"' }));

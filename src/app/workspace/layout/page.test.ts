@@ -130,7 +130,7 @@ describe('messages', () => {
       ['en', 'seconds'],
       ['zh-CN', '秒'],
     ]) {
-      const lesson = readFileSync(`lessons/01-basics/09-node-failure/${language}.md`, 'utf8');
+      const lesson = readFileSync(`lessons/01-basics/10-node-failure/${language}.md`, 'utf8');
       expect(lesson.match(/\d+ (seconds|秒)/g)).toContain(`${seconds} ${unit}`);
     }
   });
