@@ -59,9 +59,8 @@ describe('in one cluster', () => {
 
   it('draws outlines, and whatever else the learner creates', async () => {
     learner.begin('s2');
-    expect(
-      await after('kubectl create ns shop', 'kubectl create deploy web -n shop --image=ngnix'),
-    ).toMatchInlineSnapshot(`
+    expect(await after('kubectl create ns shop', 'kubectl create deploy web -n shop --image=ngnix'))
+      .toMatchInlineSnapshot(`
       "Deployment web, replicas 2
       ConfigMap settings, goal
       Secret, goal
@@ -69,9 +68,8 @@ describe('in one cluster', () => {
       Deployment web -n shop ErrImagePull
       Namespace shop"
     `);
-    expect(
-      await after('kubectl create cm settings', 'kubectl create secret generic any'),
-    ).toMatchInlineSnapshot(`
+    expect(await after('kubectl create cm settings', 'kubectl create secret generic any'))
+      .toMatchInlineSnapshot(`
       "Deployment web, replicas 2
       also created
       Deployment web -n shop ImagePullBackOff
@@ -96,16 +94,14 @@ describe('in one cluster', () => {
     learner.begin('s4');
     const uid = learner.state.find('Pod', 'solo', 'default')?.metadata.uid;
     expect(learner.view.prediction?.picks).toEqual({ a: [uid], b: ['machine/laptop'] });
-    expect(
-      await after('kubectl delete deploy web -n shop', 'kubectl delete secret any'),
-    ).toMatchInlineSnapshot(`
+    expect(await after('kubectl delete deploy web -n shop', 'kubectl delete secret any'))
+      .toMatchInlineSnapshot(`
       "Pod solo, Running
       also created
       Namespace shop"
     `);
-    expect(
-      await after('kubectl delete pod solo', 'kubectl create cm settings -n shop'),
-    ).toMatchInlineSnapshot(`
+    expect(await after('kubectl delete pod solo', 'kubectl create cm settings -n shop'))
+      .toMatchInlineSnapshot(`
       "Pod solo, namespace default, image nginx, deleted
       ConfigMap settings new, namespace shop
       also created
