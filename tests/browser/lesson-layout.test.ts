@@ -109,10 +109,10 @@ async function readToEnd(): Promise<string[]> {
 /** Whether the prediction is partly hidden. It may scroll only in the narrowest panel, or with very many options. */
 function isQuestionCut(options: number): boolean {
   const { scrollHeight, clientHeight } = part('.prediction');
+  const room = boxOf(inPanel('.scroller .prediction').length > 0 ? '.scroller' : '');
   const mayScroll = boxOf('').width < 300 || options > 6;
   return (
-    boxOf('.prediction').bottom > boxOf('').bottom + 1 ||
-    (!mayScroll && scrollHeight > clientHeight + 1)
+    boxOf('.prediction').bottom > room.bottom + 1 || (!mayScroll && scrollHeight > clientHeight + 1)
   );
 }
 
@@ -143,6 +143,8 @@ async function faultsOf({ name, view, press: first, options, goals }: Screen): P
     faults.push('the goals are too tall');
   if (name === 'prediction' && isQuestionCut(options)) faults.push('the question is cut off');
   if (name === 'prediction' && inPanel('.task :is(.command, .visit, .fault):enabled').length > 0)
+    faults.push('a command can run before the guess');
+  if (inPanel('.task :is(.command, .visit, .fault) ~ * .prediction').length > 0)
     faults.push('a command comes before the guess');
   if (boxOf('.scroller').height < panel.height / 3) faults.push('the text has too little room');
   if (boxOf('.foot').bottom > innerHeight + 1) faults.push('the buttons are out of view');

@@ -57,7 +57,7 @@ steps:
         all-four: 'size(pods) == 4'
       ordered: true
       answer: the-stray
-      pick: {the-stray: '{stray}'}
+      pick: {the-stray: '{stray}', all-four: pods -l app=web}
     goals:
       - id: deployment-is-gone
         cel: 'size(deployments) == 0'

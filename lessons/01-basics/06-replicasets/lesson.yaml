@@ -30,6 +30,7 @@ steps:
         an-old-one-goes: 'size(pods) == 3 && start.pods.exists(s, !(s.metadata.name in po))'
         yours-goes: 'size(pods) == 3 && start.pods.all(s, s.metadata.name in po)'
       answer: yours-goes
+      pick: {an-old-one-goes: pods}
     goals:
       - id: yours-was-counted
         # Either the Pod has an owner now, or an event says that it was deleted.

@@ -32,6 +32,7 @@ steps:
         its-pods: 'pods.exists(p, !has(p.metadata.deletionTimestamp) && p.spec.containers[0].image.contains("blue"))'
         a-zero: 'replicasets.exists(r, r.spec.replicas == 0 && r.spec.template.spec.containers[0].image.contains("blue"))'
       answer: a-zero
+      pick: {its-pods: pods, a-zero: replicasets}
     goals:
       - id: all-purple
         cel: 'serving == 3 && pods.all(p, has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.contains("purple"))'

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** One step: its task and questions, the pinned prediction or goals, the outcome, and the quiz. */
+  /** One step: its task, prediction and questions, the pinned goals, the outcome, and the quiz. */
   import { tick, untrack } from 'svelte';
   import type { StepWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -52,6 +52,16 @@
     isSolved ? 'over' : isAsking || lifecycle.isInPast ? 'waiting' : 'ready',
   );
 
+  /** A phone has no room for the prediction inside the text. There it has the goals' place. */
+  const isGuessPinned = $derived(isAsking && isNarrow());
+  /** The number of the task's blocks before its first button. The prediction follows them. */
+  const introLength = $derived.by(() => {
+    const at = step.task.findIndex(
+      (each) => 'command' in each || 'visit' in each || 'fault' in each,
+    );
+    return at < 0 ? step.task.length : at;
+  });
+
   // A question stays on screen with its feedback until Next is pressed.
   const questions = $derived(lesson.view?.questions ?? []);
   const firstOpen = $derived(questions.filter((_, at) => areRight(at + 1)).length);
@@ -66,10 +76,10 @@
   const isInQuiz = $derived(wantsQuiz && hasOutcome);
   const isQuizNext = $derived(quiz !== undefined && quiz.isRight !== true && !isInQuiz);
   const isUntried = $derived(!isSolved && !question && !lesson.goals.some(({ isMet }) => isMet));
-  const hasGoals = $derived(!isInQuiz && lesson.goals.length > 0);
+  const hasGoals = $derived(!isAsking && !isInQuiz && lesson.goals.length > 0);
   /** While "I'm stuck" is the only button, it shares a row with the heading of the guess or the goals. */
   const isHelpInCorner = $derived(
-    (isAsking || hasGoals) &&
+    (isGuessPinned || hasGoals) &&
       !(isSolved || question || lesson.isSandbox || lesson.isPreparing || lifecycle.isSettingUp),
   );
   const nextLabel = $derived.by(() => {
@@ -142,14 +152,18 @@
   });
 </script>
 
-<ScrollingText keepsThird={isAsking} bind:this={scroller}>
+<ScrollingText keepsThird={isGuessPinned} bind:this={scroller}>
   <VersionNote />
   {#if lesson.stepIndex === 0 && !isSolved}<NewSteps />{/if}
   {#if leftOpen}<p {@attach readOnce}>
       <strong>{messages.current.stillOpen(leftOpen.name ?? leftOpen.path)}</strong>
     </p>{/if}
   <div class="blocks task" class:untried={isUntried} bind:this={task}>
-    <Blocks blocks={step.task} {onact} {look} />
+    <Blocks blocks={step.task.slice(0, introLength)} {onact} {look} />
+    {#if step.predict && isAsking && !isGuessPinned}
+      <div class="guess-first" data-unspoken><Prediction question={step.predict} /></div>
+    {/if}
+    <Blocks blocks={step.task.slice(introLength)} {onact} {look} />
     {#if lesson.file !== undefined && !isFileShown && (questions.length === 0 || isNarrow())}
       <OpenFile path={lesson.file} {onact} />
     {/if}
@@ -182,8 +196,8 @@
   {#if lesson.stepIndex === 0 && !isSolved}<Prerequisite />{/if}
 </ScrollingText>
 
-<div class="dock" class:asking={isAsking} class:cornered={isHelpInCorner}>
-  {#if step.predict && isAsking}<Prediction question={step.predict} />
+<div class="dock" class:asking={isGuessPinned} class:cornered={isHelpInCorner}>
+  {#if step.predict && isGuessPinned}<Prediction question={step.predict} isPinned />
   {:else if hasGoals}<Goals words={step} isExplained={hasOutcome} />{/if}
   <div class="foot" bind:this={foot}>
     {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
@@ -220,6 +234,21 @@
 </div>
 
 <style>
+  /* In a grid, a sticky item could not leave its row. */
+  .blocks.task {
+    display: flex;
+    flex-direction: column;
+  }
+  /* After a long text, the question waits at the lower edge. */
+  .guess-first {
+    position: sticky;
+    bottom: 0;
+    background: var(--paper);
+    box-shadow: 0 0 2px 5px var(--paper);
+  }
+  :global(.has-more) .guess-first {
+    bottom: var(--button);
+  }
   .dock {
     --corner: 0px;
     position: relative;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Asks for a guess before the action. It is pinned below the text that it refers to. */
+  /** Asks for a guess before the action. */
   import './question.css';
   import type { StepWords } from '../../../../worker/protocol.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
@@ -10,7 +10,13 @@
   import { announcer } from '../../../ui/announcer.ts';
   import { spokenText } from '../../../ui/read-aloud.ts';
 
-  let { question }: { question: NonNullable<StepWords['predict']> } = $props();
+  interface Props {
+    question: NonNullable<StepWords['predict']>;
+    /** Whether it is below the panel's text, and not inside it. */
+    isPinned?: boolean;
+  }
+
+  let { question, isPinned = false }: Props = $props();
 
   const uid = $props.id();
   let card: HTMLElement;
@@ -27,6 +33,7 @@
 
 <div
   class="ask prediction"
+  class:docked={isPinned}
   tabindex="-1"
   role="group"
   aria-labelledby={uid}
@@ -60,11 +67,16 @@
     border-color: var(--accent);
   }
   .ask.prediction {
-    grid-template-columns: minmax(0, 1fr) auto var(--corner);
+    grid-template-columns: minmax(0, 1fr) auto var(--corner, 0px);
     grid-auto-rows: max-content;
     overflow: auto;
     scrollbar-width: thin;
     gap: 4px 0;
+    max-height: 58cqh;
+    padding: 2px 8px 8px;
+  }
+  .ask.docked {
+    max-height: none;
     padding: 2px var(--inset) 8px;
     border-width: 1px 0 0;
     border-color: var(--accent);
