@@ -47,6 +47,21 @@ it('a value that joins another in the cluster gives way, however many were shown
   }
 });
 
+it('six labels in the cluster differ, whatever was shown before', () => {
+  const [palette, pairs] = [new Palette(), [...series('app=', 3), ...series('env=', 3)]];
+  countHues(palette, [...series('app=old', 4), ...pairs]);
+  palette.setLive(new Set(pairs));
+  expect(countHues(palette, pairs)).toBe(6);
+});
+
+it('the second value of a key is neither green nor blue, if the first is teal', () => {
+  for (const pair of series('app=', 12)) {
+    const palette = new Palette();
+    palette.hueOf('app=teal');
+    expect([0, 4, 5]).toContain(palette.hueOf(pair));
+  }
+});
+
 it('a label that is being typed differs from the others, and uses up no hue', () => {
   const palette = new Palette();
   const hue = palette.hueOf('app=v0');

@@ -46,8 +46,22 @@ function usualHue(pair: string): number {
   return ((hash ^ (hash >>> 15)) >>> 0) % LABEL_HUES;
 }
 
-/** What it costs to share a hue with another pair, which is in the cluster or was only shown. */
-const COSTS = { sameKey: { live: 1e9, shown: 1e6 }, otherKey: { live: 1e3, shown: 1 } };
+/** The hues in the order of the colour wheel. Neighbours are the hardest to tell apart. */
+const WHEEL = [1, 2, 3, 0, 5, 4];
+const areNeighbours = (a: number, b: number): boolean =>
+  Math.abs(WHEEL.indexOf(a) - WHEEL.indexOf(b)) === 1;
+
+/** The costs of sharing a hue with another pair. Each outweighs any number of those after it. */
+const COSTS = {
+  bothLiveWithSameKey: 1e15,
+  bothLive: 1e12,
+  liveWithSameKey: 1e9,
+  sameKey: 1e6,
+  live: 1e3,
+  shown: 1,
+};
+/** The cost of a hue beside that of another value of the same key. */
+const NEIGHBOUR_COST = 0.01;
 /** Further pairs get their usual hue, since nobody could tell so many apart. */
 const MAX_PAIRS = 300;
 
@@ -64,14 +78,14 @@ export class Palette {
     return this.#hues.get(pair)?.hue ?? this.#assign(pair);
   }
 
-  /** Sets the pairs that are in the cluster. A new one gives up a hue that another value of its key has. */
+  /** Sets the pairs that are in the cluster. A new one gives up a hue that another of them has. */
   setLive(pairs: ReadonlySet<string>): void {
     for (const pair of this.#live) if (!pairs.has(pair)) this.#live.delete(pair);
     for (const pair of pairs) {
       if (this.#live.has(pair)) continue;
       const hue = this.#hues.get(pair)?.hue;
-      if (hue === undefined || this.#cost(pair, hue) >= COSTS.sameKey.live) this.#assign(pair);
       this.#live.add(pair);
+      if (hue === undefined || this.#cost(pair, hue) >= COSTS.bothLive) this.#assign(pair);
     }
   }
 
@@ -94,9 +108,13 @@ export class Palette {
     const key = keyOf(pair);
     let sum = 0;
     for (const [name, other] of this.#hues) {
-      if (other.hue !== hue || name === pair) continue;
-      sum +=
-        COSTS[other.key === key ? 'sameKey' : 'otherKey'][this.#live.has(name) ? 'live' : 'shown'];
+      if (name === pair) continue;
+      const hasSameKey = other.key === key;
+      if (other.hue !== hue)
+        sum += hasSameKey && areNeighbours(hue, other.hue) ? NEIGHBOUR_COST : 0;
+      else if (!this.#live.has(name)) sum += hasSameKey ? COSTS.sameKey : COSTS.shown;
+      else if (!this.#live.has(pair)) sum += hasSameKey ? COSTS.liveWithSameKey : COSTS.live;
+      else sum += hasSameKey ? COSTS.bothLiveWithSameKey : COSTS.bothLive;
     }
     return sum;
   }
@@ -108,9 +126,14 @@ export class Palette {
     const costs = Array.from({ length: LABEL_HUES }, (_, step) =>
       this.#cost(pair, (usual + step) % LABEL_HUES),
     );
-    const isNamed = named !== undefined && this.#cost(pair, named) < COSTS.sameKey.shown;
+    const key = keyOf(pair);
+    const isNamed =
+      named !== undefined &&
+      ![...this.#hues].some(
+        ([name, other]) => name !== pair && other.key === key && other.hue === named,
+      );
     const hue = isNamed ? named : (usual + costs.indexOf(Math.min(...costs))) % LABEL_HUES;
-    this.#hues.set(pair, { key: keyOf(pair), hue });
+    this.#hues.set(pair, { key, hue });
     this.observer?.changed();
     return hue;
   }
