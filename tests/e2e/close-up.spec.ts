@@ -113,6 +113,9 @@ test('a step’s picture takes a guess, stays beside the browser, and becomes a 
   await advance(page, 2_000);
   await expect(page.locator('.browser iframe')).toBeVisible();
   await expectRoom(page, 'shared');
+  const website = page.frameLocator('.browser iframe').locator('html');
+  await expect(website).toContainText('Welcome to nginx!');
+  expect(await website.evaluate((html) => html.scrollWidth - html.clientWidth)).toBe(0);
 
   await button(page, 'Share').click();
   await button(page, 'Make a figure…').click();

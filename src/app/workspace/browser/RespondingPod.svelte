@@ -22,10 +22,9 @@
   onMount(() => {
     const uid = last?.uid;
     if (uid === undefined || world.now - at > FRESH_MS) return undefined;
-    selection.hover(uid);
-    const hide = (): void => {
-      if (selection.hovered === uid) selection.hover(undefined);
-    };
+    const source = {};
+    selection.point({ key: uid }, source);
+    const hide = (): void => selection.point(undefined, source);
     const hiding = setTimeout(hide, SHOWN_MS);
     return () => {
       clearTimeout(hiding);

@@ -53,7 +53,10 @@ export function sandboxPage({ url, content, parts = [] }: PageView): SandboxedPa
   if (form === 'text') showText(page, text);
   if (form === 'image') showImage(page, text);
   else inlineParts(page, parts);
-  for (const style of selectAll(page, 'style')) compactDashboard(style);
+  for (const style of selectAll(page, 'style')) {
+    compactDashboard(style);
+    fitToPane(style);
+  }
   const hasScripts = page.querySelector('script') !== null;
   const doctype = page.doctype === null && form === 'html' ? '' : '<!DOCTYPE html>';
   const links: LinkTarget[] = [];
@@ -74,6 +77,12 @@ export function sandboxPage({ url, content, parts = [] }: PageView): SandboxedPa
   }
   const source = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
   return { html: `${POLICY_TAG}<pre>${source}</pre>`, ...facts };
+}
+
+/** Lets a page of a fixed width, such as nginx's, wrap in a narrow pane. */
+function fitToPane(style: Element): void {
+  if (/body ?\{[^}]{0,200}\swidth: ?\d+(em|px)/.test(style.textContent))
+    style.append('body { max-width: calc(100% - 16px) }');
 }
 
 /** Removes or rewrites whatever could leave the frame. Returns whether there was anything. */
