@@ -210,7 +210,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await expect(page.locator('.editor')).toContainText('Read-only');
   await expect(lines).not.toContainText('mine');
   await page.getByRole('button', { name: 'Stop and let me try' }).click();
-  await press(page, '.task .file');
+  await editorShows(page, 'web.yaml');
   await expect(lines).toContainText('mine');
 
   // An error keeps the editor in view, although it covers the cluster view at this width.

@@ -186,7 +186,12 @@ export async function setSpeed(page: Page, speed: string): Promise<void> {
 }
 
 /** Shows the node view in place of a step's picture, until the next step. */
-export const showNodes = (page: Page): Promise<void> => page.locator('#tab-nodes').click();
+export const showNodes = (page: Page): Promise<void> =>
+  page
+    .locator('#tab-nodes:visible')
+    .or(page.getByRole('button', { name: 'Whole cluster' }))
+    .first()
+    .click();
 
 /** Returns the items of the close-up's or the cluster view's accessibility tree with this name. */
 export const inClusterView = (page: Page, text: string | RegExp): Locator =>

@@ -10,6 +10,9 @@ import { shownRequest } from './failed-request/shown-request.svelte.ts';
 import { lesson } from './lesson/lesson.svelte.ts';
 import { visibleNarration } from './lesson/visible-narration.ts';
 
+/** A file of this many lines fits above the console, with room to grow. */
+const SHORT_FILE = 14;
+
 export const lessonGuide: Guide = {
   get task() {
     return world.lessonId;
@@ -25,8 +28,13 @@ export const lessonGuide: Guide = {
   get subject() {
     return lesson.view && (lesson.view.subject ?? { show: 'nodes' as const });
   },
-  get isAboutFile() {
-    return lesson.file !== undefined;
+  get hasLongFile() {
+    if (lesson.file === undefined) return false;
+    // The learner fills an empty file with a whole manifest.
+    const text = starters()
+      .find(({ path }) => path === lesson.file)
+      ?.text.trim();
+    return !text || text.split('\n').length > SHORT_FILE;
   },
   get picks() {
     const picks = lesson.canGuess ? lesson.prediction?.picks : undefined;
@@ -105,12 +113,15 @@ export const lessonGuide: Guide = {
   },
 };
 
+/** Returns the files that the lesson gives the learner. */
+function starters(): { readonly path: string; readonly text: string }[] {
+  const open = lesson.module?.lesson;
+  return open ? [open, ...open.steps].flatMap(({ setup }) => setup?.files ?? []) : [];
+}
+
 /** Whether a text is an unchanged file of the lesson, whose errors the learner is to find. */
 function isUntriedStarter(path: string, text: string): boolean {
-  const open = lesson.module?.lesson;
-  if (open === undefined || help.showsCauses) return false;
-  const starters = [open, ...open.steps].flatMap(({ setup }) => setup?.files ?? []);
-  if (!starters.some((file) => file.text === text)) return false;
+  if (help.showsCauses || !starters().some((file) => file.text === text)) return false;
   // The texts are read again after each command.
   const lines = world.terminalTexts.flatMap((terminal) => terminal.text.split('\n'));
   return !lines.some((line) => /error/i.test(line) && line.includes(path));

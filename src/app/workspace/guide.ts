@@ -34,7 +34,8 @@ export interface Guide {
   readonly step?: GuideStep | undefined;
   /** Chooses the main view, and sizes the panes. That of a first step is known before its setup. */
   readonly subject?: SubjectView | undefined;
-  readonly isAboutFile?: boolean;
+  /** Whether the step is about a file that needs the window's height. */
+  readonly hasLongFile?: boolean;
   /** Defined while a prediction can be answered in the picture. */
   readonly picks?: readonly GuidePick[] | undefined;
   /** Changes when the side panel has something new to read. */

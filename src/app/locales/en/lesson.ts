@@ -48,6 +48,7 @@ export const messages = {
   // Predictions and quizzes
   guess: 'First, make a guess',
   skip: 'Skip the question',
+  showPicture: 'See this in the picture',
   skipBriefly: 'Skip',
   watch: 'Watch what happens…',
   youGuessed: 'You guessed:',

@@ -43,6 +43,7 @@ export const messages: LessonMessages = {
   costLeast: (actions) => `你只改动了集群 ${actions} 次，这已经是最少的了。`,
   guess: '先猜一猜',
   skip: '跳过这道题',
+  showPicture: '在图中查看',
   skipBriefly: '跳过',
   watch: '看看接下来会发生什么……',
   youGuessed: '你猜的是：',

@@ -28,6 +28,9 @@
     ),
   );
 
+  /** A newcomer's close-up needs no tabs: its own button shows the whole cluster. */
+  const hasTabs = $derived(!panes.hasStepPicture || views.length > 2);
+
   function choose(view: MainView): void {
     if (view === 'close-up' && selected !== undefined) panes.openCloseUp(selected);
     else panes.choose(view);
@@ -51,21 +54,23 @@
     </Button>
   {/if}
   <span class="space"></span>
-  <Tabs
-    tabs={views}
-    selected={panes.isShown('main') ? panes.main : undefined}
-    label={i18n.current.paneNames.main}
-    idPrefix="tab"
-    panelId="pane-main"
-    onselect={choose}
-  >
-    {#snippet children(view)}
-      {i18n.current.views[view]}
-      {#if view === 'diagram' && shownDiagram.current && !panes.isEditorOpen}<small>
-          {shownDiagram.current.title}
-        </small>{/if}
-    {/snippet}
-  </Tabs>
+  <div class="tabs" hidden={!hasTabs}>
+    <Tabs
+      tabs={views}
+      selected={panes.isShown('main') ? panes.main : undefined}
+      label={i18n.current.paneNames.main}
+      idPrefix="tab"
+      panelId="pane-main"
+      onselect={choose}
+    >
+      {#snippet children(view)}
+        {i18n.current.views[view]}
+        {#if view === 'diagram' && shownDiagram.current && !panes.isEditorOpen}<small>
+            {shownDiagram.current.title}
+          </small>{/if}
+      {/snippet}
+    </Tabs>
+  </div>
   <MaximiseButton pane="main" />
 </div>
 
@@ -78,6 +83,9 @@
     height: 100%;
     min-height: 34px;
     padding-inline: 8px;
+  }
+  .tabs:not([hidden]) {
+    display: contents;
   }
   :global(#toggle-editor) {
     flex: none;
@@ -105,6 +113,7 @@
   @media (--phone) {
     .pane-tabs {
       gap: 2px;
+      min-height: 0;
       padding-inline: 4px;
     }
     :global(#toggle-editor) {

@@ -65,7 +65,7 @@ test.each([
   ['full', { chart: 'large' }],
   ['full', { chart: 'shared' }],
   ['full', { content: 'explained-picture', hasTask: false }],
-  ['shared', { hasEditor: true, isAboutFile: true, chart: 'shared' }],
+  ['shared', { hasEditor: true, hasLongFile: true, chart: 'shared' }],
   ['shared', { hasEditor: true, isEditingCode: true }],
   ['shared', { hasInspector: true }],
   ['shared', { needsBrowser: true }],
@@ -94,9 +94,9 @@ test('a close-up leaves a wide panel and 11 rows, and the user’s sizes come fi
 });
 
 test('a step’s file gets the full height, and without a picture so does the console', () => {
-  const editing = { ...lesson, hasEditor: true, isAboutFile: true, content: 'picture' };
+  const editing = { ...lesson, hasEditor: true, hasLongFile: true, content: 'picture' };
   expect(layoutFor(laptop, editing).isEditorTall).toBe(true);
-  expect(layoutFor(laptop, { ...editing, isAboutFile: false }).isEditorTall).toBe(false);
+  expect(layoutFor(laptop, { ...editing, hasLongFile: false }).isEditorTall).toBe(false);
   expect(layoutFor({ width: 1024, height: 700 }, editing).isEditorTall).toBe(false);
   expect(layoutFor(laptop, { ...editing, content: 'none' }).areas).toEqual({
     panel: 'panel',

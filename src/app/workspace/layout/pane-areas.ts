@@ -19,7 +19,7 @@ export interface Wishes {
   readonly hasInspector: boolean;
   readonly hasTask: boolean;
   readonly content?: MainContent | undefined;
-  readonly isAboutFile?: boolean;
+  readonly hasLongFile?: boolean;
   /** Whether the user has asked for the browser beside the close-up. */
   readonly needsBrowser?: boolean;
   readonly isTerminalEditing?: boolean;
@@ -71,13 +71,13 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     shares,
   });
   if (phone) return phoneLayout(window, wishes, areas, sizes);
-  const { content, isAboutFile, needsBrowser, isTerminalEditing } = wishes;
+  const { content, hasLongFile, needsBrowser, isTerminalEditing } = wishes;
   if (areas.editor && needsBrowser && !isTerminalEditing && sizes.main.width < PICTURE_AND_BROWSER)
     return layoutFor(window, { ...wishes, hasEditor: false });
   const isEditorTall =
     areas.editor !== undefined &&
     content !== undefined &&
-    isAboutFile === true &&
+    hasLongFile === true &&
     sizes.main.width >= BESIDE_TALL_EDITOR;
   return { areas, sizes, isEditorTall, isChartCramped: false };
 }

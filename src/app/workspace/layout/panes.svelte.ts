@@ -75,7 +75,7 @@ class Panes {
   readonly hasPanel = $derived(!settings.isReaderFolded && !this.isPresenting);
 
   readonly subject = $derived.by(holdWhileScrubbing(() => guide.current.subject));
-  readonly #isAboutFile = $derived.by(holdWhileScrubbing(() => guide.current.isAboutFile === true));
+  readonly #hasLongFile = $derived.by(holdWhileScrubbing(() => guide.current.hasLongFile === true));
   readonly #allowsCloseUps = $derived(offersAids.current && guide.current.helpLevel !== 'none');
   readonly hasStepPicture = $derived(this.subject?.show === 'picture');
   readonly hasCloseUp = $derived(
@@ -123,7 +123,7 @@ class Panes {
   readonly #wishes = $derived({
     chart: this.#chart,
     content: this.#content,
-    isAboutFile: this.#isAboutFile && !this.isPresenting,
+    hasLongFile: this.#hasLongFile && !this.isPresenting,
     needsBrowser: this.wantsBrowser === true && this.main === 'close-up',
     hasPanel: this.hasPanel,
     hasEditor: this.isEditorOpen,

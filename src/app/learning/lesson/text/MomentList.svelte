@@ -3,11 +3,26 @@
   import type { Span } from '../../../../worker/protocol.ts';
   import { shownPicture } from '../../../workspace/picture/shown.svelte.ts';
   import { pointAs } from '../../../workspace/pointing/point-in-text.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { panes } from '../../../workspace/layout/panes.svelte.ts';
+  import { messages } from '../messages.ts';
   import RichText from './RichText.svelte';
 
   let { items }: { items: readonly (readonly Span[])[] } = $props();
+
+  /** In a small window, the browser or the editor may have the picture's place. */
+  const isCovered = $derived(
+    panes.hasCloseUp && (panes.main === 'browser' || !panes.isShown('main')),
+  );
 </script>
 
+{#if isCovered}
+  <div data-unspoken>
+    <Button size="tiny" variant="outlined" icon="magnify" onclick={() => panes.choose('close-up')}>
+      {messages.current.showPicture}
+    </Button>
+  </div>
+{/if}
 <ol class="moment-list">
   {#each items as spans, index (index)}
     <li
