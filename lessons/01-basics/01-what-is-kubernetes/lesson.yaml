@@ -59,6 +59,8 @@ steps:
       - {id: page-opened, cel: 'requests.exists(r, r.isBrowser && r.pod == "web" && r.status == 200)'}
     hints:
       - {id: click-the-address}
+      - {id: not-a-command, when: 'typed.exists(t, t.matches("^ *(http://|worker-)"))'}
+      - {id: other-address, when: 'size(pages) > 0 && !pages[size(pages) - 1].url.matches("(worker-.|plane|[.][0-9]+):30080")'}
       - {id: pod-is-gone, when: '!("web" in po)'}
     wait: 10s
   - id: crash-it
@@ -77,10 +79,13 @@ steps:
       - id: crashed
         cel: 'po["web"].status.containerStatuses.exists(c, c.ready && c.restartCount > 0)'
       - id: page-opened
-        cel: 'requests.exists(r, r.isBrowser && r.pod == "web" && r.status == 200)'
+        cel: 'requests.exists(r, r.isBrowser && r.pod == "web" && r.status == 200 && r.restarts > 0)'
         needs: [crashed]
     hints:
       - {id: two-buttons}
+      - id: opened-too-early
+        when: 'size(pages) > 0 && !requests.exists(r, r.restarts > 0) && po["web"].status.containerStatuses.exists(c, c.ready && c.restartCount > 0)'
+        lasting: true
       - {id: pod-is-gone, when: '!("web" in po)'}
     wait: 20s
   - id: check-yourself
@@ -129,6 +134,15 @@ rejects:
     run-a-container: {run: ['kubectl run web --image=ngnix'], fails: [web-runs, pods-listed], hint: wrong-image}
   deleted-before-opening:
     open-the-page: {run: ['kubectl delete pod web'], fails: [page-opened], hint: pod-is-gone}
+  typed-the-address:
+    open-the-page: {run: ['http://worker-2:30080'], fails: [page-opened], hint: not-a-command}
+  without-the-port:
+    open-the-page: {run: [{visit: 'http://worker-2'}], fails: [page-opened], hint: other-address}
+  opened-before-the-crash:
+    crash-it:
+      run: [{visit: 'http://{home}:30080'}, {do: kill-container, pod: web, container: web}]
+      fails: [page-opened]
+      hint: opened-too-early
   deleted-instead:
     crash-it: {run: ['kubectl delete pod web'], fails: [crashed, page-opened], hint: pod-is-gone}
   kept-the-image:

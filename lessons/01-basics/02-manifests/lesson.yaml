@@ -71,6 +71,8 @@ steps:
       - {id: settled, cel: 'deploy["web"].spec.replicas == 3 && size(pods) == 3', needs: [scaled]}
     hints:
       - {id: the-command}
+      - id: applied-too-early
+        when: 'deploy["web"].spec.replicas == 5 && typed.exists(t, t.contains("apply")) && !typed[size(typed) - 1].contains("apply")'
       - {id: file-changed, when: '!fromYaml(files["web.yaml"]).exists(d, d.spec.replicas == 3)'}
     wait: 20s
   - id: fix-the-errors
@@ -245,6 +247,11 @@ rejects:
       run: ["sed -i 's/replicas: 3/replicas: 4/' web.yaml"]
       fails: [scaled, applied, settled]
       hint: file-changed
+  applied-first:
+    change-it-by-hand:
+      run: ['kubectl apply -f web.yaml', 'kubectl scale deployment web --replicas=5']
+      fails: [settled]
+      hint: applied-too-early
   still-invalid:
     fix-the-errors:
       run: ['kubectl apply -f shop.yaml', "sed -i 's/ image:/   image:/' shop.yaml; kubectl apply -f shop.yaml"]

@@ -171,7 +171,7 @@ solutions:
     lose-the-family: ['kubectl delete deployment web']
     find-a-home: ['kubectl label pod {stray} app=web --overwrite', 'kubectl apply -f web.yaml']
     one-is-enough: ['kubectl scale deployment web --replicas=1; kubectl get pods']
-    select-by-label: ['kubectl get pods -l app=blog,env=test', 'kubectl delete pods -l app=blog,env=test']
+    select-by-label: ['kubectl get pods -l env=test --show-labels', 'kubectl delete pods -l app=blog,env=test']
     your-turn:
       - 'kubectl get pods --show-labels'
       - {write: shop-service.yaml, from: solutions/shop-service.yaml}

@@ -104,7 +104,7 @@ steps:
       show: placement
       of: deploy/web
       fields: [scheduler]
-      numbers: []
+      numbers: [scheduled, deleted]
     goals:
       - id: both-work
         cel: 'pods.exists(p, p.spec.nodeName == "worker-1" && p.status.containerStatuses.exists(c, c.ready)) && pods.exists(p, p.spec.nodeName == "worker-2" && p.status.containerStatuses.exists(c, c.ready))'

@@ -25,6 +25,8 @@ export const emptyRequest = {
   ingress: '',
   /** The Pod that received it; the ingress controller, if it went through one. */
   pod: '',
+  /** The restarts of that Pod's containers until then. */
+  restarts: 0n,
   /** The namespace of the Ingress, or else of the Service, or else of the Pod. */
   namespace: '',
   /** The clusters of the sender and of the address that was called, in a world with several. */
@@ -91,6 +93,7 @@ export class RequestLog {
     const cluster = called ?? this.clusterOf(service);
     const own = this.cluster.forCluster(cluster);
     const ingress = request?.method && receiver ? matchIngress(own, receiver, request) : undefined;
+    const statuses = receiver?.status?.containerStatuses ?? [];
     const value = {
       ...emptyRequest,
       ...request,
@@ -101,6 +104,7 @@ export class RequestLog {
       service: service?.metadata.name ?? '',
       ingress: ingress?.metadata.name ?? '',
       pod: receiver?.metadata.name ?? '',
+      restarts: BigInt(statuses.reduce((sum, { restartCount }) => sum + restartCount, 0)),
       namespace: (ingress ?? service ?? receiver)?.metadata.namespace ?? '',
       fromCluster: fromCluster ?? '',
       cluster: cluster ?? '',
