@@ -106,6 +106,11 @@ export const manualPictures: readonly Picture[] = [
       return projector;
     },
   }),
+  picture('close-up', {
+    viewport: { width: 1366, height: 650 },
+    crop: '[data-area=main]',
+    arrange: ({ held, url }) => playLesson(held, url, lessonNamed('cut-off'), 1),
+  }),
   picture('node-view', {
     viewport: { width: 1280, height: 720 },
     crop: '[data-area=main]',
