@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { holdAssets } from './assets.ts';
-import { apply, chooseHelp, editorShows, press } from './lesson-panel.ts';
+import { apply, chooseHelp, editorShows } from './lesson-panel.ts';
 import {
   advance,
   advanceUntil,

@@ -1,4 +1,4 @@
-/** What a word, a line of YAML or a shape stands for. `workspace/pointing/matches.ts` compares two of them. */
+/** The thing that a word, a line of YAML or a shape stands for. `workspace/pointing/matches.ts` compares two of them. */
 export interface Referent {
   /** An object's uid, `machine/NAME` or `label/PAIRS`. */
   readonly key?: string | undefined;

@@ -3,7 +3,7 @@ import type { Referent } from './referent.ts';
 /** The objects that the user has selected, points at, focuses or has expanded. All views share them. */
 class Selection {
   selected = $state<string>();
-  /** What the user points at, with the pointer, a tap or the keyboard. */
+  /** The thing that the user points at, with the pointer, a tap or the keyboard. */
   pointed = $state.raw<Referent>();
   /** The key of the object or label that is pointed at. */
   readonly hovered = $derived(this.pointed?.key);

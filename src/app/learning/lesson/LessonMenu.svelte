@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What a learner needs only now and then: earlier steps, the prerequisite, handing in and the certificate. */
+  /** The actions that a learner needs only now and then: earlier steps, the prerequisite, handing in and the certificate. */
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { goToLesson } from '../../state/navigation.svelte.ts';

@@ -29,7 +29,7 @@ export interface PresenterState {
   readonly theme: Theme;
   readonly isBlack: boolean;
   readonly isAtEnd: boolean;
-  /** What the presenter points at. */
+  /** The thing that the presenter points at. */
   readonly pointed: Referent | undefined;
   readonly view: LessonPane | 'close-up';
   readonly closeUp: OpenCloseUp | undefined;

@@ -135,6 +135,8 @@ const EDITOR_OPTIONS = {
   renderFinalNewline: 'on',
   stickyScroll: { enabled: false },
   fixedOverflowWidgets: true,
+  // Pointing at a line first highlights its shape in the picture, which the description may cover.
+  hover: { delay: 1_200, above: false },
   padding: { top: 0, bottom: 0 },
   wordWrap: 'on',
   wrappingIndent: 'deepIndent',

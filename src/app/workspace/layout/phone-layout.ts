@@ -10,7 +10,7 @@ export type PhoneTab = 'panel' | 'console' | 'inspector';
 
 export interface PhoneWishes {
   readonly tab: PhoneTab;
-  /** Of two panes: whether the console replaces the main pane above the lesson. */
+  /** With two panes: whether the console replaces the main pane above the lesson. */
   readonly isOutputAbove: boolean;
   /** The height in pixels that the close-up's drawing needs, while one is shown. */
   readonly drawing?: number | undefined;

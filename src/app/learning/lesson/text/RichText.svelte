@@ -20,8 +20,7 @@
   } = $props();
 
   /** In plain prose, only words such as `worker-1`, addresses and ports are names; `web` may be just a word. */
-  const NAME =
-    /\b([a-z\d]+(?:-[a-z\d]+)+|\d+(?:\.\d+){3}(?::\d+)?|(?<=port |端口 )\d+|\d+(?= 端口))/;
+  const NAME = /\b([a-z\d]+(?:-[a-z\d]+)+|\d+(?:\.\d+){3}(?::\d+)?|\d{2,5}\b)/;
 
   const hue = (pair: string): number => {
     const [key = '', value = ''] = pair.split('=');

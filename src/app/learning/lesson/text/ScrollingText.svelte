@@ -31,7 +31,7 @@
   let readHeight: number | undefined;
   /** The children's latest requests. They wait here while the panel is hidden. */
   let requests: { reveal?: HTMLElement; announce?: HTMLElement } = {};
-  /** What was last revealed. It stays in view when the box is resized, until the user takes over. */
+  /** The last revealed element. It stays in view when the box is resized, until the user takes over. */
   let revealed: HTMLElement | undefined;
   let boxHeight = 0;
 
