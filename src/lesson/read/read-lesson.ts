@@ -19,6 +19,7 @@ import { checkNames, checkReferences } from './references.ts';
 import { openText, type ReadFile } from './text.ts';
 import { readWordsFile, type WordsFile } from './words-file.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
+import { withoutGiveaways } from '../subject/giveaways.ts';
 import { newestEdition } from './step-editions.ts';
 
 /** The result of parsing. `value` is set only if there are no problems. */
@@ -98,7 +99,7 @@ function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
   if (problems.found.length > 0 || en === undefined || zh === undefined) {
     return { problems: problems.found };
   }
-  const lesson = orderOptions(source.lesson, en.words);
+  const lesson = orderOptions(withoutGiveaways(source.lesson, en.words), en.words);
   const words = { en: orderTexts(lesson, en.words), zh: orderTexts(lesson, zh.words) };
   const value = { ...source, lesson, words, par: parOf(source.proofs), files: { en, zh } };
   return {
