@@ -12,12 +12,12 @@ const stored = new StoredValue<readonly string[]>({
 
 export const isFinished = (id: string): boolean => finishedIds().includes(id);
 
-export const finishedIds = (): readonly string[] => [
-  ...new Set([
-    ...stored.current,
-    ...solvedMovedSteps(storedProgress.current.steps).map(({ to }) => to),
-  ]),
-];
+/** Returns the latest last. A lesson that is finished through a moved step is never the latest. */
+export function finishedIds(): readonly string[] {
+  const own = stored.current;
+  const moved = solvedMovedSteps(storedProgress.current.steps).map(({ to }) => to);
+  return [...moved.filter((id) => !own.includes(id)), ...own];
+}
 
 export function markFinished(id: string): void {
   stored.update((ids) => (ids.includes(id) ? ids : [...ids, id]));

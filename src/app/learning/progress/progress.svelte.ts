@@ -55,7 +55,8 @@ function clearLessons(isCleared: (lesson: string) => boolean): () => void {
   stored.update(({ name, steps }) => ({ name, steps: withoutSteps(select(steps, false), moved) }));
   forgetFinished(finished);
   // A lesson stays finished when the one that its task came from is cleared.
-  for (const { to } of solvedMovedSteps(before)) if (!isCleared(to)) markFinished(to);
+  for (const { from, to } of solvedMovedSteps(before))
+    if (isCleared(from) && !isCleared(to)) markFinished(to);
   return () => {
     addSteps(select(before, true));
     for (const { from, step } of moved) addSteps({ [from]: [step] });
