@@ -116,6 +116,8 @@ export interface BoardRow extends Omit<Report, 'answers'> {
   readonly silentMs: number;
   /** The number of steps that the furthest session of the learner's current lesson solves. */
   readonly bestSolved: number;
+  /** The number of steps in that session's edition. Defaults to that of the position. */
+  readonly bestSteps?: number | undefined;
   /** Oldest first. */
   readonly handedIn: readonly HandedInExam[];
 }

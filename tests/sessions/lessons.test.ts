@@ -86,6 +86,9 @@ describe('`lesson results --verify` gives the same mark', () => {
       / no-outage +1 of 1 /,
     ],
     [['681b9d90/formats/practice-set.exam.json'], / cka-practice-15 .*6 of 13 /],
+    [['681b9d90/half-finished/what-is-kubernetes-2.json'], / what-is-kubernetes +1 of 4 /],
+    [['681b9d90/half-finished/what-is-kubernetes-3.json'], / what-is-kubernetes +2 of 4 /],
+    [['681b9d90/half-finished/your-first-manifest-7.json'], / your-first-manifest +6 of 7 /],
     [['681b9d90/formats/incident.result.json'], / incident-1-1-42 +1 of 1 /],
     [
       ['681b9d90/formats/scale-web.result.json', '681b9d90/formats/pack.json'],

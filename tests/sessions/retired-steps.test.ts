@@ -88,3 +88,17 @@ test('a retired step starts from a working cluster, and keeps the earlier steps 
     questions: { answered: 2, right: 2 },
   });
 }, 120_000);
+
+test('work that names no edition counts against the first', () => {
+  const { lesson } = readSource('what-is-kubernetes');
+  const { result, ...session } = readResult('681b9d90/half-finished/what-is-kubernetes-2');
+  const { reached } = result;
+  expect(markOf({ ...session, result: { reached } }, lesson)).toMatchObject({
+    solved: 1,
+    steps: 4,
+  });
+  expect(resultVersions(session, lesson)).toMatchObject({ edition: 2, stepCounts: [4, 6] });
+  // Release 0.1.0 stored its sessions like this.
+  for (const { move } of session.lesson.moves) delete move.edition;
+  expect(markOf(session, lesson, { solved: reached })).toMatchObject({ solved: 1, steps: 4 });
+});

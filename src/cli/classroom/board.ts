@@ -10,7 +10,8 @@ export function rowOf({ id, stored, work }: Learner, now: number): BoardRow {
   const waitedMs = report.waitedMs + (silentMs < classTimes.offline ? silentMs : 0);
   const { answers: _, ...shown } = report;
   const bestSolved = report.position ? work.solvedIn(report.position.lesson) : 0;
-  return { ...shown, id, name, waitedMs, silentMs, bestSolved, handedIn: work.handedIn };
+  const bestSteps = report.position && work.stepsIn(report.position.lesson);
+  return { ...shown, id, name, waitedMs, silentMs, bestSolved, bestSteps, handedIn: work.handedIn };
 }
 
 /** @param asked the lesson whose predictions are counted. */

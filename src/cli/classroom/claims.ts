@@ -6,11 +6,11 @@ import { isPaper } from '../../lesson/exam/paper.ts';
 import { resultOf } from '../../lesson/results/result.ts';
 import type { HandedInExam } from '../../lib/classroom.ts';
 import { isObject } from '../../lib/json.ts';
+import type { StepScore } from '../../lib/step-score.ts';
 import type { TimedMove } from '../../session/session-file.ts';
 
-export interface SessionClaim {
-  /** The number of solved steps. */
-  readonly solved: number;
+export interface SessionClaim extends StepScore {
+  readonly reached: { readonly length: number };
   readonly isGivenUp: boolean;
   /** The number of the learner's moves in the lesson, and their hash. */
   readonly moves: number;
@@ -24,14 +24,17 @@ export function readSessionClaim(content: Buffer, maxMoves = Infinity): SessionC
       lesson?: { moves: (Partial<TimedMove> | null)[] };
     };
     const moves = session.lesson?.moves.slice(0, maxMoves) ?? [];
+    const result = resultOf(session);
     return {
-      solved: new Set(resultOf(session)?.reached).size,
+      reached: { length: new Set(result?.reached).size },
+      edition: result?.edition,
+      stepCounts: result?.stepCounts,
       isGivenUp: moves.some((entry) => entry?.move?.do === 'give-up'),
       moves: moves.length,
       movesHash: createHash('sha256').update(JSON.stringify(moves)).digest('base64'),
     };
   } catch {
-    return { solved: 0, isGivenUp: false, moves: 0, movesHash: '' };
+    return { reached: { length: 0 }, isGivenUp: false, moves: 0, movesHash: '' };
   }
 }
 

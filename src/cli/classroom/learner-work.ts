@@ -16,6 +16,7 @@ import {
   isWorkKey,
   type WorkKind,
 } from '../../lib/classroom.ts';
+import { compareScores, stepCountOf } from '../../lib/step-score.ts';
 import { readExamClaim, readSessionClaim, type SessionClaim } from './claims.ts';
 import { RefusalError } from './refusal.ts';
 import { replaceFile } from './replace-file.ts';
@@ -51,7 +52,12 @@ export class LearnerWork {
 
   /** Returns the number of steps that a lesson's furthest session solves. */
   solvedIn(lesson: string): number {
-    return this.furthest(lesson)?.solved ?? 0;
+    return this.furthest(lesson)?.reached.length ?? 0;
+  }
+
+  /** Returns the number of steps in that session's edition, if the lesson's editions have different steps. */
+  stepsIn(lesson: string): number | undefined {
+    return stepCountOf(this.furthest(lesson), this.live.get(lesson));
   }
 
   /** Returns a file's content. For `best`, that is the furthest session, wherever it is stored. */
@@ -84,7 +90,8 @@ export class LearnerWork {
 
   private async storeBest(key: string, content: Buffer): Promise<void> {
     const claim = readSessionClaim(content);
-    if (claim.solved <= (this.furthest(key)?.solved ?? -1)) return;
+    const furthest = this.furthest(key);
+    if (furthest !== undefined && compareScores(claim, furthest) <= 0) return;
     await this.write('best', key, content);
     this.best.set(key, claim);
   }
@@ -100,7 +107,7 @@ export class LearnerWork {
 
   private furthest(key: string): SessionClaim | undefined {
     const [live, best] = [this.live.get(key), this.best.get(key)];
-    return best !== undefined && best.solved >= (live?.solved ?? 0) ? best : live;
+    return best !== undefined && compareScores(best, live) >= 0 ? best : live;
   }
 
   private fileOf(kind: WorkKind, key: string): string {
@@ -139,15 +146,12 @@ export class LearnerWork {
 }
 
 /**
- * Whether a session takes the place of the furthest one. With as many solved steps it must continue
+ * Whether a session takes the place of the furthest one. With the same mark it must continue
  * that one, so that a practice run does not replace the learner's first answers, or hide that they gave up.
  */
-function supersedes(
-  content: Buffer,
-  { solved, isGivenUp }: SessionClaim,
-  furthest: SessionClaim,
-): boolean {
-  if (solved !== furthest.solved) return solved > furthest.solved;
-  if (solved === 0) return isGivenUp || !furthest.isGivenUp;
+function supersedes(content: Buffer, claim: SessionClaim, furthest: SessionClaim): boolean {
+  const gain = compareScores(claim, furthest);
+  if (gain !== 0) return gain > 0;
+  if (claim.reached.length === 0) return claim.isGivenUp || !furthest.isGivenUp;
   return readSessionClaim(content, furthest.moves).movesHash === furthest.movesHash;
 }

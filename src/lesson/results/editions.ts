@@ -48,11 +48,27 @@ export function editionAfter(lesson: Lesson, begun: readonly string[]): number {
   );
 }
 
-export const editionOfSession = (session: SessionFile, lesson: Lesson): number =>
-  editionAfter(
-    lesson,
-    session.lesson?.moves.flatMap(({ move }) => (move.do === 'begin' ? move.step : [])) ?? [],
-  );
+/** Returns the edition that a session's solved steps are counted against. */
+export function editionOfSession(session: SessionFile, lesson: Lesson): number {
+  const begun =
+    session.lesson?.moves.flatMap(({ move }) => (move.do === 'begin' ? move : [])) ?? [];
+  // Release 0.1.0 stored no edition, neither in a move nor beside a session.
+  const isFirst =
+    begun.length > 0 &&
+    begun.every(
+      ({ step, edition }) => edition === undefined && lesson.editions?.[0]?.includes(step),
+    );
+  return isFirst
+    ? 1
+    : editionAfter(
+        lesson,
+        begun.map(({ step }) => step),
+      );
+}
+
+/** Returns the number of steps of each edition, if one has inserted or retired a step. */
+export const stepCountsOf = ({ editions }: Lesson): number[] | undefined =>
+  editions?.map(({ length }) => length);
 
 /** Returns the ids of the steps that a finished session of the first edition can go on with. */
 export const addedStepsOf = ({ steps, editions }: Lesson): string[] =>

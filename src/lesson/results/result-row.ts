@@ -179,7 +179,7 @@ export function notesOf(row: ResultRow, sets: SetGroups): string {
   const { earlierEdition, missing = [] } = mark ?? {};
   return [
     mark && mark.steps === undefined && 'unknown lesson',
-    earlierEdition && `edition ${earlierEdition} of the lesson; steps were added later`,
+    earlierEdition && `edition ${earlierEdition} of the lesson; its steps changed later`,
     mark?.isGivenUp ? 'gave up' : missing.length > 0 && `missing ${missing.join(', ')}`,
     [sets.noteOn(row.exam?.setCode), comparisonNote(row), copyNote(row)]
       .filter((note) => note)

@@ -4,9 +4,10 @@
  */
 import { isObject } from '../../lib/json.ts';
 import { currentRelease, firstRelease, isReleaseName } from '../../lib/release.ts';
+import { isStepCounts } from '../../lib/step-score.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson } from '../lesson.ts';
-import { editionOfSession, goalEditionsOf } from './editions.ts';
+import { editionOfSession, goalEditionsOf, stepCountsOf } from './editions.ts';
 
 export interface LessonResult {
   /** The name that the learner entered; may be empty. */
@@ -17,6 +18,8 @@ export interface LessonResult {
   readonly reached: readonly string[];
   /** The edition of the lesson that was taken. Defaults to 1. */
   readonly edition?: number;
+  /** The number of steps of each edition, by which a class's server ranks results. No mark uses it. */
+  readonly stepCounts?: readonly number[] | undefined;
   /** The release that gave the mark. Defaults to 0.1.0. */
   readonly release?: string;
   /** The edition of the goals of each step that was begun, by step. */
@@ -31,8 +34,9 @@ export interface ResultFile extends SessionFile {
 export const resultVersions = (
   session: SessionFile,
   lesson: Lesson,
-): Pick<LessonResult, 'edition' | 'release' | 'goalEditions'> => ({
+): Pick<LessonResult, 'edition' | 'stepCounts' | 'release' | 'goalEditions'> => ({
   edition: editionOfSession(session, lesson),
+  stepCounts: stepCountsOf(lesson),
   release: currentRelease,
   goalEditions: goalEditionsOf(session),
 });
@@ -57,12 +61,13 @@ export function solvedStepsOf(view: {
 export function resultOf(session: unknown): LessonResult | undefined {
   const { result } = session as { readonly result?: Partial<LessonResult> };
   if (typeof result !== 'object' || result === null) return undefined;
-  const { name, at, reached, edition = 1, release, goalEditions } = result;
+  const { name, at, reached, edition = 1, stepCounts, release, goalEditions } = result;
   return {
     name: typeof name === 'string' ? name : '',
     at: typeof at === 'string' ? at : '',
     reached: Array.isArray(reached) ? reached.filter((id) => typeof id === 'string') : [],
     edition: Number.isInteger(edition) && edition > 1 ? edition : 1,
+    ...(isStepCounts(stepCounts) && { stepCounts }),
     release: isReleaseName(release) ? release : firstRelease,
     goalEditions: Object.fromEntries(
       Object.entries(isObject(goalEditions) ? goalEditions : {}).filter(([, each]) =>

@@ -11,7 +11,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { storageMessages } from '../../storage/messages.ts';
   import { learningParts } from '../parts.ts';
-  import { type BestResult, bestResultOf } from './best-results.ts';
+  import { type BestResult, bestResultOf, isBetter } from './best-results.ts';
   import { progress } from './progress.svelte.ts';
   import { downloadResult } from './result-file.ts';
 
@@ -20,11 +20,12 @@
   let savedAs = $state<string | undefined>();
   let best = $state.raw<BestResult | undefined>();
   const isForeign = $derived(lifecycle.isForeign);
-  const solvedHere = $derived(
-    world.lesson === undefined || isForeign ? 0 : solvedStepsOf(world.lesson).length,
-  );
-  const better = $derived(best && best.reached.length > solvedHere ? best : undefined);
-  const solved = $derived(better?.reached.length ?? solvedHere);
+  const here = $derived({
+    reached: world.lesson === undefined || isForeign ? [] : solvedStepsOf(world.lesson),
+    edition: world.lesson?.lessonEdition,
+  });
+  const better = $derived(best && isBetter(best, here, lesson.module?.lesson) ? best : undefined);
+  const solved = $derived((better ?? here).reached.length);
   const steps = $derived(
     better && lesson.module ? stepsOfEdition(lesson.module.lesson, better.edition) : lesson.steps,
   );

@@ -15,6 +15,7 @@
     type BestResult,
     bestResultOf,
     compareIfUnverified,
+    isBetter,
     watchBestResults,
   } from './best-results.ts';
 
@@ -26,9 +27,10 @@
   let unverified = $state.raw<MarkComparison | undefined>();
   let isConfirming = $state(false);
   const words = $derived(storageMessages.current);
-  const solvedCount = $derived(
-    lesson.steps.filter(({ solvedAt }) => solvedAt !== undefined).length,
-  );
+  const here = $derived({
+    reached: lesson.steps.filter(({ solvedAt }) => solvedAt !== undefined),
+    edition: lesson.view?.lessonEdition,
+  });
 
   $effect(() => {
     const lessonId = id;
@@ -74,7 +76,7 @@
       </Button>
     {/if}
   </div>
-{:else if best && lesson.module && best.reached.length > solvedCount}
+{:else if best && lesson.module && isBetter(best, here, lesson.module.lesson)}
   <div class="session-banner" class:best={!unverified} role="status">
     <span>
       {words.best(best.reached.length, stepsOfEdition(lesson.module.lesson, best.edition).length)}

@@ -1,5 +1,6 @@
-/** Each lesson's best result: the learner's own session that solved the most steps. */
+/** Each lesson's best result: the learner's own session with the highest mark. */
 import { currentRelease } from '../../../lib/release.ts';
+import { compareScores, type StepScore } from '../../../lib/step-score.ts';
 import {
   compareResult,
   editionOfSession,
@@ -46,6 +47,13 @@ export const bestResults = (): Promise<BestResult[]> =>
 
 export const bestResultOf = async (lessonId: string): Promise<BestResult | undefined> =>
   (await findResults(() => sessionsOfLesson(lessonId)))[0];
+
+/** Whether a best result has a higher mark than the open session, whose edition is by default the newest. */
+export function isBetter(best: BestResult, open: StepScore, lesson: Lesson | undefined): boolean {
+  const stepCounts = lesson?.editions?.map(({ length }) => length);
+  const edition = open.edition ?? stepCounts?.length;
+  return compareScores(best, { reached: open.reached, edition, stepCounts }) > 0;
+}
 
 /** Compares a best result with the open session, if that has replayed it and leaves it not verified. */
 export function compareIfUnverified(

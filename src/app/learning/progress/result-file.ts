@@ -1,12 +1,11 @@
 /** The result file that a learner hands in, at any step. Anyone can replay it to verify it. */
 import { resultVersions, solvedStepsOf } from '../../../worker/for-lessons.ts';
 import type { CountedSession, ResultFile } from '../../../worker/protocol.ts';
-import { solvedCount } from '../../session/store.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { world } from '../../state/world.svelte.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
-import { bestResultOf } from './best-results.ts';
+import { bestResultOf, isBetter } from './best-results.ts';
 
 export interface SavedResult {
   readonly lesson: string;
@@ -36,11 +35,12 @@ export async function openWork(): Promise<CountedSession | undefined> {
   );
 }
 
-/** Returns the learner's own session of the open lesson with the most solved steps, if possible the open one. */
+/** Returns the learner's own session of the open lesson with the highest mark, if possible the open one. */
 export async function workToHandIn(): Promise<CountedSession | undefined> {
   const best = await bestResultOf(world.lessonId ?? '');
   const open = lifecycle.isForeign ? undefined : await openWork();
-  return solvedCount(best) > solvedCount(open) ? best : open;
+  const module = best && (await fetchLesson(best.lesson));
+  return best && isBetter(best, open ?? {}, module?.lesson) ? best : open;
 }
 
 /** Returns undefined if there is no work of a lesson. */

@@ -56,9 +56,12 @@
     <strong><bdi>{name}</bdi></strong>
     <span class="lesson">
       {#if position}
+        {@const bestSteps = learner.bestSteps ?? position.steps}
         <b class="number">{words.step(stepNumberOf(position), position.steps)}</b> ·
         {titleOf(position.lesson)}
-        {#if bestSolved > position.solved}· {words.best(bestSolved, position.steps)}{/if}
+        {#if bestSolved / bestSteps > position.solved / position.steps}
+          · {words.best(bestSolved, bestSteps)}
+        {/if}
       {:else if learner.isForeign}{words.inForeign}
       {:else if !exam}{words.noLesson}{/if}
       {#if exam}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** How the class answered each prediction of one lesson. */
   import type { BoardState } from '../../../lib/classroom.ts';
+  import { allStepsOf } from '../../../worker/for-lessons.ts';
   import { shownOptions } from '../shown-options.ts';
   import { moduleOf, sentenceOf, stepWordsOf, titleOf } from './lesson-texts.svelte.ts';
   import { messages } from './messages.ts';
@@ -17,9 +18,11 @@
   const predictions = $derived.by(() => {
     const answered = new Set(board.counts.map(({ prediction }) => prediction));
     if (answered.size === 0) return [];
-    const steps = moduleOf(lesson)?.lesson.steps;
+    const module = moduleOf(lesson);
+    const steps = module && allStepsOf(module.lesson);
+    // A step and its retired predecessor may share a prediction, which is listed once.
     const known = steps?.flatMap(({ id, predict }) =>
-      predict && answered.has(predict.id) ? [{ id: predict.id, step: id }] : [],
+      predict && answered.delete(predict.id) ? [{ id: predict.id, step: id }] : [],
     );
     return (known ?? [...answered].map((id) => ({ id, step: '' }))).map(({ id, step }) => {
       const texts = stepWordsOf(lesson, step)?.predict;

@@ -1,0 +1,32 @@
+/** Decides which of two results of a lesson is the better one, also where the lesson is not at hand. */
+
+export interface StepScore {
+  /** The solved steps. Only their number matters. */
+  readonly reached?: { readonly length: number } | undefined;
+  /** The lesson's edition. Defaults to 1. */
+  readonly edition?: number | undefined;
+  /** The number of steps of each edition, if one has inserted or retired a step. */
+  readonly stepCounts?: readonly number[] | undefined;
+}
+
+export const isStepCounts = (value: unknown): value is readonly number[] =>
+  Array.isArray(value) &&
+  value.length <= 100 &&
+  value.every((each: number) => Number.isInteger(each) && each >= 0);
+
+/** Returns the number of steps of a result's edition. For an older result, only `other` has it. */
+export function stepCountOf(
+  score: StepScore | undefined,
+  other: StepScore | undefined,
+): number | undefined {
+  const index = (score?.edition ?? 1) - 1;
+  return score?.stepCounts?.[index] ?? other?.stepCounts?.[index];
+}
+
+/** Returns a positive number if `a` is better: by the share of solved steps, then by their number. */
+export function compareScores(a: StepScore | undefined, b: StepScore | undefined): number {
+  const [solvedA, solvedB] = [a?.reached?.length ?? 0, b?.reached?.length ?? 0];
+  const [stepsA, stepsB] = [stepCountOf(a, b), stepCountOf(b, a)];
+  const byShare = stepsA && stepsB ? solvedA * stepsB - solvedB * stepsA : 0;
+  return byShare || solvedA - solvedB;
+}
