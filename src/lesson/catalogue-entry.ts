@@ -19,6 +19,7 @@ export function catalogueEntryOf(source: LessonModule): CatalogueEntry {
     requires: lesson.requires ?? [],
     bullets: isChallenge ? [] : (lesson.bullets ?? []),
     steps: lesson.steps.map(({ id }) => id),
+    ...(lesson.editions && { editions: lesson.editions }),
     addedSteps: addedStepsOf(lesson),
     terms: isChallenge ? [] : termsOf(source).map(({ en, zh }) => ({ en: en.name, zh: zh.name })),
     commands: isChallenge ? [] : commandsOf(source),

@@ -3,7 +3,7 @@
  * of the timeline and work for the `SessionRunner`.
  */
 import { timeResolution } from '../kernel/index.ts';
-import { editionOfSession } from '../lesson/results/editions.ts';
+import { editionOfSession, stepCountsOf } from '../lesson/results/editions.ts';
 import { solvedStepsOf } from '../lesson/results/result.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import {
@@ -361,6 +361,7 @@ export class SessionDirector extends DirectorQueries implements Director {
       session,
       reached: solvedStepsOf(engine.lesson.view),
       edition: editionOfSession(session, lesson),
+      stepCounts: stepCountsOf(lesson),
     };
   }
 

@@ -323,6 +323,8 @@ export interface CountedSession {
   readonly reached?: readonly string[] | undefined;
   /** The lesson's edition. */
   readonly edition?: number | undefined;
+  /** The number of steps of each edition, if one has inserted or retired a step. */
+  readonly stepCounts?: readonly number[] | undefined;
   /** The release that counted the steps. The page sets it when it stores them. */
   readonly release?: string | undefined;
 }

@@ -40,9 +40,9 @@ async function finish({ source, harness }) {
     }
     await harness.playTo(harness.now + 20_000);
   }
-  const { session, reached, edition } = await director.exportCounted();
+  const { session, reached, edition, stepCounts } = await director.exportCounted();
   const result = { reached, ...resultVersions(session, source.lesson) };
-  expect(result.edition).toBe(edition);
+  expect(result).toMatchObject({ edition, stepCounts });
   return markOf({ ...session, result }, source.lesson, { solved: reached });
 }
 

@@ -146,11 +146,12 @@ export class SessionKeeper {
     const changedAt = stored !== undefined || hasWork(session) ? savedAt : 0;
     // While the past is shown, fewer steps are solved than the session has.
     const keepsCount = !isChanged && stored?.reached && session.until >= stored.session.until;
-    const { reached, edition } = keepsCount ? stored : counted;
+    const { reached, edition, stepCounts } = keepsCount ? stored : counted;
     const next = {
       session,
       reached,
       edition,
+      ...(stepCounts && { stepCounts }),
       release: keepsCount ? stored.release : currentRelease,
       savedAt,
       workedAt: isSame ? stored.workedAt : changedAt,

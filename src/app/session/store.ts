@@ -1,4 +1,5 @@
 /** The stored sessions, and each lesson's best result. No write replaces work that its tab has not seen. */
+import { compareScores } from '../../lib/step-score.ts';
 import type { CountedSession, SessionFile } from '../../worker/protocol.ts';
 import { Database, readEntries, type WritableStore } from '../storage/database.ts';
 import { reportRecovery } from '../storage/problems.ts';
@@ -58,14 +59,14 @@ export const solvedCount = (counted: CountedSession | undefined): number =>
   counted?.reached?.length ?? 0;
 
 /**
- * Returns the new best result, or undefined if `best` stays. With as many steps, only a continuation
+ * Returns the new best result, or undefined if `best` stays. With the same mark, only a continuation
  * replaces it, since that may have answered the last quiz.
  */
 function improveBest(
   best: StoredSession | undefined,
   next: StoredSession,
 ): StoredSession | undefined {
-  const gain = solvedCount(next) - solvedCount(best);
+  const gain = compareScores(next, best);
   if (gain < 0 || (gain === 0 && !(best && continues(next.session, best.session))))
     return undefined;
   const { branches: _branches, at: _at, ...session } = next.session;
@@ -180,7 +181,7 @@ export async function removeSessions(
     const all = new Map(values.map(([key, value]) => [key, toStoredSession(value)]));
     for (const [key, stored] of all) {
       if (!isRemoved(key, all)) continue;
-      if (solvedCount(stored) >= solvedCount(removed.get(key))) removed.set(key, stored);
+      if (compareScores(stored, removed.get(key)) >= 0) removed.set(key, stored);
       await store.delete(key);
     }
   });

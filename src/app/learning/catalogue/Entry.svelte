@@ -68,7 +68,7 @@
       {:else if status.is === 'started'}
         <span class="status">
           {status.stepsDone > 0
-            ? messages.current.stepsDone(status.stepsDone, entry.steps.length)
+            ? messages.current.stepsDone(status.stepsDone, status.steps)
             : messages.current.inProgress}
         </span>
       {/if}

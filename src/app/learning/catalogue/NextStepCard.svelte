@@ -31,7 +31,7 @@
     const path = followedPath();
     if (reason === 'path') return words.reasons.path(path ? titleOfPath(path) : '');
     return status.is === 'started' && status.stepsDone > 0
-      ? `${words.reasons[reason]} · ${words.stepsDone(status.stepsDone, entry.steps.length)}`
+      ? `${words.reasons[reason]} · ${words.stepsDone(status.stepsDone, status.steps)}`
       : words.reasons[reason];
   }
 

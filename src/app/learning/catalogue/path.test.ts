@@ -41,8 +41,21 @@ describe('the status of a lesson', () => {
   });
 
   it('is started once it is open or has a solved step that still exists', () => {
-    expect(statusOf(grown, learner([], {}, 'a'))).toEqual({ is: 'started', stepsDone: 0 });
-    expect(statusOf(grown, learner([], { a: ['one'] }))).toEqual({ is: 'started', stepsDone: 1 });
+    expect(statusOf(grown, learner([], {}, 'a'))).toEqual({
+      is: 'started',
+      stepsDone: 0,
+      steps: grown.steps.length,
+    });
+    expect(statusOf(grown, learner([], { a: ['one'] }))).toEqual({
+      is: 'started',
+      stepsDone: 1,
+      steps: grown.steps.length,
+    });
+    const rewritten = { ...grown, editions: [['one', 'w', 'x', 'y', 'z'], grown.steps] };
+    expect(statusOf(rewritten, learner([], { a: ['one', 'w'] }))).toMatchObject({
+      stepsDone: 2,
+      steps: 5,
+    });
     expect(statusOf(grown, learner([], { a: ['removed'] }))).toEqual({ is: 'new' });
   });
 });

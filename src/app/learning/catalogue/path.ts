@@ -51,7 +51,7 @@ export interface Learner {
 
 export type Status =
   | { readonly is: 'new' }
-  | { readonly is: 'started'; readonly stepsDone: number }
+  | { readonly is: 'started'; readonly stepsDone: number; readonly steps: number }
   | { readonly is: 'finished'; readonly newSteps: number };
 
 /**
@@ -63,8 +63,13 @@ export function statusOf(entry: CatalogueEntry, learner: Learner): Status {
   if (learner.isFinished(entry.id)) {
     return { is: 'finished', newSteps: entry.addedSteps.filter((id) => !done.includes(id)).length };
   }
-  const stepsDone = entry.steps.filter((id) => done.includes(id)).length;
-  return stepsDone > 0 || entry.id === learner.open ? { is: 'started', stepsDone } : { is: 'new' };
+  const taken =
+    entry.editions?.findLast((ids) => ids.slice(0, done.length).every((id) => done.includes(id))) ??
+    entry.steps;
+  const stepsDone = taken.filter((id) => done.includes(id)).length;
+  return stepsDone > 0 || entry.id === learner.open
+    ? { is: 'started', stepsDone, steps: taken.length }
+    : { is: 'new' };
 }
 
 /**

@@ -30,7 +30,7 @@ export const messages = {
   notMarked: 'Not marked',
   gaveUp: 'Gave up',
   missing: (steps: string) => `Not solved: ${steps}`,
-  earlierEdition: (edition: number) => `Edition ${edition} of the lesson; steps were added later`,
+  earlierEdition: (edition: number) => `Edition ${edition} of the lesson; its steps changed later`,
   unknownLesson: 'This page does not have the lesson. Add its pack to mark this file.',
   unknownExam: 'This page does not have the exam. The file may be from a newer release.',
   passed: 'Passed',

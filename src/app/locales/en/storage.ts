@@ -67,6 +67,6 @@ export const messages = {
   bestUnverified: (release: string, steps: string) =>
     `It is kept, but not verified: it is from release ${release}, and the replay does not solve ${steps}.`,
   openBest: 'Open it',
-  handsInBest: 'This is your best result. The open session has fewer solved steps.',
+  handsInBest: 'This is your best result. The open session has a lower one.',
   handsInOwn: 'The open session is from a link or file, so only your own work is handed in.',
 };

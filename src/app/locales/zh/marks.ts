@@ -29,7 +29,7 @@ export const messages: typeof english = {
   notMarked: '未评分',
   gaveUp: '已放弃',
   missing: (steps) => `未完成：${steps}`,
-  earlierEdition: (edition) => `学的是课程的第 ${edition} 版，此后课程新增了步骤`,
+  earlierEdition: (edition) => `学的是课程的第 ${edition} 版，此后课程的步骤有改动`,
   unknownLesson: '本页面没有这一课。添加它的课程包后即可评分。',
   unknownExam: '本页面没有这套考试。文件可能来自更新的版本。',
   passed: '通过',

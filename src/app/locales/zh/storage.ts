@@ -59,6 +59,6 @@ export const messages: typeof english = {
   bestUnverified: (release, steps) =>
     `成绩已保留，但未验证：它来自 ${release} 版本，重放时未完成 ${steps}。`,
   openBest: '打开',
-  handsInBest: '这是你的最好成绩。当前会话完成的步骤较少。',
+  handsInBest: '这是你的最好成绩。当前会话的成绩较低。',
   handsInOwn: '当前会话来自链接或文件，因此只提交你自己完成的内容。',
 };

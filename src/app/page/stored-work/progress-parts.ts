@@ -3,6 +3,7 @@
  * membership is left out, because its token lets anyone act as the learner.
  */
 import { isObject } from '../../../lib/json.ts';
+import { isStepCounts } from '../../../lib/step-score.ts';
 import {
   exportResults,
   exportRunning,
@@ -118,12 +119,13 @@ function eachItem(importItem: (item: Record<string, unknown>) => Promise<boolean
 }
 
 function isValidSession(key: string, stored: StoredSession): boolean {
-  const { session, reached = [], edition = 1, workedAt } = stored;
+  const { session, reached = [], edition = 1, stepCounts = [], workedAt } = stored;
   return (
     !isRefusal(checkSession(session)) &&
     (isForeignKey(key) || lessonOf(session) === lessonOfKey(key)) &&
     Array.isArray(reached) &&
     reached.every((step) => typeof step === 'string') &&
+    isStepCounts(stepCounts) &&
     [edition, workedAt].every(Number.isFinite)
   );
 }
