@@ -91,7 +91,7 @@ class SchemaWriter {
       kind: { type: 'string', const: kind.kind },
     };
     const required = new Set([...((body['required'] as string[]) ?? []), 'apiVersion', 'kind']);
-    this.definitions[name] = { ...body, title: kind.kind, properties, required: [...required] };
+    this.definitions[name] = { ...body, properties, required: [...required] };
     return name;
   }
 
