@@ -30,7 +30,7 @@ test("a step's diagram follows the timeline, gives way to a selection, and scrol
   await machine.getByRole('button', { name: 'IaaS' }).click();
   await expect(machine).toContainText('the provider runs the hardware');
   await expectShownWhole(machine.locator('.viewport'));
-  await page.locator('.inspector').getByRole('button', { name: 'Close' }).click();
+  await page.locator('.inspector').getByRole('button', { name: 'Close', exact: true }).click();
   await expect(probes).toBeVisible();
 
   const more = probes.getByRole('button', { name: 'More' });
