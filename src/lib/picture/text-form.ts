@@ -2,7 +2,7 @@
 import { itemsIn } from './items.ts';
 import { type Dictionary, type Phrase, translatePhrase } from './phrase.ts';
 import type { Group, Item, Link, Picture } from './picture.ts';
-import { say } from './words/common.ts';
+import { say } from './words/all-forms.ts';
 
 export interface TextLine {
   /** The number of boxes around it. */

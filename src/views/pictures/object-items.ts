@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { box, type GroupOptions, type Items, row, text } from '../../lib/picture/items.ts';
 import type { Group, Part, Text, Tone } from '../../lib/picture/picture.ts';
-import { say } from '../../lib/picture/words/common.ts';
+import { say } from '../../lib/picture/words/all-forms.ts';
 import type { DisplayState } from '../views.ts';
 import type { FormContext, Outline } from './form.ts';
 

@@ -1,7 +1,7 @@
 /** Adds to a drawing what its form left out: the outlines of goals, and the learner's other objects. */
 import { column, grid, itemsIn, row, text } from '../../lib/picture/items.ts';
 import type { Arrangement, Group } from '../../lib/picture/picture.ts';
-import { say } from '../../lib/picture/words/common.ts';
+import { say } from '../../lib/picture/words/all-forms.ts';
 import type { FormContext } from './form.ts';
 import { heading, idOf, outlineBox, podState, shorten } from './object-items.ts';
 import type { OtherObject, OthersBeside } from './other-objects.ts';

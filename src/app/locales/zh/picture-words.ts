@@ -1,4 +1,4 @@
-import { messages as common } from './picture-common.ts';
+import { messages as common } from './picture-all-forms.ts';
 import { messages as labels } from './picture-labels.ts';
 import { messages as objects } from './picture-objects.ts';
 import { messages as overlay } from './picture-overlay.ts';

@@ -3,7 +3,7 @@ import { matches } from '../../../../api/selectors.ts';
 import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Item, Link, Text } from '../../../../lib/picture/picture.ts';
 import { textSize } from '../../../../lib/picture/text-size.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/labels.ts';
 import type { FormContext } from '../../form.ts';
 import {

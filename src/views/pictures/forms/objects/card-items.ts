@@ -2,7 +2,7 @@
 import type { Pod } from '../../../../api/types.gen.ts';
 import { box, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Part, Text } from '../../../../lib/picture/picture.ts';
-import { say as sayCommon } from '../../../../lib/picture/words/common.ts';
+import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, isDeleted, partOf, podState, shorten } from '../../object-items.ts';

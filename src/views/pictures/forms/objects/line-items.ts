@@ -1,7 +1,7 @@
 /** Draws fields as a table of labels and values. */
 import { grid, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Part, Text } from '../../../../lib/picture/picture.ts';
-import { say } from '../../../../lib/picture/words/common.ts';
+import { say } from '../../../../lib/picture/words/all-forms.ts';
 import { shorten, shortImage } from '../../object-items.ts';
 import type { Line } from './cards.ts';
 import type { FieldValue } from './field-values.ts';

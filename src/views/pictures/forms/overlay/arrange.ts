@@ -19,7 +19,7 @@ import {
 } from './items.ts';
 import type { Stop } from './journey.ts';
 
-type Place = 'near' | 'far';
+type SideName = 'near' | 'far';
 
 /** The boxes on one machine in the packet's order, and the links between them. */
 interface Track {
@@ -43,7 +43,7 @@ function socketBox(id: 'sender' | 'receiver', facts: PacketFacts, style: Style):
   });
 }
 
-function trackOf(place: Place, facts: PacketFacts, style: Style, axis: Link['axis']): Track {
+function trackOf(place: SideName, facts: PacketFacts, style: Style, axis: Link['axis']): Track {
   const stops = facts[place]?.leg?.stops ?? [];
   function boxOf(stop: Stop, index: number): Group {
     const isFirst = place === 'near' && index === 0;

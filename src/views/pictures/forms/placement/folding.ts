@@ -2,7 +2,7 @@
 import { isPodReady } from '../../../../api/kinds/pod/queries.ts';
 import { text } from '../../../../lib/picture/items.ts';
 import type { Group, Text } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import type { Facts } from './facts.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { PlacedPod } from './pod-facts.ts';

@@ -1,7 +1,7 @@
 /** Draws a Pod on its node. */
 import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import {
   heading,

@@ -2,7 +2,7 @@
 import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, partOf, shorten } from '../../object-items.ts';

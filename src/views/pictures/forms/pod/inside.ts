@@ -1,7 +1,7 @@
 /** Draws a Pod with its containers, above the pause container that they share. */
 import { box, changedValue, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Link } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, partOf, podState, shorten, shortImage, tones } from '../../object-items.ts';

@@ -3,7 +3,7 @@ import { isControlledBy } from '../../../../k8s/controllers/owner.ts';
 import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf } from '../../object-histories.ts';

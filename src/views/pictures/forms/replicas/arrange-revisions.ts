@@ -9,7 +9,7 @@ import {
   type Item,
   type Link,
 } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, type History, lastChangeOf } from '../../object-histories.ts';

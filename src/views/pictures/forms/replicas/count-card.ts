@@ -2,7 +2,7 @@
 import { sizeOf } from '../../../../k8s/controllers/deployment/rollout.ts';
 import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, lastChangeOf } from '../../object-histories.ts';

@@ -4,7 +4,7 @@ import type { Pod } from '../../../../api/types.gen.ts';
 import { controllerRefOf } from '../../../../k8s/controllers/owner.ts';
 import { box, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, type History } from '../../object-histories.ts';

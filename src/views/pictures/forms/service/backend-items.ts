@@ -2,7 +2,7 @@
 import type { Pod } from '../../../../api/types.gen.ts';
 import { box, column, grid, type Items, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Link, Text } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
 import { heading, labelPair, partOf, podState, shortName, shorten } from '../../object-items.ts';
 import type { Backend } from './backends.ts';

@@ -6,7 +6,7 @@ import { shortName, shorten } from '../../object-items.ts';
 import type { Caller } from './call.ts';
 import type { ServiceFacts } from './facts.ts';
 
-/** It has no Pod's id, since a Pod may call its own Service. */
+/** The caller's box has no Pod's id, since a Pod may call its own Service. */
 export function callerBox(caller: Caller | undefined, id = 'caller'): Group {
   const options = { id, keepsSize: true, minWidth: 104 };
   if (caller === undefined) return box('pod', [text('caption', say('anyPod'))], options);

@@ -1,7 +1,7 @@
 /** Draws a Service without a rule. */
 import { box, column, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
 import { shorten } from '../../object-items.ts';
 import {

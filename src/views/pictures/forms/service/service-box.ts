@@ -3,7 +3,7 @@ import { isDeepEqual } from '../../../../api/equal.ts';
 import type { Service, ServicePort } from '../../../../api/types.gen.ts';
 import { box, changedValue, column, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/common.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
 import { heading, isDeleted, labelPair, outlineBox, partOf, shorten } from '../../object-items.ts';
 import type { ServiceFacts } from './facts.ts';

@@ -1,5 +1,5 @@
 import type { Wording } from '../../../lib/picture/phrase.ts';
-import type { CommonWords } from '../../../lib/picture/words/common.ts';
+import type { CommonWords } from '../../../lib/picture/words/all-forms.ts';
 
 export const messages: Wording<CommonWords> = {
   oldValue: (value) => `(was ${value})`,
