@@ -1,6 +1,7 @@
 /** Parses the key `subject`, and the targets in it. */
 import { diagramSubjects } from '../diagram-subjects.ts';
 import { formKeys } from '../subject/form-keys.ts';
+import { fieldConflict } from '../subject/forms/field-conflicts.ts';
 import type { FormName, PictureSubject, StepSubject, SubjectExtras } from '../subject/subject.ts';
 import { asManifestPath } from '../subject/manifest-path.ts';
 import { lessonNameOf, parseTarget } from '../subject/target.ts';
@@ -60,7 +61,7 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
     numbers?.report('a moment can have only one number');
   if (keys.paths.length === 0) path?.report(`"path" has no effect with "show: ${form}"`);
   if (form !== 'labels') selector?.report('"selector" needs "show: labels"');
-  return {
+  const subject: PictureSubject = {
     show: 'picture',
     form,
     of: of ? readTargets(of) : [],
@@ -71,6 +72,16 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
     ...(beside && { beside: beside.oneOf(['browser'] as const) }),
     ...(selector && { selector: selector.text() }),
   };
+  const all = [...subject.fields, ...(later ?? [])];
+  for (const field of first ?? []) {
+    const conflict = fieldConflict(form, field, subject.fields, subject.path);
+    if (conflict && fieldConflict(form, field, all, subject.path)) fields?.report(conflict);
+  }
+  for (const field of later ?? []) {
+    const conflict = fieldConflict(form, field, all, subject.path);
+    if (conflict) laterFields?.report(conflict);
+  }
+  return subject;
 }
 
 /** `spec.replicas`, or a field at the top of a manifest. */

@@ -42,3 +42,14 @@ export const placement: FormKeys = {
     'labelled',
   ],
 };
+
+/** Returns the layout that a path and the fields choose. */
+export function placementLayout(
+  fields: ReadonlySet<string>,
+  path: string | undefined,
+): 'start' | 'reports' | 'cluster' | 'workers' {
+  if (path === 'start' || path === 'reports') return path;
+  return path || ['laptop', 'roles', 'images'].some((field) => fields.has(field))
+    ? 'cluster'
+    : 'workers';
+}

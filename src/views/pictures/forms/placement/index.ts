@@ -1,4 +1,5 @@
 /** Pods on their nodes: how they get there, and what happens when a node fails. */
+import { placementLayout } from '../../../../lesson/subject/forms/placement.ts';
 import type { Arrangement } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import type { Form } from '../../form.ts';
@@ -25,9 +26,7 @@ export const placement: Form = {
 
 function arrange(facts: Facts): Arrangement[] {
   const { path, fields } = facts.context;
-  if (path === 'start') return arrangeStart(facts);
-  const isOverview = path
-    ? path !== 'reports'
-    : ['laptop', 'roles', 'images'].some((field) => fields.has(field));
-  return isOverview ? arrangeCluster(facts) : arrangeWorkers(facts);
+  const layout = placementLayout(fields, path);
+  if (layout === 'start') return arrangeStart(facts);
+  return layout === 'cluster' ? arrangeCluster(facts) : arrangeWorkers(facts);
 }

@@ -1,0 +1,49 @@
+/** Finds the fields that a form would not draw, because of the subject's path or its other fields. */
+import type { FormName } from '../subject.ts';
+import { placementLayout } from './placement.ts';
+
+type Rule = (
+  field: string,
+  fields: ReadonlySet<string>,
+  path: string | undefined,
+) => string | false;
+
+const rules: Partial<Record<FormName, Rule>> = {
+  objects(field, _, path) {
+    if (field === 'nesting') return path !== undefined && `cannot be drawn with "path: ${path}"`;
+    return field === 'checks' && path === undefined && 'needs "path: apply"';
+  },
+  placement(field, fields, path) {
+    const isDrawn = {
+      start: ['laptop', 'taints', 'labels'].includes(field),
+      reports: !['laptop', 'roles', 'images', 'scheduler'].includes(field),
+      cluster: !['scheduler', 'endpoints'].includes(field),
+      workers: true,
+    }[placementLayout(fields, path)];
+    const cause = path ? `"path: ${path}"` : '"laptop", "roles" or "images"';
+    return !isDrawn && `cannot be drawn with ${cause}`;
+  },
+  replicas(field, fields) {
+    const hasRevisions = fields.has('revisions') || fields.has('rollout');
+    if (field === 'strategy') return !hasRevisions && 'needs the field "revisions" or "rollout"';
+    const needsSet = hasRevisions
+      ? ['selector', 'labels', 'node', 'owner', 'times'].includes(field)
+      : field === 'deployment';
+    return needsSet && !fields.has('replicaset') && 'needs the field "replicaset"';
+  },
+  service(field, fields, path) {
+    if (field === 'rule') return path === undefined && 'needs "path: request" or "path: browser"';
+    return field === 'virtual' && !fields.has('address') && 'needs the field "address"';
+  },
+};
+
+/** Returns the reason why a field would draw nothing, or undefined if it is drawn. */
+export function fieldConflict(
+  form: FormName,
+  field: string,
+  fields: readonly string[],
+  path: string | undefined,
+): string | undefined {
+  const cause = rules[form]?.(field, new Set(fields), path);
+  return cause ? `the field "${field}" ${cause}` : undefined;
+}
