@@ -1,4 +1,4 @@
-/** Every step of the first course declares a subject, passes gate G19, and has a layout without flaws. */
+/** Every step of the first course declares a subject, passes gate G19, and has a layout without flaws, also on a phone. */
 import { expect, it } from 'vitest';
 import { messages as en } from '../../src/app/locales/en/picture-words.ts';
 import { messages as zh } from '../../src/app/locales/zh/picture-words.ts';
@@ -9,6 +9,7 @@ import { playPictures } from '../../src/cli/lesson/subjects/play-pictures.ts';
 import { builtInLessons } from '../../src/lesson/check/built-in.ts';
 import { flawsOf } from '../../src/lib/picture/flaws.ts';
 import { layOutPicture } from '../../src/lib/picture/layout.ts';
+import { pictureRooms } from '../../src/lib/picture/rooms.ts';
 
 const ids = builtInLessons(
   readerOf('lessons'),
@@ -26,7 +27,11 @@ it.each(ids)('%s', { timeout: 300_000 }, async (id) => {
   const flaws = played.flatMap((each) =>
     (['before', 'after'] as const).flatMap((time) =>
       [en, zh]
-        .flatMap((words) => flawsOf(each[time], layOutPicture(each[time], roomOf(each), words)))
+        .flatMap((words) =>
+          [roomOf(each), pictureRooms.phone].flatMap((room) =>
+            flawsOf(each[time], layOutPicture(each[time], room, words)),
+          ),
+        )
         .map((flaw) => `${each.step.id} ${time}: ${flaw}`),
     ),
   );

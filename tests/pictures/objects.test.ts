@@ -140,7 +140,7 @@ test('an added label, a removed one, a deleted object and an outline', async () 
   expect(await textAfter(commands, ['Service/web', 'Secret/db'], options)).toMatchInlineSnapshot(`
     "Service web, labels + example.com/team=blue (was app=web) deleted
     Secret db, deleted
-    Pod cache, goal
+    Pod cache, not created yet
     1. kubectl label changed labels of Service web.
     2. Secret db was deleted."
   `);

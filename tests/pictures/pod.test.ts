@@ -17,7 +17,7 @@ test('a killed container is replaced, and the address stays', async () => {
     "kubelet, on worker-1
     Pod web ✓ same Pod
       new container, image nginx, Running, restarts 0 → 1
-      container, nginx, ✕ exited
+      container, image nginx, ✕ exited
       pause container, holds the IP address, 10.244.1.2 ✓ same
     new container → pause container
     kubelet → new container: restarts
@@ -71,9 +71,9 @@ test('a killed pause container takes the address and all containers with it', as
     Pod a-pod-with-a-ve…e-indeed ✓ same Pod
       init container prepare, image busybox, Completed, exit code 0, restarts 1
       new sidecar logs, image busybox, Running, restarts 0 → 1
-      sidecar logs, busybox, stopped
+      sidecar logs, image busybox, stopped
       new container web, image nginx, Running, restarts 0 → 1
-      container web, nginx, stopped
+      container web, image nginx, stopped
       pause container killed, replaced, holds the IP address, (was 10.244.1.3) → 10.244.1.4
     new sidecar logs → pause container killed
     new container web → pause container killed

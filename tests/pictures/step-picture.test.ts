@@ -62,8 +62,8 @@ describe('in one cluster', () => {
     expect(await after('kubectl create ns shop', 'kubectl create deploy web -n shop --image=ngnix'))
       .toMatchInlineSnapshot(`
       "Deployment web, replicas 2
-      ConfigMap settings, goal
-      Secret, goal
+      ConfigMap settings, not created yet
+      Secret, not created yet
       also created
       Deployment web -n shop ErrImagePull
       Namespace shop"

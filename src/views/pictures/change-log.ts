@@ -97,6 +97,16 @@ export class ChangeLog {
     );
   }
 
+  /** Returns when an object's deletion began, as far as the log has it. */
+  deletedAt(uid: string): Ms | undefined {
+    return this.changes.all.find(
+      ({ record }) =>
+        record.type === 'write' &&
+        record.object.metadata.uid === uid &&
+        (record.verb === 'delete' || record.object.metadata.deletionTimestamp !== undefined),
+    )?.at;
+  }
+
   /** Returns the write that deleted an object, while the log has it. */
   deletionOf(uid: string): WriteRecord | undefined {
     const isDeletion = (change: Change): change is ChangeOf<'write'> =>

@@ -38,6 +38,8 @@ export async function closeUpOf(
   const object = deletion
     ? (namesakeOf(deletion.object, world) ?? deletion.object)
     : objects.get(key);
+  // The picture of a deleted object keeps showing its deletion after later actions.
+  const deletedAt = deletion && object === deletion.object ? changeLog.deletedAt(key) : undefined;
   const contextFor = (name: FormName): FormContext => {
     const {
       defaultFields,
@@ -49,7 +51,7 @@ export async function closeUpOf(
       objects: object ? [object] : [],
       machines,
       changes: changeLog.since(
-        lastActionAt(world, start, drawsRequests(name, path)),
+        Math.min(lastActionAt(world, start, drawsRequests(name, path)), deletedAt ?? Infinity),
         observer.clusterName,
       ),
       hidesCauses,

@@ -16,7 +16,7 @@ export const detachTargets = (targets: readonly string[], scene: StepScene): str
 
 /** The subject comes from a link, so it may name what this release or this world lacks. */
 export async function detachedPicture(
-  { form, of, fields, path, selector, cluster }: DetachedSubject,
+  { form, of, fields, path, selector, cluster, since }: DetachedSubject,
   whole: ObservedWorld,
 ): Promise<PictureView | undefined> {
   if (!Object.hasOwn(forms, form)) return undefined;
@@ -25,8 +25,9 @@ export async function detachedPicture(
     whole.definition.clusters?.find(({ name }) => name === cluster)?.name,
   );
   const { observer } = world;
+  const start = typeof since === 'number' ? since : 0;
   const changes = observer.changeLog.since(
-    lastActionAt(world, 0, drawsRequests(form, path)),
+    lastActionAt(world, start, drawsRequests(form, path)),
     observer.clusterName,
   );
   const targets = of.map(parseTarget).filter((each) => typeof each !== 'string');
@@ -48,6 +49,7 @@ export async function detachedPicture(
     path,
     selector,
     changes,
+    since: start,
     outlines: [],
     hidesCauses: false,
   });

@@ -1,5 +1,6 @@
 /** A form draws one kind of subject. It says what there is; `lib/picture` places it. */
 import type { ApiObject } from '../../api/object.ts';
+import type { Ms } from '../../kernel/index.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
 import type { Arrangement, Moment } from '../../lib/picture/picture.ts';
 import type { ObservedWorld } from '../observed-world.ts';
@@ -26,6 +27,8 @@ export interface FormContext {
   readonly selector?: string | undefined;
   /** The changes since the last action; in a step with `numbers`, since the step began. */
   readonly changes: Changes;
+  /** In a figure: when its step began. Earlier requests are left out. */
+  readonly since?: Ms | undefined;
   readonly outlines: readonly Outline[];
   /** Whether the learner is to find a fault. The form then draws states and values, but marks no mismatch. */
   readonly hidesCauses: boolean;

@@ -6,6 +6,7 @@ import type { Group, Part, Text, Tone } from '../../lib/picture/picture.ts';
 import { say } from '../../lib/picture/words/all-forms.ts';
 import type { DisplayState } from '../views.ts';
 import type { FormContext, Outline } from './form.ts';
+import { runtimeViewOf } from './pod-history.ts';
 
 /** An outline has the id of its object, so that the object takes its place. */
 export const idOf = ({ kind, namespace = 'default', name = '' }: Outline): string =>
@@ -37,23 +38,28 @@ export const shorten = (whole: string, length = 24): string =>
   whole.length <= length ? whole : `${whole.slice(0, length - 9)}…${whole.slice(-8)}`;
 
 /** Returns an object's name. A Pod's is without its template's hash: `web-…x2k9p`. */
-export function shortName({ kind, metadata: { name, labels } }: ApiObject): string {
+export function shortName({ kind, metadata: { name, labels } }: ApiObject, length = 24): string {
   const hash = kind === 'Pod' ? labels?.['pod-template-hash'] : undefined;
-  return shorten(hash === undefined ? name : name.replace(`${hash}-`, '…'));
+  const [start = '', end] = hash === undefined ? [] : name.split(`${hash}-`);
+  return end?.length === 5 ? `${start.slice(0, length - 6)}…${end}` : shorten(name, length);
 }
+
+/** Shortens a label, its key or a condition. The key's prefix goes first, since the value matters most. */
+export const shortLabel = (whole: string, length = 36): string =>
+  shorten(whole.length > Math.min(length, 28) ? whole.replace(/[\w.-]+\//, '…/') : whole, length);
 
 /** Returns an image's name without its registry and folders. */
 export const shortImage = (image: string): string => shorten(image.replace(/^.*\//, ''), 28);
 
 /** `Deployment web` */
-export const heading = (object: ApiObject): Group =>
+export const heading = (object: ApiObject, length?: number): Group =>
   row([
     text('caption', object.kind),
-    text('name', shortName(object), { field: { path: 'metadata.name' } }),
+    text('name', shortName(object, length), { field: { path: 'metadata.name' } }),
   ]);
 
 export const labelPair = (key: string, value: string, part?: Part): Text =>
-  text('pair', shorten(`${key}=${value}`, 36), { names: [`${key}=${value}`], ...part });
+  text('pair', shortLabel(`${key}=${value}`), { names: [`${key}=${value}`], ...part });
 
 export const tones: Readonly<Record<DisplayState, Tone>> = {
   pending: 'waiting',
@@ -74,7 +80,7 @@ export function podState(
   context: FormContext,
 ): { readonly tone: Tone; readonly word: Text } {
   if (isDeleted(pod, context)) return { tone: 'quiet', word: text('caption', say('deleted')) };
-  const { look, status } = context.observer.podViewOf(pod);
+  const { look, status } = runtimeViewOf(pod, context);
   const tone = tones[look];
   return {
     tone,
@@ -102,7 +108,7 @@ export function podBox(
 export function outlineBox(outline: Outline, options?: GroupOptions): Group {
   const { kind, name } = outline;
   const title = row([text('caption', kind), name !== undefined && text('name', shorten(name))]);
-  return box('outline', [title, text('caption', say('goal'))], {
+  return box('outline', [title, text('caption', say('notCreated'))], {
     id: idOf(outline),
     names: name === undefined ? [] : [name],
     ...options,

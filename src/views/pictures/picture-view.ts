@@ -10,6 +10,8 @@ export interface DetachedSubject {
   readonly path?: string | undefined;
   readonly selector?: string | undefined;
   readonly cluster?: string | undefined;
+  /** When the step began, in simulated ms. */
+  readonly since?: number | undefined;
 }
 
 export interface PictureRequest {

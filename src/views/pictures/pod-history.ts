@@ -3,22 +3,50 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { ContainerRecord, SandboxRecord } from '../../trace/records.ts';
+import type { PodView } from '../views.ts';
 import type { Change, Changes } from './change-log.ts';
 import type { FormContext } from './form.ts';
 
 export interface PodHistory {
-  changedAt?: Ms;
-  createdAt?: Ms;
-  scheduledAt?: Ms;
+  changedAt?: Ms | undefined;
+  createdAt?: Ms | undefined;
+  scheduledAt?: Ms | undefined;
   /** When its deletion was requested, and when the object was gone. */
-  deletedAt?: Ms;
-  removedAt?: Ms;
+  deletedAt?: Ms | undefined;
+  removedAt?: Ms | undefined;
   /** The starts and exits of its containers, before its deletion. */
   readonly containers: Change<ContainerRecord>[];
   readonly sandboxes: Change<SandboxRecord>[];
 }
 
 export const emptyHistory = (): PodHistory => ({ containers: [], sandboxes: [] });
+
+/** Returns the uid under which a node runs a Pod. A static Pod's differs from that of its mirror in the API. */
+export const runtimeUidOf = ({ metadata }: Pod): string =>
+  metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid;
+
+/** Each arrangement of a drawing asks for the same views. */
+const viewsByDrawing = new WeakMap<FormContext, Map<Pod, PodView>>();
+
+/** Returns a Pod's view with the real states of its containers, also for a static Pod. */
+export function runtimeViewOf(pod: Pod, context: FormContext): PodView {
+  const views = viewsByDrawing.get(context) ?? new Map<Pod, PodView>();
+  const uid = runtimeUidOf(pod);
+  const view =
+    views.get(pod) ??
+    context.observer.podViewOf(
+      uid === pod.metadata.uid ? pod : { ...pod, metadata: { ...pod.metadata, uid } },
+    );
+  viewsByDrawing.set(context, views.set(pod, view));
+  return view;
+}
+
+/** Returns one Pod's entry of `podHistories`. */
+export function historyOfPod(pod: Pod, histories: ReadonlyMap<string, PodHistory>): PodHistory {
+  const own = histories.get(pod.metadata.uid) ?? emptyHistory();
+  const onNode = histories.get(runtimeUidOf(pod)) ?? own;
+  return onNode === own ? own : { ...own, ...onNode };
+}
 
 /** Returns the subject's Pods and those that it owns, including the ones that were just deleted. */
 export function subjectPods({ objects, observer, changes }: FormContext): Pod[] {

@@ -72,6 +72,7 @@ export async function pictureOfStep(
       path,
       selector,
       cluster: clusterName,
+      since: stepStart,
     },
     picture: { ...picture, arrangements },
   };

@@ -11,5 +11,5 @@ export const messages: Wording<CommonWords> = {
   notReady: 'not ready',
   more: (count) => `+${count} more`,
   alsoCreated: 'also created',
-  goal: 'goal',
+  notCreated: 'not created yet',
 };

@@ -28,6 +28,7 @@ export const messages: Wording<OverlayWords> = {
   lost: 'packet loss',
   partition: 'network partition',
   firewall: (rule) => `firewall, ${rule}`,
+  firewallOrPolicy: 'firewall or NetworkPolicy',
   noRoute: 'no route',
   noDevice: 'no VXLAN device',
   noNeighbour: 'no such address',

@@ -27,6 +27,7 @@ export const messages: Wording<PlacementWords> = {
   secondsLater: (seconds) => `${seconds} s later`,
   newPods: (count) => `${count} new ${count === 1 ? 'Pod' : 'Pods'}`,
   noPods: 'no Pods',
+  otherPods: 'only other Pods',
   noNode: 'no node yet',
   noOwner: 'no owner',
   crashed: '✕ crashed',

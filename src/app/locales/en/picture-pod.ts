@@ -23,6 +23,7 @@ export const messages: Wording<PodWords> = {
   killed: '✕ killed',
   killedAndReplaced: 'killed, replaced',
   stopped: 'stopped',
+  notRunning: 'not running',
   exitCode: (code) => `exit code ${code}`,
   restartCount: 'restarts',
   byKubelet: 'started by kubelet',

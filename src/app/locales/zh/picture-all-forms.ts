@@ -11,5 +11,5 @@ export const messages: Wording<CommonWords> = {
   notReady: '未就绪',
   more: (count) => `另有 ${count} 个`,
   alsoCreated: '还创建了',
-  goal: '目标',
+  notCreated: '尚未创建',
 };

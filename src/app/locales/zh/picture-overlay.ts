@@ -28,6 +28,7 @@ export const messages: Wording<OverlayWords> = {
   lost: '丢包',
   partition: '网络分区',
   firewall: (rule) => `防火墙，${rule}`,
+  firewallOrPolicy: '防火墙或 NetworkPolicy',
   noRoute: '没有路由',
   noDevice: '没有 VXLAN 设备',
   noNeighbour: '地址不存在',

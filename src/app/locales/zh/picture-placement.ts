@@ -27,6 +27,7 @@ export const messages: Wording<PlacementWords> = {
   secondsLater: (seconds) => `${seconds} 秒之后`,
   newPods: (count) => `${count} 个新 Pod`,
   noPods: '没有 Pod',
+  otherPods: '只有其他 Pod',
   noNode: '还没有节点',
   noOwner: '没有属主',
   crashed: '✕ 崩溃',

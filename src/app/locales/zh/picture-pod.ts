@@ -23,6 +23,7 @@ export const messages: Wording<PodWords> = {
   killed: '✕ 被终止',
   killedAndReplaced: '被终止，已替换',
   stopped: '已停止',
+  notRunning: '未运行',
   exitCode: (code) => `退出码 ${code}`,
   restartCount: '重启次数',
   byKubelet: '由 kubelet 启动',

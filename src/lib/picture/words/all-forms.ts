@@ -10,7 +10,7 @@ export interface CommonWords {
   added: [];
   notReady: [];
   more: [count: number];
-  goal: [];
+  notCreated: [];
   alsoCreated: [];
 }
 

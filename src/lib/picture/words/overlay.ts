@@ -27,6 +27,7 @@ export interface OverlayWords {
   lost: [];
   partition: [];
   firewall: [rule: string];
+  firewallOrPolicy: [];
   noRoute: [];
   noDevice: [];
   noNeighbour: [];

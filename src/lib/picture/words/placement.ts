@@ -26,6 +26,7 @@ export interface PlacementWords {
   secondsLater: [seconds: number];
   newPods: [count: number];
   noPods: [];
+  otherPods: [];
   noNode: [];
   noOwner: [];
   crashed: [];

@@ -22,6 +22,7 @@ export interface PodWords {
   killed: [];
   killedAndReplaced: [];
   stopped: [];
+  notRunning: [];
   exitCode: [code: number];
   restartCount: [];
   byKubelet: [];

@@ -26,6 +26,7 @@ export interface ServiceWords {
   to: [address: string];
   toOneOf: [count: number];
   noEndpoints: [];
+  noLocalEndpoints: [];
   noRule: [];
   onlyPort: [port: number];
   noPort: [];
@@ -37,6 +38,7 @@ export interface ServiceWords {
   refused: [];
   unanswered: [];
   listensOn: [ports: string];
+  noNamedPort: [name: string];
   cableCut: [];
   nodeOff: [];
   created: [name: string];

@@ -224,7 +224,11 @@ function podItem(
       { ...part, gap: 6, padding: [12, 10] },
     );
   if (shape === 'stack')
-    return box(frame, [row([name, state || verdict]), ...labels], { ...part, padding: [12, 4] });
+    return box(frame, [row([name, state || verdict]), ...labels], {
+      ...part,
+      padding: [12, 4],
+      gap: 1,
+    });
   const left =
     shape === 'rows'
       ? column([title, state || verdict, owner], {

@@ -4,7 +4,7 @@ import { column, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/labels.ts';
 import type { History } from '../../object-histories.ts';
-import { labelPair, shorten } from '../../object-items.ts';
+import { labelPair, shortLabel } from '../../object-items.ts';
 
 const valueIn = ({ metadata: { labels = {} } }: Pod, key: string): string | undefined =>
   Object.hasOwn(labels, key) ? labels[key] : undefined;
@@ -21,7 +21,7 @@ export function labelItem(pod: History<Pod>, key: string, mark?: Text): Group {
   };
   const label =
     now === undefined
-      ? text('caption', say('absent', shorten(key)), part)
+      ? text('caption', say('absent', shortLabel(key, 24)), part)
       : labelPair(key, now, part);
   return column(
     [

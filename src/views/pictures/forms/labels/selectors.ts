@@ -7,6 +7,7 @@ import {
   type Requirement,
   toSelector,
 } from '../../../../api/selectors.ts';
+import type { ApiReport } from '../../../../k8s/apiserver/active-request.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import { resolveKindName } from '../../../../lesson/goals/resources.ts';
 import { ParseError } from '../../../../lib/parse-error.ts';
@@ -16,7 +17,7 @@ import { flagOf, readArguments } from '../../../command-help/arguments.ts';
 import { splitCommands, withoutPrefixes } from '../../../command-help/command-line.ts';
 import { tableOf } from '../../../command-help/tool-tables.ts';
 import type { FormContext } from '../../form.ts';
-import { shorten } from '../../object-items.ts';
+import { shortLabel } from '../../object-items.ts';
 
 export interface Condition extends Requirement {
   /** Its field in the manifest. */
@@ -88,19 +89,27 @@ export const formatCondition = (condition: Condition): string =>
 
 export function conditionPair(condition: Condition, part?: Part): Text {
   const [whole, { path }] = [formatCondition(condition), condition];
-  return text('pair', shorten(whole, 36), {
+  return text('pair', shortLabel(whole), {
     names: [whole],
     field: path === undefined ? undefined : { path },
     ...part,
   });
 }
 
-/** Returns the last valid `-l` for Pods in this step; outside a lesson, since the last action. */
-export function typedSelector({
-  observer,
-  changes,
-  world,
-}: FormContext): TypedSelector | undefined {
+/** Returns the namespace of the first list of Pods since a time. It is empty for all namespaces. */
+function listedNamespace(since: Ms, { observer }: FormContext): string | undefined {
+  for (const { at, record } of observer.history.apiReports) {
+    const { attributes, agent } = record as unknown as ApiReport;
+    const isList = attributes.verb === 'list' && attributes.resource === 'pods';
+    if (at >= since && isList && agent.startsWith('kubectl')) return attributes.namespace;
+  }
+  return undefined;
+}
+
+/** Returns the last valid `-l` for the subject's namespace in this step; outside a lesson, since the last action. */
+export function typedSelector(context: FormContext): TypedSelector | undefined {
+  const { observer, changes, world, objects } = context;
+  const namespace = objects[0]?.metadata.namespace ?? 'default';
   const actions = observer.actions.since(world.lesson?.currentStep?.begunAt ?? changes.start);
   for (const { at, type, state, text: line } of actions.toReversed()) {
     if (type !== 'line' || state === 'failed' || !/ -\w*l| --selector/.test(line)) continue;
@@ -113,7 +122,10 @@ export function typedSelector({
         ['logs', 'top pod'].includes(parsed.verb) ||
         kinds.some((kind) => kind === 'all' || resolveKindName(kind) === 'Pod');
       const conditions = parseConditions(flagOf(parsed, 'selector')?.value?.text);
-      if (isForPods && conditions) return { at, command: `kubectl ${parsed.verb}`, conditions };
+      if (!isForPods || !conditions) continue;
+      const listed = flagOf(parsed, 'namespace')?.value?.text ?? listedNamespace(at, context);
+      if (!listed || listed === namespace)
+        return { at, command: `kubectl ${parsed.verb}`, conditions };
     }
   }
   return undefined;

@@ -39,6 +39,7 @@ function socketBox(id: 'sender' | 'receiver', facts: PacketFacts, style: Style):
   if (pod) return { ...endBox(pod, id, style, ipOf(address)), badge };
   return box('card', [text('name', id === 'sender' ? shorten(facts.program, 12) : ipOf(address))], {
     id,
+    padding: isSmall(style) ? [5, 8] : undefined,
     badge,
   });
 }
@@ -165,7 +166,7 @@ function withinMachine(facts: PacketFacts, style: Style): Arrangement {
         ],
         { gap: 10 },
       )
-    : column([...boxes, unreached], { gap: stackGap(style) });
+    : column([...boxes, unreached], { gap: isSmall(style) ? 18 : stackGap(style) });
   const parts = [
     machineBox(facts.near.machine, [way], style),
     { ...packetBox(facts, style), keepsSize: true },

@@ -3,7 +3,9 @@ import { vxlanPort } from '../../../../host/net/path.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import { say } from '../../../../lib/picture/words/overlay.ts';
 import type { PacketDrop } from '../../../../lib/traffic/visitors.ts';
+import type { ClusterState } from '../../../../trace/cluster-state.ts';
 import { type DroppedPacket, explainDrop } from '../../../diagrams/request-path/drops.ts';
+import { shorten } from '../../object-items.ts';
 
 const reasons: readonly (readonly [RegExp, Phrase])[] = [
   [/^link down/, say('cableCut')],
@@ -16,11 +18,16 @@ const reasons: readonly (readonly [RegExp, Phrase])[] = [
   [/^ICMP time/, 'ttl 0'],
 ];
 
-/** For a packet whose hops are not known, such as a reply. */
-export function plainReason({ reason }: PacketDrop): Phrase {
+function plainReason({ reason }: PacketDrop): Phrase {
   if (reason.startsWith('filter ')) return say('firewall', reason.slice('filter '.length));
   return reasons.find(([pattern]) => pattern.test(reason))?.[1] ?? reason;
 }
+
+/** A reply's hops are not kept, so its rule is unknown. NetworkPolicies are enforced in FORWARD. */
+export const replyDropReason = (drop: PacketDrop, cluster: ClusterState): Phrase =>
+  drop.reason === 'filter FORWARD' && cluster.of('NetworkPolicy').size > 0
+    ? say('firewallOrPolicy')
+    : plainReason(drop);
 
 export function dropReason(packet: DroppedPacket): Phrase {
   const { drop, last, called } = packet;
@@ -28,7 +35,7 @@ export function dropReason(packet: DroppedPacket): Phrase {
     if (last.detail?.comment?.endsWith(' endpoints')) return say('noEndpoints');
     const policy = explainDrop(packet).chain.findLast(({ kind }) => kind === 'NetworkPolicy');
     return policy
-      ? `NetworkPolicy ${policy.name}`
+      ? `NetworkPolicy ${shorten(policy.name, 18)}`
       : say('firewall', last.detail?.chain ?? last.where);
   }
   // A rule that stops the outer packet leaves no hop of the inner one.

@@ -11,7 +11,7 @@ import {
   type TracedRequest,
 } from '../../../diagrams/request-path/tracker.ts';
 import type { FormContext } from '../../form.ts';
-import { dropReason, plainReason } from './drop-reason.ts';
+import { dropReason, replyDropReason } from './drop-reason.ts';
 import { type Leg, legsOf } from './journey.ts';
 
 /** A machine, with the Pod that sends or is to receive. */
@@ -54,7 +54,10 @@ export function latestRequest(context: FormContext): TracedRequest | undefined {
     changes,
   } = context;
   if (requests === undefined) return undefined;
-  const since = Math.min(changes.start, world.lesson?.picturedStep?.begunAt ?? userStartOf(world));
+  const since = Math.min(
+    changes.start,
+    context.since ?? world.lesson?.picturedStep?.begunAt ?? userStartOf(world),
+  );
   const pods = subjectPods(context);
   const uids = new Set(pods.map(({ metadata }) => metadata.uid));
   const ips = new Set(pods.map(({ status }) => status?.podIP));
@@ -117,7 +120,7 @@ export function readPacket(request: TracedRequest, { observer }: FormContext): P
     dropPlace: drop && (farLeg ? 'far' : (leg.next ?? leg.tunnel) ? 'wire' : 'near'),
     reason: drop
       ? dropReason({ drop, last, cluster, called, observer })
-      : replyDrop && plainReason(replyDrop),
+      : replyDrop && replyDropReason(replyDrop, cluster),
   };
 }
 

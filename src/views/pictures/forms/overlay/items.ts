@@ -21,7 +21,7 @@ const addressOf = (machine: string, { observer }: FormContext): string | undefin
   observer.definition.machines.find(({ name }) => name === machine)?.ip;
 
 export const machinePadding = (style: Style): readonly [number, number] =>
-  isSmall(style) ? [8, 5] : [14, 8];
+  isSmall(style) ? [5, 5] : [14, 8];
 
 export function machineBox(machine: string, items: Items, style: Style): Group {
   const { context, width } = style;
@@ -53,7 +53,7 @@ export function endBox(pod: Pod, id: string, style: Style, ip = pod.status?.podI
   const { uid, name } = pod.metadata;
   const present = style.context.observer.cluster.of<Pod>('Pod').get(uid) ?? pod;
   const { tone, word } = podState(present, style.context);
-  const title = isSmall(style) ? text('name', shorten(shortName(pod), 13)) : heading(pod);
+  const title = isSmall(style) ? text('name', shortName(pod, 13)) : heading(pod);
   return column(
     [title, text('name', ip, { tone: 'network' }), tone !== 'ready' && !isSmall(style) && word],
     {
@@ -79,7 +79,7 @@ export function deviceBox({ type, device }: Stop, id: string, style: Style): Gro
     return box(
       'card',
       [row([type === 'bridge' && !isSmall(style) && text('caption', say('bridge')), name])],
-      { id, names: [device] },
+      { id, names: [device], padding: isSmall(style) && type === 'veth' ? [12, 2] : undefined },
     );
   const moment = type === 'wraps' ? 'wrapped' : 'unwrapped';
   return box('card', [name, text('caption', say(type), { tone: 'accent', addedIn: moment })], {

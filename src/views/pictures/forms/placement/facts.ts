@@ -1,9 +1,10 @@
 /** Collects what the form draws: nodes, Pods, a Service's endpoints, and the laptop's last request. */
 import type { ApiObject } from '../../../../api/object.ts';
-import type { EndpointSlice } from '../../../../api/types.gen.ts';
+import type { EndpointSlice, Pod } from '../../../../api/types.gen.ts';
 import type { ApiReport } from '../../../../k8s/apiserver/active-request.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import { hasChanged } from '../../../../trace/command-history.ts';
+import { isSystemNamespace } from '../../../machine-views.ts';
 import type { PageView } from '../../../queries/browser-view.ts';
 import type { FormContext } from '../../form.ts';
 import { type NodeFacts, readGraceMs, readNodes } from './node-facts.ts';
@@ -29,10 +30,22 @@ export interface Facts {
   readonly context: FormContext;
   readonly nodes: readonly NodeFacts[];
   readonly pods: readonly PlacedPod[];
+  readonly podsByMachine: ReadonlyMap<string, readonly PlacedPod[]>;
+  /** The machines with any of the user's Pods, also those outside the subject. */
+  readonly usedMachines: ReadonlySet<string>;
   readonly graceMs: number;
   readonly command: CommandFacts | undefined;
   readonly page: PageView | undefined;
   readonly service: ServiceFacts | undefined;
+}
+
+export function indexPods(pods: readonly PlacedPod[]): Pick<Facts, 'pods' | 'podsByMachine'> {
+  const podsByMachine = new Map<string, PlacedPod[]>();
+  for (const pod of pods) {
+    if (!podsByMachine.has(pod.machine)) podsByMachine.set(pod.machine, []);
+    podsByMachine.get(pod.machine)?.push(pod);
+  }
+  return { pods, podsByMachine };
 }
 
 export function readFacts(context: FormContext): Facts {
@@ -46,9 +59,18 @@ export function readFacts(context: FormContext): Facts {
   return {
     context,
     nodes,
-    pods: readPods(
-      context,
-      failures.length > 0 ? observer.changeLog.since(Math.min(...failures)) : changes,
+    ...indexPods(
+      readPods(
+        context,
+        failures.length > 0
+          ? observer.changeLog.since(Math.min(...failures), observer.clusterName)
+          : changes,
+      ),
+    ),
+    usedMachines: new Set(
+      [...observer.cluster.of<Pod>('Pod').values()]
+        .filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''))
+        .map((pod) => observer.machineOf(pod)),
     ),
     graceMs: readGraceMs(context),
     command: path === 'command' || path === 'start' ? readCommand(context) : undefined,

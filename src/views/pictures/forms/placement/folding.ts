@@ -1,5 +1,4 @@
 /** Chooses the nodes and Pods that there is room for. */
-import { isPodReady } from '../../../../api/kinds/pod/queries.ts';
 import { text } from '../../../../lib/picture/items.ts';
 import type { Group, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
@@ -25,12 +24,13 @@ export const moreText = (count: number): Text | false =>
 /** Returns the items with the highest ranks, in their own order. */
 function keep<T>(items: readonly T[], count: number, rankOf: (item: T) => number): readonly T[] {
   if (items.length <= count) return items;
-  return items
-    .map((item, index) => ({ item, index, rank: rankOf(item) }))
-    .toSorted((a, b) => b.rank - a.rank)
-    .slice(0, count)
-    .toSorted((a, b) => a.index - b.index)
-    .map(({ item }) => item);
+  const byRank: T[][] = [];
+  for (const item of items) {
+    const peers = (byRank[rankOf(item)] ??= []);
+    if (peers.length < count) peers.push(item);
+  }
+  const kept = byRank.filter(Boolean).toReversed().flat().slice(0, count);
+  return items.filter((item) => kept.includes(item));
 }
 
 export const isNamed = ({ name, node }: NodeFacts, { context }: Facts): boolean =>
@@ -41,21 +41,19 @@ export function shownNodes(
   facts: Facts,
   { maxNodes }: Density,
 ): readonly NodeFacts[] {
-  const used = new Set(facts.pods.map(({ machine }) => machine));
-  const changed = new Set(facts.pods.map(({ machine, changedAt }) => changedAt && machine));
   return keep(nodes, maxNodes, (node) =>
     isNamed(node, facts)
       ? 4
       : node.fault || node.back || !node.isReady
         ? 3
-        : changed.has(node.name)
+        : podsOn(node.name, facts).some(({ changedAt }) => changedAt)
           ? 2
-          : Number(used.has(node.name)),
+          : Number(facts.podsByMachine.has(node.name)),
   );
 }
 
-export const podsOn = (name: string, { pods }: Facts): PlacedPod[] =>
-  pods.filter(({ machine }) => machine === name);
+export const podsOn = (name: string, { podsByMachine }: Facts): readonly PlacedPod[] =>
+  podsByMachine.get(name) ?? [];
 
 export const hasAnswered = ({ pod }: PlacedPod, { page }: Facts): boolean =>
   page?.by.at(-1)?.pod?.uid === pod.metadata.uid;
@@ -70,9 +68,9 @@ export function shownPods(
     pods.findLast((each) => each[key]),
   );
   return keep(pods, count, (each) => {
-    if (hasAnswered(each, facts)) return 6;
+    if (facts.page && hasAnswered(each, facts)) return 6;
     if (examples.includes(each)) return each.isGone ? 4 : 5;
     if (each.isGone) return 0;
-    return isPodReady(each.pod) ? (each.changedAt ? 2 : 1) : 3;
+    return each.isReady ? (each.changedAt ? 2 : 1) : 3;
   });
 }

@@ -63,7 +63,6 @@ export function readNodes({ observer, changes, world }: FormContext): NodeFacts[
       .filter(({ metadata }) => metadata.namespace === 'kube-node-lease')
       .map(({ metadata, spec }) => [metadata.name, spec]),
   );
-  const writes = changes.ofType('write').filter(({ record }) => record.object.kind === 'Node');
   const switches = [...changes.ofType('power'), ...changes.ofType('cable')].toSorted(
     (a, b) => a.at - b.at,
   );
@@ -74,7 +73,7 @@ export function readNodes({ observer, changes, world }: FormContext): NodeFacts[
 
   return names.map((name) => {
     const [machine, node] = [machines.get(name), observer.nodeOn(name)];
-    const own = writes.filter(({ record }) => record.object.metadata.uid === node?.metadata.uid);
+    const own = node ? changes.writesOf(node) : [];
     const changedAt = (read: (version: Node) => unknown): Ms | undefined =>
       own.findLast(
         ({ record, previous }) =>

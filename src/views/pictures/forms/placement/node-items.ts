@@ -10,7 +10,7 @@ import {
 } from '../../../../lib/picture/items.ts';
 import type { Group, Item } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
-import { shorten } from '../../object-items.ts';
+import { shorten, shortLabel } from '../../object-items.ts';
 import type { Facts } from './facts.ts';
 import { type Density, moreText, paddingOf } from './folding.ts';
 import type { NodeFacts } from './node-facts.ts';
@@ -97,7 +97,7 @@ function labelsItem({ labels, labelsBefore }: NodeFacts, { detail }: Density): I
   const removed = labelsBefore.filter((pair) => !labels.includes(pair));
   const all = [...new Set([...added, ...removed, ...labels])];
   const shown = all.slice(0, detail === 'least' ? 1 : 2).map((pair, index) =>
-    text('pair', shorten(pair, 20), {
+    text('pair', shortLabel(pair, 20), {
       names: [pair],
       addedIn: added.includes(pair) ? 'labelled' : undefined,
       removedIn: removed.includes(pair) ? 'labelled' : undefined,

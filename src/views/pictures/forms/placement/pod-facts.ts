@@ -1,5 +1,5 @@
 /** Reads the Pods of the picture, and what happened to each. */
-import { podCondition } from '../../../../api/kinds/pod/queries.ts';
+import { isPodReady, podCondition } from '../../../../api/kinds/pod/queries.ts';
 import type { OwnerReference } from '../../../../api/object.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
 import type { Ms } from '../../../../kernel/index.ts';
@@ -12,14 +12,14 @@ import { isDeleted } from '../../object-items.ts';
 import {
   type ContainerHistory,
   containerHistory,
-  emptyHistory,
+  historyOfPod,
   podHistories,
   type PodHistory,
   subjectPods,
 } from '../../pod-history.ts';
 
 /** The fields of a container are those of the one that exited last, or else of the first. */
-export interface PlacedPod extends PodHistory, ContainerHistory {
+export interface PlacedPod extends Omit<PodHistory, 'containers' | 'sandboxes'>, ContainerHistory {
   readonly pod: Pod;
   /** Empty until it is scheduled. */
   readonly machine: string;
@@ -28,6 +28,7 @@ export interface PlacedPod extends PodHistory, ContainerHistory {
   readonly pulledAt: Ms | undefined;
   /** Its Deployment, or whatever else is at the top. */
   readonly owner: OwnerReference | undefined;
+  readonly isReady: boolean;
   readonly isGone: boolean;
   readonly evictedBy: 'taint' | 'request' | undefined;
   readonly isReplacement: boolean;
@@ -72,7 +73,7 @@ export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
     .filter((pod) => !isDeleted(pod, context) || histories.get(pod.metadata.uid)?.removedAt)
     .toSorted((a, b) => (isOlder(a, b) ? -1 : 1))
     .map((pod) => {
-      const history = histories.get(pod.metadata.uid) ?? emptyHistory();
+      const history = historyOfPod(pod, histories);
       const exited = history.containers.findLast(({ record }) => record.state === 'exited');
       const containerIndex = Math.max(
         0,
@@ -81,9 +82,19 @@ export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
       const { name = '', image = '' } = pod.spec.containers[containerIndex] ?? {};
       const [machine, owner] = [observer.machineOf(pod), ownerOf(pod)];
       const reason = podCondition(pod, 'DisruptionTarget')?.reason;
+      const { changedAt, createdAt, scheduledAt, deletedAt, removedAt } = history;
+      const { startedAt, exit, restart } = containerHistory(history, name);
+      // Spreading the histories would give slow objects, and each arrangement reads all of them.
       return {
-        ...history,
-        ...containerHistory(history, name),
+        changedAt,
+        createdAt,
+        scheduledAt,
+        deletedAt,
+        removedAt,
+        startedAt,
+        exit,
+        restart,
+        isReady: isPodReady(pod),
         pod,
         machine,
         containerIndex,

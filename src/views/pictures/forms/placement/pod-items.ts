@@ -12,6 +12,7 @@ import {
   shortImage,
   shortName,
 } from '../../object-items.ts';
+import { runtimeUidOf, runtimeViewOf } from '../../pod-history.ts';
 import type { Facts } from './facts.ts';
 import { type Density, moreText, paddingOf, podsOn, shownPods } from './folding.ts';
 import type { NodeFacts } from './node-facts.ts';
@@ -35,7 +36,7 @@ export function podItem(
   const addedIn =
     isReplacement && !fields.has('scheduler') ? 'replaced' : scheduledAt ? 'scheduled' : undefined;
   const isFlat = isLeast && !hasContainer;
-  const name = isFlat ? text('name', shorten(shortName(pod), 15)) : heading(pod);
+  const name = isFlat ? text('name', shortName(pod, 15)) : heading(pod);
   const isLong = typeof state.text === 'string' && state.text.length > 11;
   const isUsual = state.text === 'Running' && (isLeast || hasContainer);
   return box(
@@ -75,7 +76,7 @@ function stateOf(
   isShort: boolean,
 ): Text {
   const { pod, isGone, deletedAt, evictedBy, createdAt, exit } = placed;
-  const { fields, observer } = context;
+  const { fields } = context;
   if (isGone)
     return deletedAt
       ? text('caption', evictedBy ? say('evicted') : common('deleted'), {
@@ -90,7 +91,7 @@ function stateOf(
     });
   if (node?.fault === 'poweredOff')
     return text('caption', say('notRunning'), { tone: 'failed', addedIn: 'failed' });
-  const runs = observer.podViewOf(pod).containers.some(({ status }) => status === 'Running');
+  const runs = runtimeViewOf(pod, context).containers.some(({ status }) => status === 'Running');
   if (node?.fault === 'cableCut' || (node?.back?.how === 'reconnected' && !node.isReady))
     return fields.has('restarts') && runs
       ? text('caption', say('stillRunning'), { tone: 'ready' })
@@ -98,6 +99,7 @@ function stateOf(
   const { tone, word } = podState(pod, context);
   if (isShort && word.text === 'ContainerCreating') return { ...word, text: say('starting') };
   if (tone !== 'ready') return word;
+  if (!runs) return text('caption', say('notRunning'), { tone: 'failed' });
   if (createdAt)
     return placed.isReplacement || !fields.has('containers')
       ? text('caption', common('added'), {
@@ -119,7 +121,8 @@ function containerCard(placed: PlacedPod, facts: Facts, density: Density): Group
   const { pod, image, containerIndex, startedAt } = placed;
   const { name = '' } = pod.spec.containers[containerIndex] ?? {};
   const runs =
-    facts.context.observer.runtime.get(pod.metadata.uid)?.containers.get(name)?.state === 'running';
+    facts.context.observer.runtime.get(runtimeUidOf(pod))?.containers.get(name)?.state ===
+    'running';
   const moment = startedAt ? 'started' : undefined;
   return box(
     runs ? 'card' : 'outline',

@@ -4,7 +4,7 @@ import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import { heading, partOf, podBox, shorten, shortImage } from '../../object-items.ts';
-import type { Facts } from './facts.ts';
+import { type Facts, indexPods } from './facts.ts';
 import { type Density, paddingOf, shownNodes } from './folding.ts';
 import { laptopBox } from './laptop.ts';
 import type { NodeFacts } from './node-facts.ts';
@@ -13,7 +13,7 @@ import type { PlacedPod } from './pod-facts.ts';
 
 /** Draws the subject's newest Pod. */
 export function arrangeStart(all: Facts): Arrangement[] {
-  const facts = { ...all, pods: all.pods.filter(({ isGone }) => !isGone).slice(-1) };
+  const facts = { ...all, ...indexPods(all.pods.filter(({ isGone }) => !isGone).slice(-1)) };
   return (['full', 'tight', 'least'] as const).map((detail) =>
     arrange(facts, { detail, maxNodes: 2, maxPods: 1, podColumns: 1 }),
   );

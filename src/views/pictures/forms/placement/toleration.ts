@@ -73,12 +73,18 @@ export function podToleration(
   );
 }
 
+/** Each node's Pod with the shortest toleration, which several arrangements need. */
+const leastTolerant = new WeakMap<NodeFacts, PlacedPod | undefined>();
+
 /** Where a node's Pods have no room for theirs, shows the shortest toleration below them. */
 export function sharedToleration(node: NodeFacts, facts: Facts, { detail }: Density): Item | false {
   if (detail !== 'least' || !facts.context.fields.has('tolerations')) return false;
-  const pods = podsOn(node.name, facts).filter(applies);
-  const times = pods.map(({ pod }) => secondsOf(pod, node));
-  const first = pods[times.indexOf(Math.min(...times))];
+  if (!leastTolerant.has(node)) {
+    const pods = podsOn(node.name, facts).filter(applies);
+    const times = pods.map(({ pod }) => secondsOf(pod, node));
+    leastTolerant.set(node, pods[times.indexOf(Math.min(...times))]);
+  }
+  const first = leastTolerant.get(node);
   return (
     first !== undefined &&
     podToleration(

@@ -129,7 +129,7 @@ function worker(
     moreText(pods.length - shown.length),
     changed.length === 0 &&
       pods.every(({ isGone }) => isGone) &&
-      text('title', say('noPods'), {
+      text('title', say(facts.usedMachines.has(node.name) ? 'otherPods' : 'noPods'), {
         tone: 'quiet',
         addedIn: pods.length > 0 ? 'removed' : undefined,
       }),

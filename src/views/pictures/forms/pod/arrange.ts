@@ -80,8 +80,8 @@ export function arrange(
 }
 
 function kubeletCard(
-  { view, containers }: PodFacts,
-  { world: { now }, fields }: FormContext,
+  { view, containers, isKubeletDown }: PodFacts,
+  { world: { now }, fields, hidesCauses }: FormContext,
 ): Group {
   const wait = containers.find((each) => each.look === 'backoff' && each.wait)?.wait;
   const left = wait ? Math.max(0, wait.until - now) : 0;
@@ -90,7 +90,9 @@ function kubeletCard(
     [
       text('title', 'kubelet'),
       text('caption', say('onNode', shorten(view.node ?? '', 16)), { names: [view.node ?? ''] }),
+      isKubeletDown && !hidesCauses && text('caption', say('notRunning'), { tone: 'failed' }),
       wait &&
+        !isKubeletDown &&
         left > 0 &&
         column([
           space({ height: 4 }),
@@ -118,7 +120,7 @@ function kubeletLinks(facts: PodFacts, target: string, { fields }: FormContext):
     addedIn: moment,
   });
   if (facts.stoppedAt !== undefined) return [action(target, say('stops'), 'stopped')];
-  if (facts.isGone || facts.isNodeOff) return [];
+  if (facts.isGone || facts.isNodeOff || facts.isKubeletDown) return [];
   const has = (pattern: RegExp): boolean =>
     facts.containers.some(({ status }) => pattern.test(status));
   const word = has(/Pull/) ? 'pulls' : has(/CrashLoop/) ? 'restarts' : 'watches';

@@ -12,8 +12,10 @@ import {
   type ContainerHistory,
   containerHistory,
   emptyHistory,
+  historyOfPod,
   podHistories,
   type PodHistory,
+  runtimeViewOf,
   subjectPods,
 } from '../../pod-history.ts';
 import { momentAt } from '../../shown-moments.ts';
@@ -31,6 +33,7 @@ export interface ContainerFacts extends ContainerView, ContainerHistory {
   readonly variables: readonly string[];
   /** The exit code of its last run, unless it runs now. */
   readonly exitCode: number | undefined;
+  readonly wasOomKilled: boolean;
   /** Set once it is ready with another image than before. */
   readonly earlier: EarlierContainer | undefined;
 }
@@ -48,7 +51,10 @@ export interface PodFacts {
   /** When the kubelet had stopped the containers of the deleted Pod. */
   readonly stoppedAt: Ms | undefined;
   readonly isGone: boolean;
+  /** Whether it is gone from its node too. After a forced deletion, it runs until the kubelet stops it. */
+  readonly isStopped: boolean;
   readonly isNodeOff: boolean;
+  readonly isKubeletDown: boolean;
 }
 
 /** Reads the subject's most recently changed Pod. An owner's deleted Pods come last. */
@@ -59,27 +65,43 @@ export function readPod(context: FormContext): PodFacts | undefined {
       ? -1
       : (histories.get(pod.metadata.uid)?.changedAt ?? 0);
   const [pod] = subjectPods(context).toSorted((a, b) => rankOf(b) - rankOf(a));
-  return pod && factsOf(pod, histories.get(pod.metadata.uid) ?? emptyHistory(), context);
+  return pod && factsOf(pod, historyOfPod(pod, histories), context);
 }
 
 function factsOf(pod: Pod, history: PodHistory, context: FormContext): PodFacts {
   const { observer } = context;
   const { sandboxes, deletedAt } = history;
-  const view = observer.podViewOf(pod);
+  const view = runtimeViewOf(pod, context);
   const isGone = isDeleted(pod, context);
+  const isHollow = observer.hollow?.has(view.node ?? '') === true;
+  const machine = isHollow ? undefined : observer.machines.get(view.node ?? '');
+  const isNodeOff = observer.machines.get(view.node ?? '')?.isOn === false;
+  const isUntouched =
+    history.removedAt !== undefined &&
+    machine?.isOn === true &&
+    (sandboxes.at(-1)?.record.state ?? 'ready') === 'ready' &&
+    context.changes.ofType('power').every(({ record }) => record.machine !== view.node);
+  const survivors = (pod.status?.containerStatuses ?? []).flatMap(({ name, state }) =>
+    isUntouched && state?.running ? name : [],
+  );
+  // The observer forgets a deleted Pod's containers, until they change.
+  const asOnNode = (each: ContainerView): ContainerView =>
+    survivors.includes(each.name) && each.look === 'pending'
+      ? { ...each, look: 'ready', status: 'Running' }
+      : each;
   // It may have been deleted and created again.
   const before = context.changes
     .ofType('write')
     .find(({ previous }) => previous?.kind === 'Pod' && keyOf(previous) === keyOf(pod))
     ?.previous as Pod | undefined;
   const containers = view.containers.map((each) => ({
-    ...containerFacts(each, pod, history),
+    ...containerFacts(asOnNode(each), pod, history),
     earlier: earlierContainer(each, before),
   }));
-  const killed = isGone
-    ? undefined
-    : sandboxes.findLast(({ record }) => record.state === 'notReady' && record.ip !== '');
-  const isHollow = observer.hollow?.has(view.node ?? '') === true;
+  const killed =
+    isGone || isNodeOff
+      ? undefined
+      : sandboxes.findLast(({ record }) => record.state === 'notReady' && record.ip !== '');
   return {
     pod,
     view,
@@ -96,7 +118,10 @@ function factsOf(pod: Pod, history: PodHistory, context: FormContext): PodFacts 
       ({ at, record }) => at >= (deletedAt ?? Infinity) && record.state === 'stopped',
     )?.at,
     isGone,
-    isNodeOff: observer.machines.get(view.node ?? '')?.isOn === false,
+    isStopped: isGone && survivors.length === 0,
+    isNodeOff,
+    isKubeletDown:
+      machine !== undefined && (isNodeOff || machine.components.get('kubelet')?.isRunning !== true),
   };
 }
 
@@ -111,8 +136,7 @@ function containerFacts(
   const statuses = view.isInit ? status?.initContainerStatuses : status?.containerStatuses;
   const { state, lastState } = statuses?.find(({ name }) => name === view.name) ?? {};
   const past = containerHistory(history.deletedAt ? emptyHistory() : history, view.name);
-  const exitCode =
-    past.exit?.record.exitCode ?? (state?.terminated ?? lastState?.terminated)?.exitCode;
+  const end = past.exit?.record ?? state?.terminated ?? lastState?.terminated;
   return {
     ...view,
     ...past,
@@ -121,7 +145,8 @@ function containerFacts(
     role: view.isInit ? (isSidecar(container) ? 'sidecar' : 'initContainer') : 'container',
     path: `spec.${list}.${index}`,
     variables: (container.env ?? []).map(({ name }) => name),
-    exitCode: view.status === 'Running' ? undefined : exitCode,
+    exitCode: /^(Running|Stopping)$/.test(view.status) ? undefined : end?.exitCode,
+    wasOomKilled: end?.reason === 'OOMKilled',
   };
 }
 

@@ -68,7 +68,7 @@ export class Inside {
 
   /** The lines from the running containers to the address that they share. */
   get links(): Link[] {
-    if (!this.hasNetwork || this.facts.address === '' || this.facts.isGone) return [];
+    if (!this.hasNetwork || this.facts.address === '' || this.facts.isStopped) return [];
     return this.containers
       .filter(({ status }) => status === 'Running')
       .map((each) => ({
@@ -86,7 +86,7 @@ export class Inside {
   }
 
   private get removedIn(): string | undefined {
-    return this.facts.isGone ? 'stopped' : undefined;
+    return this.facts.isStopped ? 'stopped' : undefined;
   }
 
   private hasOldBox({ restart }: ContainerFacts): boolean {
@@ -144,11 +144,19 @@ export class Inside {
         'card',
         [
           this.title(container),
-          text('name', shortImage(container.exit?.record.image ?? container.image)),
+          grid(
+            this.options.isTight ? 1 : 2,
+            [
+              text('caption', say('image')),
+              text('name', shortImage(container.exit?.record.image ?? container.image)),
+            ],
+            { gap: [7, 0] },
+          ),
           text('title', say(this.facts.killedPause ? 'stopped' : 'exited'), {
             badge: this.exitBadge,
             addedIn: removedIn,
           }),
+          this.exitReason(container),
         ],
         {
           id: `old/${container.name}`,
@@ -169,9 +177,9 @@ export class Inside {
     const { name, image, path, look, status, role, exit, exitCode, restart, variables, earlier } =
       container;
     const { fields } = this.context;
-    const { isGone, isNodeOff, stoppedAt } = this.facts;
+    const { isNodeOff, stoppedAt } = this.facts;
     const isNew = this.hasOldBox(container);
-    const isStopped = isGone || isNodeOff;
+    const isStopped = this.facts.isStopped || isNodeOff;
     const tone = isStopped ? 'quiet' : tones[look];
     const state = isStopped ? say('stopped') : look === 'running' ? common('notReady') : status;
     const counts = [
@@ -215,6 +223,7 @@ export class Inside {
           addedIn: this.removedIn,
           badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
         }),
+        !isStopped && !isNew && (exitCode ?? restart) !== undefined && this.exitReason(container),
         counts.some(Boolean) && grid(this.containers.length > 1 ? 1 : 2, counts, { gap: [12, 3] }),
         restart && this.actor('restarted'),
       ],
@@ -230,6 +239,15 @@ export class Inside {
         padding: this.padding,
         minWidth: this.containers.length > 1 ? 0 : this.options.isTight ? 180 : 210,
       },
+    );
+  }
+
+  private exitReason({ wasOomKilled, status }: ContainerFacts): Item | false {
+    return (
+      wasOomKilled &&
+      status !== 'OOMKilled' &&
+      !this.context.hidesCauses &&
+      text('caption', 'OOMKilled', { tone: 'failed', names: ['OOMKilled'] })
     );
   }
 
@@ -279,13 +297,15 @@ export class Inside {
     const { hasOldPause } = this;
     const hasPause = this.context.fields.has('pause');
     const isKilled = hasPause && killedPause !== undefined && !hasOldPause;
+    const isAbsent = this.facts.address === '' && !this.facts.view.pausePid && !killedPause;
     return box(
-      'card',
+      isAbsent ? 'outline' : 'card',
       [
         hasPause &&
           row([
             hasOldPause && text('title', common('added'), { tone: 'accent' }),
             text('title', say('pause')),
+            isAbsent && text('caption', say('notRunning')),
             isKilled &&
               text('title', say(newPauseAt ? 'killedAndReplaced' : 'killed'), {
                 tone: 'failed',
@@ -299,7 +319,7 @@ export class Inside {
       {
         id: 'network',
         names: hasPause ? ['pause', 'pause-container'] : ['IP'],
-        tone: 'network',
+        tone: isAbsent ? 'quiet' : 'network',
         addedIn: hasOldPause ? 'new-address' : undefined,
         removedIn: this.removedIn,
 

@@ -38,6 +38,11 @@ function nextTask(
     return isDeleted ? found > 0 : owner && !observer.objects.has(owner.uid);
   });
   if (garbage) return { name: 'garbageCollector', object: garbage.holder.object };
+  if (deployment && !isGone(deployment)) {
+    const { metadata, status } = deployment.object;
+    if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 0))
+      return { name: 'deploymentController', object: deployment.object };
+  }
   const live = tallies.filter(({ isDeleted }) => !isDeleted);
   const uneven = live.find(({ wanted, found }) => wanted !== found);
   if (uneven) {

@@ -1,4 +1,5 @@
 /** Arranges each workload above the Pods that it counts. */
+import { sizeOf } from '../../../../k8s/controllers/deployment/rollout.ts';
 import { isControlledBy } from '../../../../k8s/controllers/owner.ts';
 import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
@@ -119,11 +120,18 @@ function arrange(
   };
 }
 
-function ownerCard({ deployment, tallies }: Facts, context: FormContext): Group | undefined {
+function ownerCard(
+  { deployment, tallies, current }: Facts,
+  context: FormContext,
+): Group | undefined {
   if (!deployment) return undefined;
   const removedIn = deletionOf(deployment) && 'deployment-deleted';
+  const wanted = sizeOf(deployment.object);
+  // Its controller has not passed the new number on to the ReplicaSet.
+  const isAhead = !removedIn && current?.isDeleted === false && current.wanted !== wanted;
   if (
     !context.fields.has('deployment') &&
+    !(isAhead && context.fields.has('controller')) &&
     !removedIn &&
     !tallies.some(({ isDeleted }) => isDeleted)
   )
@@ -132,6 +140,14 @@ function ownerCard({ deployment, tallies }: Facts, context: FormContext): Group 
   return row(
     [
       heading(deployment.object),
+      isAhead &&
+        row(
+          [
+            text('caption', say('wanted')),
+            text('focus', String(wanted), { tone: 'accent', badge: 'scaled' }),
+          ],
+          { field: { path: 'spec.replicas' } },
+        ),
       removedIn && text('caption', common('deleted'), { addedIn: removedIn }),
     ],
     {
@@ -178,8 +194,8 @@ function podArea(
       tally.holder.first || shown.some(({ first }) => first)
         ? undefined
         : creationMoment(tally.holder),
-    gap: isDense ? 5 : 10,
-    padding: isDense ? [5, 6] : [12, 12],
+    gap: isDense ? 3 : 10,
+    padding: isDense ? [4, 4] : [12, 12],
   });
 }
 

@@ -199,7 +199,9 @@ function deploymentCard(
   return box(
     'card',
     [
-      row([heading(object), !isDense && template, ...counts], { gap: isDense ? 14 : 26 }),
+      row([heading(object, isDense ? 16 : undefined), !isDense && template, ...counts], {
+        gap: isDense ? 14 : 26,
+      }),
       isDense && template,
       context.fields.has('strategy') && strategyItem(deployment),
       object.spec.paused === true && text('caption', say('paused'), { tone: 'warning' }),
@@ -228,7 +230,7 @@ function podPill(
   const { tone, word } = stateOf(pod, context);
   const deletion = deletionOf(pod);
   const removedIn = deletion && deletionCause(deletion);
-  const name = isDense ? text('name', shortName(pod.object)) : heading(pod.object);
+  const name = isDense ? text('name', shortName(pod.object, 16)) : heading(pod.object);
   const mark = text('caption', tone === 'ready' ? '✓' : '…', { tone });
   const isUsual = tone === 'ready' || tone === 'waiting';
   return box(

@@ -111,7 +111,10 @@ export function countCard(
   const { holder } = tally;
   const { object } = holder;
   const { fields } = context;
-  const part = { ...partOf(object, context), padding: [isStacked ? 6 : 12, 5] } as const;
+  const part = {
+    ...partOf(object, context),
+    padding: [isStacked && (holder.first || hasOwnerLink) ? 6 : 12, 5],
+  } as const;
   if (tally.isDeleted) {
     const removedIn = deletionMoment(holder);
     return box(

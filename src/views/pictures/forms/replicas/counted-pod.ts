@@ -133,7 +133,7 @@ export function countedPod(
       missingIn: addedIn === 'created' ? gapMoment : undefined,
       removedIn,
       badge,
-      padding: isDense ? [badge ? 10 : 6, 4] : [11, 8],
+      padding: isDense ? [badge ? 10 : 7, 7] : [11, 8],
       gap: isDense ? 1 : 3,
     },
   );

@@ -20,9 +20,9 @@ export const additionOf = ({ writes }: History<Pod>): Write<Pod> | undefined =>
   writes.find(({ before, after }) => !before && after && !controllerRefOf(after));
 
 export const isStuck = (pod: Pod | undefined): boolean =>
-  pod?.status?.containerStatuses?.some(({ state }) =>
-    /Err|BackOff|Invalid/.test(state?.waiting?.reason ?? ''),
-  ) === true;
+  [...(pod?.status?.initContainerStatuses ?? []), ...(pod?.status?.containerStatuses ?? [])].some(
+    ({ state }) => /Err|BackOff|Invalid/.test(state?.waiting?.reason ?? ''),
+  );
 
 /** Returns the write with which a ReplicaSet's controller acknowledged a new template, if it changed no Pod. */
 export const keepingOf = ({ holder, changes }: Tally): Write<Workload> | undefined =>

@@ -1,15 +1,16 @@
 /** Draws the Pods behind a Service, their counts and the links to them. */
 import type { Pod } from '../../../../api/types.gen.ts';
+import { findPort } from '../../../../k8s/controllers/endpoints/backends.ts';
 import { box, column, grid, type Items, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Link, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
-import { heading, labelPair, partOf, podState, shortName, shorten } from '../../object-items.ts';
+import { heading, labelPair, partOf, podState, shortName } from '../../object-items.ts';
 import type { Backend } from './backends.ts';
-import { noTally, type Tally } from './call-log.ts';
 import type { ServiceCall } from './call.ts';
 import { type ServiceFacts, wasEndpoint } from './facts.ts';
 import { portTexts, type Width } from './service-box.ts';
+import { noTally, type Tally } from './tallies.ts';
 
 /** Returns at most `limit` backends in their order. The chosen and the failing ones are kept first. */
 export function shownBackends(
@@ -42,7 +43,15 @@ function faultOf(pod: Pod, port: string | undefined, facts: ServiceFacts): Text 
   const { isOn = true, isCableCut = false } = observer.machines.get(observer.machineOf(pod)) ?? {};
   if (!isOn || isCableCut)
     return text('caption', say(isOn ? 'cableCut' : 'nodeOff'), { tone: 'failed' });
-  const open = observer.runtime.get(pod.metadata.uid)?.listening ?? [];
+  if (
+    !port &&
+    typeof facts.port?.targetPort === 'string' &&
+    findPort(pod, facts.port) === undefined
+  )
+    return text('caption', say('noNamedPort', facts.port.targetPort), { tone: 'failed' });
+  const runtime = observer.runtime.get(pod.metadata.uid);
+  // A stand-in answers on any port.
+  const open = runtime?.hasFallback ? [] : (runtime?.listening ?? []);
   const isWrong =
     port && facts.port?.protocol === 'TCP' && open.length > 0 && !open.includes(Number(port));
   return isWrong
@@ -74,7 +83,7 @@ export function backendBox(backend: Backend, facts: ServiceFacts, width: Width):
   if (pod === undefined) return box('card', [address], { id, badge });
   const { tone, word } = podState(pod, context);
   const items: Items = [
-    width === 'narrow' ? text('name', shorten(shortName(pod), 14)) : heading(pod),
+    width === 'narrow' ? text('name', shortName(pod, 13)) : heading(pod),
     fields.has('address') && address,
     ...(fields.has('selector') ? labelsOf(pod, facts) : []),
     fields.has('ports') && !rule && Boolean(port) && row(portTexts('targetPort', facts, port)),

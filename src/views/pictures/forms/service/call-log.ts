@@ -16,13 +16,7 @@ import {
   tracedCallOf,
   visitorOutcome,
 } from './call.ts';
-
-export interface Tally {
-  readonly answered: number;
-  readonly failed: number;
-}
-
-export const noTally: Tally = { answered: 0, failed: 0 };
+import { count, type Tally, TallyHistory } from './tallies.ts';
 
 export interface ServiceTraffic {
   /** By `receiver`. The empty key has the requests without one. */
@@ -33,7 +27,7 @@ export interface ServiceTraffic {
 
 interface Entry {
   /** Does not include `open`. */
-  readonly tallies: Map<string, Tally>;
+  readonly tallies: TallyHistory;
   /** The calls whose result may still change. */
   open: TracedCall[];
   latest?: ServiceCall | undefined;
@@ -45,17 +39,10 @@ const maxOpen = 300;
 /** A visitor's request stays the latest for this long, so that it can be read. */
 const visitorShownMs = 1_000;
 
-function count(tallies: Map<string, Tally>, outcome: ServiceCall['outcome'], receiver = ''): void {
-  if (outcome === 'waiting') return;
-  const tally = tallies.get(receiver) ?? noTally;
-  const key = outcome === 'answered' ? 'answered' : 'failed';
-  tallies.set(receiver, { ...tally, [key]: tally[key] + 1 });
-}
-
 function settle(entry: Entry, traced: TracedCall, now: Ms): void {
   if (isSubresource(traced.exchange)) return;
   const call = describeTraced(traced, now);
-  count(entry.tallies, call.outcome, call.receiver);
+  entry.tallies.add(call);
   if (call.at >= (entry.latest?.at ?? 0)) entry.latest = call;
 }
 
@@ -102,17 +89,29 @@ export class ServiceCallLog {
     for (const call of request.calls) {
       if (call.service === undefined) continue;
       const entry = this.entryOf(call.service.uid);
-      count(entry.tallies, visitorOutcome(call), call.pod?.uid);
+      entry.tallies.add({
+        at: request.sentAt,
+        outcome: visitorOutcome(call),
+        receiver: call.pod?.uid,
+      });
       if (request.endedAt >= (entry.latest?.at ?? 0) + visitorShownMs)
         entry.latest = describeVisitor(call, request, this.cluster, this.machines);
     }
   }
 
-  trafficOf(uid: string, now: Ms): ServiceTraffic {
-    const { tallies, open = [], latest, ping } = this.entries.get(uid) ?? {};
-    const copy = { tallies: new Map(tallies), open, latest };
-    for (const each of open) settle(copy, each, now);
-    return { tallies: copy.tallies, latest: copy.latest, ping: ping && describeTraced(ping, now) };
+  /** @param since leaves out earlier requests, for a figure, which has no step to start the counts. */
+  trafficOf(uid: string, now: Ms, since: Ms = 0): ServiceTraffic {
+    const entry = this.entries.get(uid);
+    const tallies = entry?.tallies.since(since) ?? new Map<string, Tally>();
+    let latest = entry?.latest && entry.latest.at >= since ? entry.latest : undefined;
+    for (const traced of entry?.open ?? []) {
+      if (traced.exchange.at < since || isSubresource(traced.exchange)) continue;
+      const call = describeTraced(traced, now);
+      count(tallies, call);
+      if (call.at >= (latest?.at ?? 0)) latest = call;
+    }
+    const ping = entry?.ping && describeTraced(entry.ping, now);
+    return { tallies, latest, ping: ping && ping.at >= since ? ping : undefined };
   }
 
   private entryOf(uid: string): Entry {
@@ -120,7 +119,7 @@ export class ServiceCallLog {
     if (known !== undefined) return known;
     for (const other of this.entries.keys())
       if (!this.cluster.objects.has(other)) this.entries.delete(other);
-    const entry: Entry = { tallies: new Map(), open: [] };
+    const entry: Entry = { tallies: new TallyHistory(), open: [] };
     this.entries.set(uid, entry);
     return entry;
   }

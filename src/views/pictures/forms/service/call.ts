@@ -1,6 +1,6 @@
 /** Describes a request to a Service in one way, whether it was traced hop by hop or sent by a visitor. */
 import { gatewayLabel } from '../../../../addons/gateway/provisioner.ts';
-import type { Pod, Service } from '../../../../api/types.gen.ts';
+import type { Ingress, Pod, Service } from '../../../../api/types.gen.ts';
 import { findPort, hasSelector, selects } from '../../../../k8s/controllers/endpoints/backends.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import type { PacketDrop, VisitorCall, VisitorRequest } from '../../../../lib/traffic/visitors.ts';
@@ -79,6 +79,18 @@ export function tracedCallOf(
   return called && { ...called, exchange, request, cluster, node: (target ?? own)?.name };
 }
 
+const isIngressBackend = (
+  { metadata: { name, namespace } }: Service,
+  cluster: ClusterState,
+): boolean =>
+  [...cluster.of<Ingress>('Ingress').values()]
+    .filter(({ metadata }) => metadata.namespace === namespace)
+    .flatMap(({ spec }) => [
+      spec?.defaultBackend,
+      ...(spec?.rules ?? []).flatMap(({ http }) => http?.paths ?? []).map(({ backend }) => backend),
+    ])
+    .some((backend) => backend?.service?.name === name);
+
 /** Returns the Service from which DNS or a proxy took the Pod's address. */
 function directlyCalled(
   { call, lookups, pod }: TracedRequest,
@@ -87,11 +99,15 @@ function directlyCalled(
   if (call === undefined || call.start.protocol === 'icmp') return undefined;
   const name = `.${lookups.map(lookupOf).find(({ isFound }) => isFound)?.name ?? ''}`;
   const backend = isProxy(pod) ? podWithIp(cluster, ipOf(call.start.dst)) : undefined;
-  const [service, other] = [...cluster.of<Service>('Service').values()].filter((each) =>
+  const candidates = [...cluster.of<Service>('Service').values()].filter((each) =>
     backend
       ? hasSelector(each.spec.selector) && selects(each, backend)
       : name.includes(`.${each.metadata.name}.${each.metadata.namespace}.svc.`),
   );
+  const [service, other] =
+    candidates.length > 1
+      ? candidates.filter((each) => isIngressBackend(each, cluster))
+      : candidates;
   return service && !other ? { service, by: 'endpoints' } : undefined;
 }
 

@@ -13,7 +13,7 @@ export function callerBox(caller: Caller | undefined, id = 'caller'): Group {
   const { pod, machine, program } = caller;
   if (pod) {
     const { uid, name } = pod.metadata;
-    return box('pod', [row([text('caption', 'Pod'), text('name', shorten(shortName(pod), 16))])], {
+    return box('pod', [row([text('caption', 'Pod'), text('name', shortName(pod, 16))])], {
       ...options,
       key: uid,
       names: [name],

@@ -57,25 +57,31 @@ interface Endpoints {
 /** An earlier action's ping stays beside the requests that follow within this time. */
 const pingShownMs = 60_000;
 
-/** Returns the subject's Service, or else one that selects its Pods. */
+/** Returns the subject's Service, or else the last called of those that select its Pods. */
 export function serviceOf(context: FormContext): Service | undefined {
-  const { objects, observer, outlines } = context;
+  const { objects, observer, outlines, world } = context;
   const named = objects.filter(({ kind }) => kind === 'Service') as Service[];
   const existing = named.find((each) => !isDeleted(each, context));
   if (existing || outlines.some(({ kind }) => kind === 'Service')) return existing;
   const pods = objects.flatMap((object) => podsOf(object, observer));
+  const calledAt = ({ metadata }: Service): Ms =>
+    observer.serviceCalls.trafficOf(metadata.uid, world.now).latest?.at ?? 0;
   return (
     named.at(-1) ??
-    [...observer.cluster.of<Service>('Service').values()].find((each) =>
-      pods.some((pod) => isBehind(each, pod)),
-    )
+    [...observer.cluster.of<Service>('Service').values()]
+      .filter((each) => pods.some((pod) => isBehind(each, pod)))
+      .toSorted((a, b) => calledAt(b) - calledAt(a))[0]
   );
 }
 
 export async function readFacts(context: FormContext): Promise<ServiceFacts> {
   const { observer, world, changes, fields, path } = context;
   const service = serviceOf(context);
-  const traffic = observer.serviceCalls.trafficOf(service?.metadata.uid ?? '', world.now);
+  const traffic = observer.serviceCalls.trafficOf(
+    service?.metadata.uid ?? '',
+    world.now,
+    context.since,
+  );
   const { tallies, ping } = traffic;
   const latest = path === undefined ? undefined : traffic.latest;
   const number = Number(portOf(latest?.address ?? ''));
@@ -90,6 +96,7 @@ export async function readFacts(context: FormContext): Promise<ServiceFacts> {
   const chosen = backends.find(({ receiver }) => receiver === latest?.receiver);
   const isCurrent =
     latest !== undefined &&
+    !isDeleted(latest.service, context) &&
     isDeepEqual(latest.service.spec, service?.spec) &&
     (latest.receiver === undefined
       ? latest.at >= (endpoints.changedAt ?? 0)

@@ -13,10 +13,10 @@ import {
   tallyItem,
 } from './backend-items.ts';
 import type { Backend } from './backends.ts';
-import { noTally } from './call-log.ts';
 import { callerBox, nodeHeading, sentLink } from './caller-items.ts';
 import type { ServiceFacts } from './facts.ts';
 import { portTexts, serviceBox, type Width } from './service-box.ts';
+import { noTally } from './tallies.ts';
 
 /** The Service above its Pods, without a caller. */
 export function arrangeTree(

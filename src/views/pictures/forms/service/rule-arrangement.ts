@@ -12,7 +12,8 @@ import { serviceBox, type Width } from './service-box.ts';
 
 const ruleWidths = { wide: 270, medium: 220, narrow: 180 };
 
-function ruleBox({ node, address, endpoints }: Rule, { call }: ServiceFacts, width: Width): Group {
+function ruleBox({ node, address, endpoints }: Rule, facts: ServiceFacts, width: Width): Group {
+  const { call, service, access, context } = facts;
   const title = text('title', width === 'narrow' ? say('ruleOn', shorten(node, 14)) : say('rule'));
   const called = call?.address ?? address;
   const match = text('value', width === 'narrow' ? called : say('to', called), {
@@ -33,9 +34,16 @@ function ruleBox({ node, address, endpoints }: Rule, { call }: ServiceFacts, wid
     });
   }
   const isMissing = endpoints === undefined || call?.obstacle === 'noRule';
+  const policy =
+    service?.spec[access.by === 'ClusterIP' ? 'internalTrafficPolicy' : 'externalTrafficPolicy'];
+  const areElsewhere = policy === 'Local' && facts.endpoints.now.length > 0 && !context.hidesCauses;
   const action =
     isMissing || endpoints.length === 0
-      ? text('title', say(isMissing ? 'noRule' : 'noEndpoints'), { tone: 'failed' })
+      ? text(
+          'title',
+          say(isMissing ? 'noRule' : areElsewhere ? 'noLocalEndpoints' : 'noEndpoints'),
+          { tone: 'failed' },
+        )
       : text('caption', say('toOneOf', endpoints.length));
   return box(isMissing ? 'outline' : 'card', [title, match, action], {
     ...options,
@@ -157,7 +165,7 @@ export function arrangeRule(
     });
   const left = isWide ? sideways(service, rule, facts) : downwards(service, rule, facts, width);
   const main = row([left, backendList(shown, facts, width)], {
-    gap: { wide: 96, medium: 56, narrow: 36 }[width],
+    gap: { wide: 96, medium: 56, narrow: 32 }[width],
   });
   return {
     root: column(

@@ -150,7 +150,9 @@ export function serviceBox(facts: ServiceFacts, width: Width): Group {
       hasPorts &&
       row([
         rule ? portPath(facts, width) : row(portTexts('port', facts)),
-        ports.length > 1 && text('caption', `+${ports.length - 1}`),
+        ports.length > 1 &&
+          !(rule && port.nodePort && width === 'narrow') &&
+          text('caption', `+${ports.length - 1}`),
       ]),
     target,
     path === undefined &&
@@ -161,5 +163,11 @@ export function serviceBox(facts: ServiceFacts, width: Width): Group {
         tone: endpoints.now.length === 0 ? 'failed' : undefined,
       }),
   ];
-  return box('virtual', items, { ...part, tone: 'network', badge: 'created', addedIn: 'created' });
+  return box('virtual', items, {
+    ...part,
+    tone: 'network',
+    badge: 'created',
+    addedIn: 'created',
+    padding: rule && width === 'narrow' ? [14, 8] : undefined,
+  });
 }
