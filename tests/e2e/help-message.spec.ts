@@ -48,7 +48,7 @@ test('a mistake gets one whole message, which survives a reload, and whose actio
   await chooseHelp(page, 'Ask someone');
   const question = page.getByLabel('Your question');
   await expect(question).toHaveValue(
-    /Start a Pod named `web`[^]*- \[ \] The Pod[^]*--image=web\npod\/nginx created/,
+    /starts the Pod `web`[^]*- \[ \] The Pod[^]*--image=web\npod\/nginx created/,
   );
   await question.pressSequentially('Why? ');
   await button(page, 'Copy').click();
