@@ -75,7 +75,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await expect(inPanel(page, '.outcome')).toContainText(`You guessed: ${wrong}`);
   await expect(inPanel(page, '.outcome')).toContainText(`The answer: ${right}`);
 
-  await page.locator('.subject-picture .is-text', { hasText: 'web' }).first().click();
+  await page.locator('.subject-picture .is-text', { hasText: /^web$/ }).click();
   await expect(page.getByRole('complementary', { name: 'Inspector' })).toContainText('web');
   // A trial click fails if something covers the element.
   await inPanel(page, '.task p').first().click({ trial: true });
@@ -124,6 +124,7 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   await keyboard.press('F9');
   await atStep(page, 4);
   await expect(consoleField(page)).toBeFocused();
+  await keyboard.press('F6');
   await inPanel(page, '.option').filter({ hasText: 'One image' }).press('Enter');
   await expect(inPanel(page, '.foot .big')).toBeFocused();
   await readToEnd(page);

@@ -143,7 +143,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
     await expect(page.locator('[data-build=second-build]')).toBeAttached();
     // The address was kept, and the newest release does not reload again.
     await expect(page.locator('.notice')).toContainText('There is no lesson “brand-new”');
-    await expect(page.locator('[data-tree="machine/worker-1"]')).toBeAttached();
+    await expect(page.locator('.subject-picture')).toContainText('worker-1');
   });
 });
 
