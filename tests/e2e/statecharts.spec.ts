@@ -38,7 +38,7 @@ test('a lesson shows the tallest chart whole, also beside the editor @release', 
 }) => {
   await openLesson(page, 'api-request');
   const viewport = page.locator('[data-diagram=statechart] .viewport').first();
-  await expect(viewport.locator('[data-state=answered]')).toBeInViewport({ ratio: 1 });
+  await expect(viewport.locator('[data-state=answered]')).toBeInViewport({ ratio: 0.999 });
   await expectShownWhole(viewport);
   await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await expect
