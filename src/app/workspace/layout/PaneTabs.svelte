@@ -2,6 +2,7 @@
   /** The editor's switch, and the tabs that choose what the main pane shows. */
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import Button from '../../ui/Button.svelte';
   import Tabs from '../../ui/Tabs.svelte';
   import { shownDiagram } from '../diagrams/shown.svelte.ts';
@@ -28,8 +29,8 @@
     ),
   );
 
-  /** A newcomer's close-up needs no tabs: its own button shows the whole cluster. */
-  const hasTabs = $derived(!panes.hasStepPicture || views.length > 2);
+  /** A newcomer's close-up needs no tabs: its own button shows the whole cluster. A phone may hide that button. */
+  const hasTabs = $derived(!panes.hasStepPicture || views.length > 2 || isNarrow());
 
   function choose(view: MainView): void {
     if (view === 'close-up' && selected !== undefined) panes.openCloseUp(selected);
@@ -113,7 +114,6 @@
   @media (--phone) {
     .pane-tabs {
       gap: 2px;
-      min-height: 0;
       padding-inline: 4px;
     }
     :global(#toggle-editor) {
