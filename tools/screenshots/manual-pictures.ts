@@ -102,7 +102,7 @@ export const manualPictures: readonly Picture[] = [
         page.waitForEvent('popup'),
         button(page, 'Open a window for the class').click(),
       ]);
-      await inClusterView(projector, /^Deployment web/).waitFor({ state: 'attached' });
+      await inClusterView(projector, /^Deployment web$/).waitFor({ state: 'attached' });
       return projector;
     },
   }),
