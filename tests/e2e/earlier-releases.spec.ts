@@ -194,6 +194,7 @@ test.describe('stored by 63f09cf5', () => {
     await page.goto('./#lesson=scale-web');
     await expect.poll(() => consoleText(page)).toContain('deployment.apps/web scaled');
     await holdClock(page);
+    await showNodes(page);
     await expect(readyPods(page, 'web-')).toHaveCount(3);
 
     for (const [exam, score] of Object.entries({
@@ -348,6 +349,7 @@ test.describe('stored by 1.1.0', () => {
 
     await page.goto('./#lesson=scale-web');
     await expect.poll(() => consoleText(page)).toContain('deployment.apps/web scaled');
+    await showNodes(page);
     await expect(readyPods(page, 'web-')).toHaveCount(3);
 
     await page.goto('./#exam=cka-practice-15');

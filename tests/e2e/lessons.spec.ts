@@ -66,7 +66,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();
   const saved = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
-  expect(saved.result).toMatchObject({ name: 'Mei <b>', edition: 1 });
+  expect(saved.result).toMatchObject({ name: 'Mei <b>', edition: 2 });
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Restart the lesson' }).click();

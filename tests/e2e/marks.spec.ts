@@ -43,7 +43,8 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
   const rows = page.locator('.marks tbody tr');
   await expect(rows).toHaveText([
     /小明.*1 of 6/s,
-    /0 of 6.*Stored mark: 2/s,
+    // A result that names no edition is of the first.
+    /0 of 4.*Stored mark: 2/s,
     /damaged/,
     /Add its pack/,
   ]);
