@@ -35,6 +35,8 @@ test("a step's diagram follows the timeline, gives way to a selection, and scrol
 
   const more = probes.getByRole('button', { name: 'More' });
   await expect(more).toBeHidden();
+  // On a phone, the notice about the undo lies on the diagram.
+  await page.locator('.notice').getByRole('button').last().click();
   await page.setViewportSize({ width: 390, height: 560 });
   await more.click();
   await expect
