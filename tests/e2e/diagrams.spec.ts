@@ -35,8 +35,12 @@ test("a step's diagram follows the timeline, gives way to a selection, and scrol
 
   const more = probes.getByRole('button', { name: 'More' });
   await expect(more).toBeHidden();
-  // On a phone, the notice about the undo lies on the diagram.
-  await page.locator('.notice').getByRole('button').last().click();
+  // On a phone, the notice about the undo lies on the diagram, unless it has expired.
+  await page
+    .locator('.notice')
+    .getByRole('button')
+    .last()
+    .evaluateAll(([close]) => close?.click());
   await page.setViewportSize({ width: 390, height: 560 });
   await more.click();
   await expect

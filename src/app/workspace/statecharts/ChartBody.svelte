@@ -40,7 +40,7 @@
   } = $props();
 
   /** From this width in pixels on, the text is beside the drawing. */
-  const BESIDE_WIDTH = 560;
+  const BESIDE_WIDTH = 540;
 
   let width = $state(0);
   let pointed = $state<string | undefined>();
