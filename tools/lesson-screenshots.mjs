@@ -1,7 +1,7 @@
 /**
- * Plays lessons in the page with one of their solutions, and saves a screenshot of each solved step
- * as `ID-N.png`, and each lesson's panes and texts as `ID.txt`. Without ids, it plays all lessons
- * and demos. It continues after a failure, and lists the failures at the end.
+ * Plays lessons in the page with one of their solutions, and saves screenshots of each step as
+ * `ID-N-before.png` and, once solved, as `ID-N.png`. `ID.txt` has the lesson's panes and texts. Without
+ * ids, it plays all lessons and demos. It continues after a failure, and lists the failures at the end.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';

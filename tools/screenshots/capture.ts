@@ -7,7 +7,7 @@ import { type ReadFile, readLesson } from '../../src/lesson/read/index.ts';
 import type { LessonLanguage } from '../../src/lib/languages.ts';
 import { HeldPage } from './held-page.ts';
 import { lessonText } from './lesson-text.ts';
-import { solveStep } from './solve-step.ts';
+import { beginStep, solveStep } from './solve-step.ts';
 import { within } from './time-limit.ts';
 
 export interface CaptureOptions {
@@ -77,9 +77,11 @@ async function runJob(
       await within(stepLimitMs, page.openLesson(url, id));
       for (const [index, step] of source.lesson.steps.entries()) {
         name = `${id}-${index + 1}`;
+        await within(stepLimitMs, beginStep(page, step));
+        await within(stepLimitMs, page.screenshot(join(folder, `${name}-before.png`)));
         await within(stepLimitMs, solveStep(page, source, step));
         await within(stepLimitMs, page.screenshot(join(folder, `${name}.png`)));
-        report.saved += 1;
+        report.saved += 2;
       }
       const seconds = ((performance.now() - startedAt) / 1_000).toFixed(1);
       console.log(`${id}: ${source.lesson.steps.length} steps, ${seconds} s`);

@@ -32,6 +32,13 @@ function closestSolution(source: LessonSource): Solution {
   return Object.values(source.proofs.solutions).toSorted((a, b) => count(b) - count(a))[0] ?? {};
 }
 
+/** Begins a step, and resolves when its task is shown. */
+export async function beginStep(page: HeldPage, { id, open }: Step): Promise<void> {
+  if (page.status.lesson?.step !== id) await page.move({ do: 'begin', step: id });
+  await page.advanceUntil('the step to begin', (status) => status.lesson?.step === id);
+  if (open !== undefined) await page.waitForEditor();
+}
+
 /** Begins a step, guesses the first option, and acts. Resolves when the explanation is due. */
 export async function solveStep(
   page: HeldPage,
