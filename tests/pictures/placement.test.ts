@@ -163,3 +163,25 @@ test('many Pods are folded, and those without a node are shown', async () => {
     3. The Pod web-65d846d465-4f8nm was created as a replacement."
   `);
 });
+
+test('two Pods on one node share its copy of their image', async () => {
+  const onControlPlane = `--overrides='{"spec":{"nodeName":"control-plane"}}'`;
+  const since = run(
+    `kubectl run first --image=httpd ${onControlPlane}`,
+    `kubectl run second --image=docker.io/library/httpd ${onControlPlane}`,
+    'sleep 15',
+  );
+  const fields = ['laptop', 'containers', 'images'];
+  const picture = await print({ of: ['Pod/first', 'Pod/second'], since, fields });
+  expect(picture.match(/downloaded$/gm)).toHaveLength(1);
+  expect(picture.match(/^image httpd → container httpd/gm)).toHaveLength(2);
+  expect(picture).not.toContain('FLAW');
+
+  const later = run(`kubectl run third --image=httpd ${onControlPlane}`, 'sleep 15');
+  expect(await print({ of: ['Pod/third'], since: later, fields })).not.toContain('downloaded');
+});
+
+test('a long command is cut after its verb', async () => {
+  const since = run('kubectl create serviceaccount robot');
+  expect(await print({ of, since, fields: [], path: 'command' })).toContain('kubectl, create …');
+});

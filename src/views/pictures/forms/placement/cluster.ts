@@ -2,6 +2,7 @@
 import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
+import { normalizeImage } from '../../../observer/runtime.ts';
 import { shorten, shortImage } from '../../object-items.ts';
 import type { Facts } from './facts.ts';
 import {
@@ -28,6 +29,7 @@ interface Options extends Density {
 const sizes: readonly Options[] = [
   { isStacked: false, maxNodes: 4, maxPods: 3, podColumns: 3, detail: 'full' },
   { isStacked: true, maxNodes: 4, maxPods: 3, podColumns: 3, detail: 'tight' },
+  { isStacked: false, maxNodes: 4, maxPods: 3, podColumns: 3, detail: 'least' },
   { isStacked: true, maxNodes: 3, maxPods: 2, podColumns: 1, detail: 'least' },
   { isStacked: true, maxNodes: 3, maxPods: 1, podColumns: 1, detail: 'least' },
   { isStacked: true, maxNodes: 1, maxPods: 1, podColumns: 1, detail: 'least' },
@@ -89,8 +91,8 @@ function drawNode(node: NodeFacts, facts: Facts, options: Options): Arrangement 
   const shown = shownPods(pods, facts, options.maxPods).toSorted(
     (a, b) => Number(hasAnswered(b, facts)) - Number(hasAnswered(a, facts)),
   );
-  const withImage = shown.filter((each) => fields.has('images') && hasImage(each));
-  const isNameBeside = isStacked && shown.length > 0 && withImage.length === 0;
+  const groups = groupByImage(shown, facts);
+  const isNameBeside = isStacked && shown.length > 0 && groups.every(({ image }) => !image);
   const about = column(
     [
       nodeName(node, isNameBeside || !isStacked ? 1 : 2),
@@ -103,10 +105,17 @@ function drawNode(node: NodeFacts, facts: Facts, options: Options): Arrangement 
     ],
     { keepsSize: true },
   );
-  const cells = shown.map((each) =>
+  const cells = groups.map(({ image, users }) =>
     grid(
       isStacked ? 2 : 1,
-      [podItem(each, node, facts, options), withImage.includes(each) && imageCard(each, options)],
+      [
+        grid(
+          isStacked ? 1 : users.length,
+          users.map((each) => podItem(each, node, facts, options)),
+          { gap: 8 },
+        ),
+        image && imageCard(image, options),
+      ],
       { gap: [18, 38], verticalAlign: isStacked ? 'end' : 'start' },
     ),
   );
@@ -129,32 +138,65 @@ function drawNode(node: NodeFacts, facts: Facts, options: Options): Arrangement 
             minHeight: fields.has('images') ? 245 : 140,
           },
     ),
-    links: fields.has('containers')
-      ? withImage.map((each): Link => ({
-          from: imageId(each),
-          to: containerId(each),
-          axis: isStacked ? 'x' : 'y',
-          ...(!isStacked &&
-            each.startedAt !== undefined && {
-              badge: 'started',
-              label: text('caption', say('starts'), { tone: 'accent' }),
-            }),
-          style: each.startedAt ? 'path' : 'dashed',
-          addedIn: each.startedAt ? 'started' : undefined,
-        }))
-      : [],
+    links: fields.has('containers') ? groups.flatMap((each) => imageLinks(each, options)) : [],
   };
 }
 
-const imageId = ({ pod }: PlacedPod): string => `image/${pod.metadata.uid}`;
+/** An image on a node, and the Pods that use it. A Pod whose image is not drawn is alone in its group. */
+interface ImageGroup {
+  readonly image: NodeImage | undefined;
+  readonly users: PlacedPod[];
+}
+
+interface NodeImage {
+  readonly id: string;
+  readonly name: string;
+  readonly isNew: boolean;
+}
+
+/** Groups the Pods of one node, which stores each image only once. */
+function groupByImage(pods: readonly PlacedPod[], { context }: Facts): ImageGroup[] {
+  const groups: ImageGroup[] = [];
+  for (const placed of pods) {
+    const image =
+      context.fields.has('images') && hasImage(placed)
+        ? {
+            id: `image/${placed.machine}/${normalizeImage(placed.image)}`,
+            name: placed.image,
+            isNew: placed.pulledAt !== undefined,
+          }
+        : undefined;
+    const group = image && groups.find((each) => each.image?.id === image.id);
+    if (group) group.users.push(placed);
+    else groups.push({ image, users: [placed] });
+  }
+  return groups;
+}
+
+function imageLinks({ image, users }: ImageGroup, { isStacked, detail }: Options): Link[] {
+  if (image === undefined) return [];
+  const lastStarted = users.findLast(({ startedAt }) => startedAt);
+  return users.map((each) => ({
+    from: image.id,
+    to: containerId(each),
+    axis: isStacked ? 'x' : 'y',
+    ...(detail === 'full' &&
+      each === lastStarted && {
+        badge: 'started',
+        label: text('caption', say('starts'), { tone: 'accent' }),
+      }),
+    style: each.startedAt ? 'path' : 'dashed',
+    addedIn: each.startedAt ? 'started' : undefined,
+  }));
+}
 
 /** Whether a Pod's image has arrived on its node. */
 const hasImage = ({ pod, pulledAt, isGone }: PlacedPod): boolean =>
   !isGone &&
   (pulledAt !== undefined || (pod.status?.containerStatuses ?? []).some(({ imageID }) => imageID));
 
-function imageCard(placed: PlacedPod, options: Options): Group {
-  const moment = placed.pulledAt ? 'pulled' : undefined;
+function imageCard({ id, name, isNew }: NodeImage, options: Options): Group {
+  const moment = isNew ? 'pulled' : undefined;
   return box(
     'card',
     [
@@ -162,16 +204,15 @@ function imageCard(placed: PlacedPod, options: Options): Group {
         options.isStacked ? 1 : 2,
         [
           text('caption', say('image')),
-          text('pair', shorten(shortImage(placed.image), 18), { names: [placed.image] }),
+          text('pair', shorten(shortImage(name), 18), { names: [name] }),
         ],
         { gap: [7, 0] },
       ),
       moment && !options.isStacked && text('caption', say('downloaded'), { tone: 'accent' }),
     ],
     {
-      id: imageId(placed),
-      names: [placed.image, 'image'],
-
+      id,
+      names: [name, 'image'],
       badge: moment,
       addedIn: moment,
       keepsSize: true,

@@ -13,7 +13,7 @@ import { type PlacedPod, readPods } from './pod-facts.ts';
 export interface CommandFacts {
   readonly at: Ms;
   /** The first words after `kubectl`. */
-  readonly words: string;
+  readonly words: readonly string[];
   /** Set if the answer is a list of objects. */
   readonly list: { readonly at: Ms; readonly resource: string } | undefined;
 }
@@ -94,7 +94,7 @@ function readCommand({ observer, changes }: FormContext): CommandFacts | undefin
   const { verb, resource } = (last.entry.record as unknown as ApiReport).attributes;
   return {
     at: last.command.at,
-    words: last.words.slice(0, 2).join(' '),
+    words: last.words.slice(0, 2),
     list:
       verb === 'list' && last.words.includes('get') ? { at: last.entry.at, resource } : undefined,
   };

@@ -40,7 +40,7 @@ function programCards({ context, command, page }: Facts, padding: Group['padding
       'card',
       [
         text('name', 'kubectl'),
-        command && text('value', shorten(command.words, 14), { tone: 'accent', addedIn: 'asked' }),
+        command && text('value', shortCommand(command.words), { tone: 'accent', addedIn: 'asked' }),
       ],
       { id: 'kubectl', names: ['kubectl'], padding },
     ),
@@ -52,6 +52,12 @@ function programCards({ context, command, page }: Facts, padding: Group['padding
         { id: 'answer', addedIn: 'answered', padding },
       ),
   ];
+}
+
+/** Returns a command's verb, and its argument if that fits. */
+function shortCommand(words: readonly string[]): string {
+  const whole = words.join(' ');
+  return whole.length <= 14 ? whole : `${shorten(words[0] ?? '', 12)} …`;
 }
 
 export function laptopLinks(facts: Facts, { detail }: Density): Link[] {

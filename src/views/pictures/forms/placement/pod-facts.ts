@@ -48,7 +48,9 @@ export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
       )
     : subjectPods(context);
   const histories = podHistories(changes);
-  const pulls = changes.ofType('pull').filter(({ record }) => record.state === 'done');
+  const pulls = changes
+    .ofType('pull')
+    .filter(({ record }) => record.state === 'done' && record.sizeBytes > 0);
   const ownerOf = (pod: Pod): OwnerReference | undefined => {
     const owner = observer.objects.get(controllerOf(pod)?.uid ?? '');
     return (owner && controllerOf(owner)) ?? controllerOf(pod);
