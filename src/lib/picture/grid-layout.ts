@@ -1,6 +1,14 @@
 /** Measures and places a picture's nested grids. */
 import { type Dictionary, translatePhrase } from './phrase.ts';
-import type { Frame, Group, Item, NumberedMoment, Part, Text } from './picture.ts';
+import {
+  afterReplay,
+  type Frame,
+  type Group,
+  type Item,
+  type NumberedMoment,
+  type Part,
+  type Text,
+} from './picture.ts';
 import {
   badgeAt,
   badgeSize,
@@ -77,6 +85,13 @@ export class GridLayout {
   /** Returns the moment with which a replay shows this one. */
   replayedWith(moment: string | undefined): string | undefined {
     return this.moments.find(({ followers }) => followers?.includes(moment ?? ''))?.id ?? moment;
+  }
+
+  /** Returns the moment that a replay shows later. */
+  laterOf(first: string | undefined, second: string | undefined): string | undefined {
+    const rankOf = (moment: string | undefined): number =>
+      moment === afterReplay ? Infinity : this.moments.findIndex(({ id }) => id === moment);
+    return rankOf(second) > rankOf(first) ? second : first;
   }
 
   /** Returns a part's badge, unless its moment has no number. */

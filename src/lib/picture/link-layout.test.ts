@@ -29,3 +29,23 @@ test("a steep link's label is clear of its line", () => {
   const label = linksTo('above').find(({ type }) => type === 'text');
   expect(label && label.y + label.height).toBeLessThan(60);
 });
+
+test('in a replay, a link without a moment appears with the later of its ends', () => {
+  const moments = ['pulled', 'started'].map((id, at) => ({ id, at, number: at + 1, sentence: id }));
+  const ends = new Map([
+    ['container', { ...boxes.get('source'), addedIn: 'started' }],
+    ['image', { ...boxes.get('above'), addedIn: 'pulled' }],
+    ['node', boxes.get('facing')],
+  ]);
+  const links = [
+    { from: 'container', to: 'image' },
+    { from: 'node', to: 'image' },
+    { from: 'node', to: 'container', addedIn: 'pulled' },
+  ];
+  const placed = placeLinks(
+    links.map((link) => ({ ...link, style: 'dashed' })),
+    ends,
+    new GridLayout({}, moments),
+  );
+  expect(placed.map(({ addedIn }) => addedIn)).toEqual(['started', 'pulled', 'pulled']);
+});

@@ -1,7 +1,7 @@
 /** Routes the links between placed shapes, and places their labels and numbers. */
 import type { GridLayout } from './grid-layout.ts';
 import type { Link } from './picture.ts';
-import { badgeSize, type Rectangle, type Shape } from './shapes.ts';
+import { badgeSize, type Inherited, type Rectangle, type Shape } from './shapes.ts';
 
 type Axis = 'x' | 'y';
 type Range = readonly [start: number, end: number];
@@ -34,15 +34,17 @@ interface Route {
 /** A label beside the middle of a link would touch one that moves sideways by more than this. */
 const steepBend = 14;
 
-/** Leaves out a link that lacks an end. */
+/** Leaves out a link that lacks an end. In a replay, a link without a moment appears with its ends. */
 export function placeLinks(
   links: readonly Link[],
-  shapes: ReadonlyMap<string, Rectangle>,
+  shapes: ReadonlyMap<string, Rectangle & Inherited>,
   grid: GridLayout,
 ): Shape[] {
   const routes = links.flatMap((link) => {
     const [from, to] = [shapes.get(link.from), shapes.get(link.to)];
-    return from && to ? routeOf(link, from, to) : [];
+    if (!from || !to) return [];
+    const addedIn = link.addedIn ?? grid.laterOf(from.addedIn, to.addedIn);
+    return routeOf({ ...link, addedIn }, from, to);
   });
   // The links from one side of a shape are a fan. A straight one would cross its curved neighbours.
   const fanOf = ({ link, axis, direction }: Route): string => `${axis} ${direction} ${link.from}`;
