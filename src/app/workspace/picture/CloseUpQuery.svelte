@@ -21,6 +21,8 @@
         topic,
         // A guess changes the picture while the simulation is paused.
         isGuessing: guide.current.picks !== undefined,
+        // The explanation describes the picture, which must not wait for its next refresh.
+        isSolved: guide.current.isSolved,
       },
     ask: async (director, { request, topic }) => ({
       topic,
