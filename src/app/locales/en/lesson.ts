@@ -1,5 +1,17 @@
 /** The English text of the lesson panel; loaded with it. Each lesson brings its own text. */
 
+/** For each fault, the words before and after its machine or Pod. `part` is a container or a unit. */
+const faults: Readonly<Record<string, (part: string) => readonly [string, string]>> = {
+  'power-off': () => ['Power off ', ''],
+  'power-on': () => ['Power on ', ''],
+  'cut-cable': () => ['Cut the cable of ', ''],
+  'mend-cable': () => ['Reconnect the cable of ', ''],
+  'kill-pause': () => ['Kill the pause container of ', ''],
+  'kill-container': (part) => [`Kill the container ${part && `${part} `}in `, ''],
+  'stop-unit': (part) => [`Stop ${part} on `, ''],
+  'start-unit': (part) => [`Start ${part} on `, ''],
+};
+
 export const messages = {
   lessons: 'Lessons',
   lessonOf: (number: number, all: number) => `Lesson ${number} of ${all}`,
@@ -24,6 +36,7 @@ export const messages = {
   waits: 'Waiting',
   visit: 'Open',
   editFile: 'Edit',
+  faults,
   readOn: 'Continue reading',
   moreBelow: 'More below',
   questionBelow: 'Question below',

@@ -9,6 +9,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import Blocks from '../../learning/lesson/text/Blocks.svelte';
   import CommandText from '../../learning/lesson/actions/CommandText.svelte';
+  import FaultText from '../../learning/lesson/actions/FaultText.svelte';
   import Cue from '../../learning/lesson/Cue.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import NextButton from '../../learning/lesson/NextButton.svelte';
@@ -101,7 +102,7 @@
       {#each demo.actions as action, index (index)}
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
         {:else if 'visitors' in action}<p>{describeVisitors(action.visitors)}</p>
-        {:else if 'fault' in action}<code>{lesson.fillNames(action.fault)}</code>
+        {:else if 'fault' in action}<p><FaultText fault={lesson.fillNames(action.fault)} /></p>
         {:else if 'visit' in action}<code>{lesson.fillNames(action.visit)}</code>
         {:else if 'write' in action}<code>{action.write}</code>{/if}
       {/each}

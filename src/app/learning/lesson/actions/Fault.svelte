@@ -3,9 +3,9 @@
   import { parseFault } from '../../../../worker/fault-syntax.ts';
   import type { Action } from '../../../workspace/actions/actions.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import { i18n } from '../../../locales/i18n.svelte.ts';
   import type { ButtonState } from '../text/Blocks.svelte';
   import { lesson } from '../lesson.svelte.ts';
+  import FaultText from './FaultText.svelte';
 
   let {
     fault,
@@ -26,33 +26,15 @@
   });
   const filled = $derived((isOff ? (done ?? offered) : undefined) ?? lesson.fillNames(fault));
 
-  /** The fault's label, as in the context menu, and its target. */
-  const text = $derived.by(() => {
-    const [what, first = '', second = ''] = filled.split(' ');
-    const messages = i18n.current;
-    const names: Readonly<Record<string, string>> = {
-      'power-off': messages.powerOff,
-      'power-on': messages.powerOn,
-      'cut-cable': messages.cutCable,
-      'mend-cable': messages.mendCable,
-      'kill-pause': messages.killPause,
-      'kill-container': messages.killContainer(second),
-      'stop-unit': messages.stopUnit(second),
-      'start-unit': messages.startUnit(second),
-    };
-    // A container often has its Pod's name, which is then shown only once.
-    return { name: names[what ?? ''] ?? filled, to: first === second ? '' : first };
-  });
-
   function act(): void {
     done = filled;
-    onact({ id: 'lesson', text: text.name, fault: parseFault(done) });
+    onact({ id: 'lesson', text: done, fault: parseFault(done) });
   }
 </script>
 
 <button class="fault" class:preview={look === 'waiting'} disabled={isOff} onclick={act}>
   <Icon name="bolt" />
-  <span>{text.name} <code>{text.to}</code></span>
+  <FaultText fault={filled} />
 </button>
 
 <style>
@@ -94,9 +76,5 @@
     background: var(--screen);
     color: var(--ink);
     font-weight: 500;
-  }
-  code {
-    font-weight: 500;
-    overflow-wrap: anywhere;
   }
 </style>
