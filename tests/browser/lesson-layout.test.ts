@@ -192,10 +192,10 @@ async function use(
 const LANGUAGES = ['en', 'zh'] as const;
 
 describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
-  it('shows each step of the first course whole when it opens on a laptop', async () => {
+  it('shows each step whole when it opens on a laptop', { timeout: 600_000 }, async () => {
     await use(language, 1366, 650);
     const tooLong: string[] = [];
-    for (const { id } of courses[0].lessons) {
+    for (const { id } of courses.flatMap(({ lessons }) => lessons)) {
       const module = modules.find((each) => each.lesson.id === id);
       await open(module);
       for (const step of module.lesson.steps) {

@@ -19,6 +19,7 @@ names:
   empty: 'nodes.filter(n, n.metadata.name.startsWith("worker") && pods.all(p, p.spec.nodeName != n.metadata.name))'
 steps:
   - id: ask-for-a-load-balancer
+    open: service.yaml
     predict:
       id: which-address
       done: '"web" in svc'

@@ -34,6 +34,7 @@ steps:
       - {cue: controller-starts, when: 'entry != null', view: all, speed: 5}
     wait: 45s
   - id: first-rule
+    open: shop.yaml
     reveal: [ingress-nginx-controller]
     diagram: {show: request-path}
     predict:

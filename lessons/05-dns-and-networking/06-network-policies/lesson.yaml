@@ -21,6 +21,7 @@ names:
   reaching: 'allPods.filter(p, "test" in p.metadata.labels && p.status.containerStatuses.exists(c, c.ready)).size()'
 steps:
   - id: deny-everything
+    open: deny-all.yaml
     predict:
       id: does-it-block
       done: 'size(networkpolicies) > 0 && requests.exists(r, r.service == "api")'
@@ -59,6 +60,7 @@ steps:
     wait: 5s
   - id: limit-egress
     setup: {files: [egress.yaml]}
+    open: egress.yaml
     predict:
       id: name-or-address
       done: 'networkpolicies.exists(n, "Egress" in n.spec.policyTypes) && requests.exists(r, r.from == "frontend" && r.host == address)'
