@@ -40,6 +40,18 @@
   {/each}
 {/snippet}
 
+{#snippet optionList()}
+  {#if options.length > 0}
+    <ol class:known={right}>
+      {#each options as [id, spans], index (id)}
+        <li class:true={right?.includes(id)}>
+          <b>{LETTERS[index]}</b><span><RichText {spans} /></span>
+        </li>
+      {/each}
+    </ol>
+  {/if}
+{/snippet}
+
 <section class="caption" aria-live="polite">
   {#if lesson.isAtEnd}
     {@const { end = [], recap } = lesson.words ?? {}}
@@ -49,6 +61,8 @@
     <p>{lesson.words?.about ?? messages.current.preparing}</p>
   {:else}
     {#if lesson.isOver}
+      <!-- Below the explanation, the options would seem to answer its closing question. -->
+      {@render optionList()}
       {@render text(step.done, true)}
     {:else if cue}
       {#key cue.id}<div class="main"><Cue {cue} words={step.cues} {onact} /></div>{/key}
@@ -58,15 +72,7 @@
     {:else}
       {@render text(step.task, true)}
     {/if}
-    {#if options.length > 0}
-      <ol class:known={right}>
-        {#each options as [id, spans], index (id)}
-          <li class:true={right?.includes(id)}>
-            <b>{LETTERS[index]}</b><span><RichText {spans} /></span>
-          </li>
-        {/each}
-      </ol>
-    {/if}
+    {#if !lesson.isOver}{@render optionList()}{/if}
   {/if}
 </section>
 
