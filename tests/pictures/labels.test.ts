@@ -64,6 +64,7 @@ test('a relabelled Pod is compared with the Service that it left', async () => {
   const picture = await closeUp('Pod/a');
   expect(picture).toMatch(/^Service shop .* selects 0 of 3/);
   expect(picture).toContain('(was env=prod), env=debug ✗');
+  expect(picture.match(/not selected, still runs/g)).toHaveLength(1);
 });
 
 test('the last valid selector that was typed for Pods is used', async () => {

@@ -88,6 +88,9 @@ test('a disconnected node is Ready at first, and its Pods are replaced after the
   `);
   cluster.advance(100_000);
   expect(await print(request)).toMatch(/toleration 2[34]\d s more/);
+  expect(await print({ ...request, fields: ['endpoints'] })).toMatch(
+    /does not reach node worker-1 cable cut: requests failed for (4|5)\d s/,
+  );
   cluster.advance(250_000);
   expect(await print(request)).toMatchInlineSnapshot(`
     "What the control plane sees

@@ -71,7 +71,7 @@ export const messages: Wording<ReplicasWords> = {
   starting: 'starting',
   onNode: (node) => `on ${node}`,
   noNode: 'no node yet',
-  goneAfter: (seconds) => `gone in ${seconds} s`,
+  goneAfter: (seconds) => `took ${seconds} s to stop`,
   revision: 'revision',
   old: 'old',
   current: 'current',

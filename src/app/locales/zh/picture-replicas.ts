@@ -69,7 +69,7 @@ export const messages: Wording<ReplicasWords> = {
   starting: '启动中',
   onNode: (node) => `在 ${node} 上`,
   noNode: '尚无节点',
-  goneAfter: (seconds) => `${seconds} 秒后消失`,
+  goneAfter: (seconds) => `停止用了 ${seconds} 秒`,
   revision: '修订版本',
   old: '旧',
   current: '当前',

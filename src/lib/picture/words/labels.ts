@@ -11,7 +11,9 @@ export interface LabelsWords {
   noLabels: [];
   absent: [key: string];
   selected: [];
+  newSelected: [];
   notSelected: [];
+  stillRuns: [];
   selectedOf: [count: number, total: number];
   owner: [name: string];
   noOwner: [];

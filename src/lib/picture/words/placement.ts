@@ -25,6 +25,7 @@ export interface PlacementWords {
   pullsAndStarts: [];
   secondsLater: [seconds: number];
   newPods: [count: number];
+  replacements: [count: number];
   noPods: [];
   otherPods: [];
   noNode: [];
@@ -71,6 +72,8 @@ export interface PlacementWords {
   requests: [];
   allRequests: [];
   requestsFail: [];
+  requestsFailedFor: [seconds: number];
+  failedFor: [seconds: number];
   commandWasSent: [];
   clusterAnswered: [];
   podAnswered: [pod: string];

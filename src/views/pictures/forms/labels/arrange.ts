@@ -178,6 +178,14 @@ function labelItems(
   ];
 }
 
+type Verdict = 'selected' | 'newSelected' | 'notSelected' | 'stillRuns';
+
+/** Also tells a relabelled Pod, which keeps running, from the one that its owner then creates. */
+function verdictOf({ isSelected, wasSelected, relabelledAt, first }: ComparedPod): Verdict {
+  if (isSelected) return first ? 'selected' : 'newSelected';
+  return wasSelected && relabelledAt !== undefined ? 'stillRuns' : 'notSelected';
+}
+
 function podItem(
   pod: ComparedPod,
   selector: SelectorFacts,
@@ -193,7 +201,7 @@ function podItem(
     (removedIn ? { ...word, tone: 'accent' as const, badge: removedIn, addedIn: removedIn } : word);
   const verdict =
     selector.conditions &&
-    text('caption', say(isSelected ? 'selected' : 'notSelected'), {
+    text('caption', say(verdictOf(pod)), {
       tone: isSelected ? 'ready' : 'quiet',
       addedIn: resultMoment(pod, selector),
     });

@@ -24,6 +24,8 @@ export interface ServiceFacts {
   readonly nodes: readonly string[];
   readonly countBefore: number;
   readonly changedAt: Ms | undefined;
+  /** When each node lost its last endpoint. */
+  readonly droppedAt: ReadonlyMap<string, Ms>;
 }
 
 export interface Facts {
@@ -112,14 +114,22 @@ function readService({ objects, observer, changes }: FormContext): ServiceFacts 
     ((slice as EndpointSlice | undefined)?.endpoints ?? []).flatMap(
       ({ conditions, nodeName = '' }) => (conditions?.ready === false ? [] : nodeName),
     );
+  const updates = slices
+    .flatMap((slice) => changes.writesOf(slice))
+    .map(({ at, record, previous }) => ({
+      at,
+      before: nodesOf(previous),
+      after: nodesOf(record.object),
+    }));
   return {
     object,
     nodes: slices.flatMap(nodesOf),
     countBefore: slices.flatMap((slice) => nodesOf(changes.before(slice))).length,
-    changedAt: slices
-      .flatMap((slice) => changes.writesOf(slice))
-      .findLast(
-        ({ record, previous }) => nodesOf(record.object).join() !== nodesOf(previous).join(),
-      )?.at,
+    changedAt: updates.findLast(({ before, after }) => before.join() !== after.join())?.at,
+    droppedAt: new Map(
+      updates.flatMap(({ at, before, after }) =>
+        before.filter((node) => !after.includes(node)).map((node) => [node, at] as const),
+      ),
+    ),
   };
 }

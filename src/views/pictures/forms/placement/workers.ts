@@ -77,7 +77,7 @@ function arrange(facts: Facts, density: Density): Arrangement {
       ...nodes.flatMap((node) => [
         ...(hasReports && node.node ? [reportLink(node, facts, density)] : []),
         ...(hasScheduler ? schedulerLinks(node, facts) : []),
-        ...(service ? serviceLinks(node, service, facts) : []),
+        ...(service ? serviceLinks(node, service, facts, density) : []),
       ]),
       ...(replacement ? [replacement] : []),
     ],
@@ -271,18 +271,19 @@ function reportLink(node: NodeFacts, { context }: Facts, { detail }: Density): L
 }
 
 function schedulerLinks(node: NodeFacts, facts: Facts): Link[] {
-  const count = podsOn(node.name, facts).filter(
+  const placed = podsOn(node.name, facts).filter(
     ({ scheduledAt, isGone }) => scheduledAt && !isGone,
-  ).length;
+  );
+  const word = placed.every(({ isReplacement }) => isReplacement) ? 'replacements' : 'newPods';
   const ends = { from: 'scheduler', to: nodeId(node), axis: 'y' } as const;
-  if (count > 0)
+  if (placed.length > 0)
     return [
       {
         ...ends,
         style: 'path',
         badge: 'scheduled',
         addedIn: 'scheduled',
-        label: text('caption', say('newPods', count), { tone: 'accent' }),
+        label: text('caption', say(word, placed.length), { tone: 'accent' }),
       },
     ];
   return node.isReady && !node.node?.spec?.unschedulable ? [{ ...ends, style: 'possible' }] : [];
@@ -309,22 +310,23 @@ function serviceBox({ object, nodes, countBefore }: ServiceFacts, { context }: F
 
 function serviceLinks(
   node: NodeFacts,
-  { object, nodes }: ServiceFacts,
+  { object, nodes, droppedAt }: ServiceFacts,
   { context }: Facts,
+  { detail }: Density,
 ): Link[] {
-  const count = nodes.filter((name) => name === node.node?.metadata.name).length;
-  if (count === 0) return [];
-  const tone = node.fault ? 'failed' : 'network';
-  const word = node.fault ? 'requestsFail' : count === nodes.length ? 'allRequests' : 'requests';
-  return [
-    {
-      from: partOf(object, context).id,
-      to: nodeId(node),
-      axis: 'y',
-      style: 'path',
-      tone,
-      isBroken: node.fault !== undefined,
-      label: text('caption', say(word), { tone }),
-    },
-  ];
+  const name = node.node?.metadata.name ?? '';
+  const ends = { from: partOf(object, context).id, to: nodeId(node), axis: 'y' } as const;
+  const count = nodes.filter((each) => each === name).length;
+  if (count > 0) {
+    const tone = node.fault ? 'failed' : 'network';
+    const word = node.fault ? 'requestsFail' : count === nodes.length ? 'allRequests' : 'requests';
+    const label = text('caption', say(word), { tone });
+    return [{ ...ends, style: 'path', tone, isBroken: node.fault !== undefined, label }];
+  }
+  // The time for which the Service still used the failed node.
+  const seconds = Math.round(((droppedAt.get(name) ?? 0) - (node.failedAt ?? Infinity)) / 1000);
+  if (seconds <= 0) return [];
+  const phrase = say(detail === 'least' ? 'failedFor' : 'requestsFailedFor', seconds);
+  const label = text('caption', phrase, { tone: 'failed' });
+  return [{ ...ends, style: 'dashed', tone: 'failed', isBroken: true, addedIn: 'failed', label }];
 }
