@@ -84,6 +84,8 @@ test('Chrome 109 runs the cluster, its menus and the editor', async ({ page }) =
   await page.getByRole('button', { name: 'Switch to the light theme' }).click();
   await expect.poll(mixed).not.toBe(dark);
   expect(errors).toEqual([]);
+  // The editor may still be loading a worker, whose route would fail once the page is closed.
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
 test('an even older browser shows a message asking for a newer one', async ({ page }) => {
