@@ -21,12 +21,19 @@ export type Block =
   | { readonly list: readonly (readonly Span[])[]; readonly isOrdered?: true }
   /** Code that is shown and is not a button. */
   | { readonly listing: string; readonly language: 'yaml' | 'sh' | 'text' }
-  /** A button that types a command. */
-  | { readonly command: string }
+  | CommandBlock
   /** A button that injects a fault, in the syntax of `parseFault`: `power-off {home}`. */
   | { readonly fault: string }
   /** A button that opens an address in the laptop's browser. */
   | { readonly visit: string };
+
+/** A button that types a command. */
+export interface CommandBlock {
+  /** The whole command, with the answers in its gaps. */
+  readonly command: string;
+  /** If it has gaps: the text before, between and after them. */
+  readonly aroundGaps?: readonly string[];
+}
 
 /** A glossary entry in one language. */
 export interface Term {

@@ -1,4 +1,5 @@
 /** A lesson as plain text, to compare with its screenshots. */
+import { withBlankGaps } from '../../src/lesson/gaps.ts';
 import type { LessonModule } from '../../src/lesson/course.ts';
 import { plainText } from '../../src/lesson/plain-text.ts';
 import type { Block } from '../../src/lesson/words.ts';
@@ -30,6 +31,6 @@ function blockText(block: Block): string {
   if ('text' in block) return plainText(block.text);
   if ('list' in block) return block.list.map((item) => `- ${plainText(item)}`).join('\n');
   if ('listing' in block) return block.listing.trimEnd().replaceAll(/^/gm, '    ');
-  if ('command' in block) return `$ ${block.command}`;
+  if ('command' in block) return `$ ${withBlankGaps(block)}`;
   return `[${'fault' in block ? block.fault : block.visit}]`;
 }

@@ -3,6 +3,7 @@ import { plainText, sentencesIn } from '../plain-text.ts';
 import type { Block, LessonWords, StepWords } from '../words.ts';
 import type { LessonSource, SourceLocation } from '../read/index.ts';
 import { languagesOf } from '../read/languages.ts';
+import { withBlankGaps } from '../gaps.ts';
 import { buttonOf } from './click.ts';
 import type { Findings } from './findings.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
@@ -89,7 +90,11 @@ function actionsOf({ task, hints, done }: StepWords): Map<string, readonly strin
 }
 
 const actionsIn = (blocks: readonly Block[]): string[] =>
-  blocks.flatMap((block) => buttonOf(block)?.words ?? []);
+  blocks.flatMap((block) =>
+    'command' in block && block.aroundGaps
+      ? [block.command, withBlankGaps(block)]
+      : (buttonOf(block)?.words ?? []),
+  );
 
 /** Returns the text before the first action, which is a prediction or a command. */
 function beforeFirst({ title, about, steps }: LessonWords, first: string): string {

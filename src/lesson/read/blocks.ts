@@ -1,4 +1,5 @@
 /** Parses the text below a heading: paragraphs, lists, listings and buttons. */
+import { parseGaps } from '../gaps.ts';
 import type { Block, Span } from '../words.ts';
 import { namesIn, withDummyNames } from './names.ts';
 import type { SourceLocation, Problems } from './problems.ts';
@@ -118,6 +119,9 @@ function readButtons(
     if (language === 'visit') return { visit: text };
     if (!isFault) {
       if (/^[$#] /.test(text)) problems.add(place, `write the command without "${text[0]}"`);
+      const block = parseGaps(text);
+      if (typeof block !== 'string') return block;
+      problems.add(place, block);
       return { command: text };
     }
     const problem = faultProblem(withDummyNames(text));

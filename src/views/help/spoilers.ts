@@ -17,6 +17,7 @@ const readiness =
 export function textOfBlock(block: Block): string {
   if ('text' in block) return plainText(block.text);
   if ('listing' in block) return block.listing;
+  if ('command' in block) return block.command;
   return 'list' in block ? block.list.map(plainText).join('\n') : Object.values(block).join('\n');
 }
 

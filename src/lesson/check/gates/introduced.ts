@@ -1,4 +1,5 @@
 /** Gate G14: each glossary term and kubectl command that a step needs has been introduced before. */
+import { withBlankGaps } from '../../gaps.ts';
 import { isCode, sentencesIn, textOfSpan } from '../../plain-text.ts';
 import type { Bilingual } from '../../course.ts';
 import { type Glossaries, type Glossary, readGlossary } from '../../read/glossary.ts';
@@ -144,7 +145,7 @@ function termsUsedIn(step: StepWords, glossary: Glossary): Map<string, string> {
 function commandsShownIn(blocks: readonly Block[]): Set<string> {
   const code = [
     ...blocks.flatMap((block) =>
-      'command' in block ? block.command : 'listing' in block ? block.listing : [],
+      'command' in block ? withBlankGaps(block) : 'listing' in block ? block.listing : [],
     ),
     ...sentencesIn(blocks).flat().filter(isCode).map(textOfSpan),
   ];

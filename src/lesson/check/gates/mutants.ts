@@ -2,6 +2,7 @@
  * Checks that the goals match the text: mutants must fail (gate G4), and every value that the goals
  * require must be mentioned (gate G8).
  */
+import { withBlankGaps } from '../../gaps.ts';
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { isCode, plainText, sentencesIn, textOfSpan } from '../../plain-text.ts';
 import type { Span, StepWords } from '../../words.ts';
@@ -98,7 +99,7 @@ function asksFor(words: StepWords | undefined, value: string): boolean {
 function mentions(words: StepWords | undefined, value: string): boolean {
   if (words === undefined) return false;
   const commands = words.task.flatMap((block) =>
-    'command' in block ? [block.command] : 'listing' in block ? [block.listing] : [],
+    'command' in block ? [withBlankGaps(block)] : 'listing' in block ? [block.listing] : [],
   );
   return hasForm([plainText(spansOf(words)), ...commands].join('\n'), value);
 }
