@@ -1,5 +1,5 @@
 /**
- * The narration that is shown. It hides a lesson's setups, and does not attribute the lesson's
+ * The narration that is shown. It starts after the lesson's latest setup, and does not attribute the lesson's
  * faults to the learner. During an incident, or with `narration: own`, it has only the learner's own actions.
  */
 import { isLearnerUser } from '../../../lib/learner-user.ts';
@@ -22,13 +22,11 @@ export function visibleNarration(): readonly Activity[] {
   const { story } = world.model;
   if (world.lessonId === undefined) return story;
   const { steps = [], troubleAt: faultTimes = [] } = world.lesson ?? {};
-  const from = steps[0]?.begunAt;
+  const from = (steps.findLast(({ setupAt }) => setupAt !== undefined) ?? steps[0])?.begunAt;
   if (from === undefined) return none;
-  const isInSetup = (at: number): boolean =>
-    steps.some(({ setupAt = Infinity, begunAt = Infinity }) => at >= setupAt && at < begunAt);
   const hidesCauses = help.level !== 'automatic' && !lesson.isSolved;
   const visible = (shows('components') ? story : plainNarration(story)).filter(
-    ({ at, did }) => at >= from && !isInSetup(at) && !(hidesCauses && causes.has(did)),
+    ({ at, did }) => at >= from && !(hidesCauses && causes.has(did)),
   );
   if (incidentPhase(world.lesson) === 'open' || lesson.module?.lesson.narration === 'own')
     return visible.filter(({ by }) => isLearnerUser(by));
