@@ -1,5 +1,7 @@
 /** The values that the page needs for lessons, exams and marks. They load before its first picture. */
 export { withEarlierValues } from '../lesson/earlier-values.ts';
+export { fillGaps, withBlankGaps } from '../lesson/gaps.ts';
+export { isLastTask } from '../lesson/last-tasks.ts';
 export { firstStepView } from '../lesson/progress/first-step-view.ts';
 export { isOutdated, lessonWorldAt } from '../lesson/lesson-world.ts';
 export type { RecordedAction } from '../lesson/assignment/actions.ts';

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** One step: its task, prediction and questions, the pinned goals, the outcome, and the quiz. */
   import { tick, untrack } from 'svelte';
+  import { isLastTask } from '../../../worker/for-lessons.ts';
   import type { StepWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
@@ -13,6 +14,7 @@
   import Cue from './Cue.svelte';
   import Goals from './goals/Goals.svelte';
   import Guess from './questions/Guess.svelte';
+  import LessonCommands from './LessonCommands.svelte';
   import Hints from './Hints.svelte';
   import { lesson } from './lesson.svelte.ts';
   import NewSteps from '../progress/NewSteps.svelte';
@@ -82,6 +84,13 @@
     (isGuessPinned || hasGoals) &&
       !(isSolved || question || lesson.isSandbox || lesson.isPreparing || lifecycle.isSettingUp),
   );
+  /** The recap's commands, while the learner is working on a last task. */
+  const commands = $derived(
+    hasGoals && !isSolved && isLastTask(lesson.module?.lesson.steps ?? [], lesson.view?.step ?? '')
+      ? (lesson.words?.recap?.commands ?? [])
+      : [],
+  );
+  let areCommandsOpen = $state(false);
   const nextLabel = $derived.by(() => {
     if (lesson.isChallenge) return challengeMessages.current.more;
     if (lesson.isNextStepNew) return messages.current.tryNewStep;
@@ -118,7 +127,9 @@
 
   /** Leads from the guess to the action that it was about. */
   function returnToTask(): void {
-    const button = task?.querySelector<HTMLElement>(':is(.lesson-button, .fault):enabled');
+    const button = task?.querySelector<HTMLElement>(
+      ':is(.lesson-button, .lesson-button input, .fault):enabled',
+    );
     reveal(button ?? task?.lastElementChild);
     if (button) offerFocus(button);
     // On a phone, the keyboard would cover the task.
@@ -185,6 +196,7 @@
   {/if}
   {#if lesson.view?.troubleAt}<LessonFault />{/if}
   {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
+  {#if areCommandsOpen && commands.length > 0}<LessonCommands {commands} />{/if}
   {#if lesson.isSandbox}<DiagnosisNote />{/if}
   {#if cue && !lifecycle.isInPast}
     {#key cue.id}<Note kind="caption"><Cue {cue} words={step.cues} {onact} /></Note>{/key}
@@ -196,10 +208,25 @@
   {#if lesson.stepIndex === 0 && !isSolved}<Prerequisite />{/if}
 </ScrollingText>
 
-<div class="dock" class:asking={isGuessPinned} class:cornered={isHelpInCorner}>
+<div
+  class="dock"
+  class:asking={isGuessPinned}
+  class:cornered={isHelpInCorner}
+  class:with-commands={commands.length > 0}
+>
   {#if step.predict && isGuessPinned}<Prediction question={step.predict} isPinned />
   {:else if hasGoals}<Goals words={step} isExplained={hasOutcome} />{/if}
   <div class="foot" bind:this={foot}>
+    {#if commands.length > 0}
+      <Button
+        class="commands"
+        variant="outlined"
+        aria-expanded={areCommandsOpen}
+        onclick={() => (areCommandsOpen = !areCommandsOpen)}
+      >
+        {messages.current.commands}
+      </Button>
+    {/if}
     {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
     {#if lesson.isPreparing}
       <p class="busy" {@attach readOnce}>{messages.current.preparingStep}</p>
@@ -264,6 +291,12 @@
   @container (min-width: 301px) {
     .cornered {
       --corner: 92px;
+    }
+    .cornered.with-commands {
+      --corner: 186px;
+    }
+    .cornered :global(.button.commands) {
+      height: 24px;
     }
     .dock.cornered > div.foot {
       position: absolute;

@@ -32,6 +32,10 @@ export const messages = {
     `${name} is still open in an editor. Close it to get the prompt back.`,
   typeIt: 'Run',
   inTerminal: (number: number) => `In terminal ${number}: `,
+  gapIn: (command: string, number: number, count: number) =>
+    count === 1 ? `Fill in the gap: ${command}` : `Fill in gap ${number}: ${command}`,
+  commands: 'Commands',
+  lessonCommands: 'Commands of this lesson',
   typeAgain: 'Run again',
   waits: 'Waiting',
   visit: 'Open',

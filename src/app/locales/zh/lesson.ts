@@ -18,6 +18,10 @@ export const messages: LessonMessages = {
   stillOpen: (name) => `${name} 还在编辑器里开着。先关闭它，才能回到提示符。`,
   typeIt: '运行',
   inTerminal: (number) => `在终端 ${number} 中：`,
+  gapIn: (command, number, count) =>
+    count === 1 ? `填空：${command}` : `填第 ${number} 个空：${command}`,
+  commands: '命令',
+  lessonCommands: '本课的命令',
   typeAgain: '再运行',
   waits: '等待中',
   visit: '打开',

@@ -9,6 +9,7 @@
     LessonWords,
     StepWords,
   } from '../../../worker/protocol.ts';
+  import { withBlankGaps } from '../../../worker/for-lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { shownOptions } from '../shown-options.ts';
   import type { PlayedStep } from './handout-player.svelte.ts';
@@ -69,6 +70,7 @@
           {@render items()}
         </ul>{/if}
     {:else if 'listing' in block}<pre>{block.listing}</pre>
+    {:else if 'command' in block}<pre><HandoutText spans={[withBlankGaps(block)]} {names} /></pre>
     {:else}<pre><HandoutText spans={[lineOf(block)]} {names} /></pre>{/if}
   {/each}
 {/snippet}

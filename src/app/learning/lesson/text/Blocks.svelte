@@ -9,6 +9,7 @@
   import type { Action } from '../../../workspace/actions/actions.ts';
   import Command from '../actions/Command.svelte';
   import Fault from '../actions/Fault.svelte';
+  import GapCommand from '../actions/GapCommand.svelte';
   import Listing from './Listing.svelte';
   import RichText from './RichText.svelte';
   import Visit from '../actions/Visit.svelte';
@@ -44,6 +45,10 @@
         {@render items()}
       </ul>{/if}
   {:else if 'listing' in block}<Listing listing={block.listing} language={block.language} />
+  {:else if 'command' in block && block.aroundGaps && (look === 'ready' || look === 'waiting')}
+    {#key block.command}
+      <GapCommand aroundGaps={block.aroundGaps} isPreview={look === 'waiting'} {onact} />
+    {/key}
   {:else if 'command' in block}<Command command={block.command} {look} {onact} />
   {:else if 'visit' in block}<Visit address={block.visit} {look} {onact} />
   {:else}<Fault fault={block.fault} {look} {onact} />{/if}
