@@ -10,7 +10,7 @@ import type { SearchEntry } from './client/search-index.ts';
 import { createMarkdown, type ManualPage } from './markdown.ts';
 import { type NavigationGroup, navigationOf } from './navigation.ts';
 import { sectionsOf } from './sections.ts';
-import { homePage, readSources, type Source } from './sources.ts';
+import { homePage, readmePage, readSources, type Source } from './sources.ts';
 import { texts } from './texts.ts';
 
 /** Contents by their path in the manual's folder. */
@@ -38,8 +38,8 @@ export async function buildManual(root: string, options: ClientOptions = {}): Pr
   const pages = pagesOf([...sources.values()]);
   const editions = lessonLanguages.map((language) => {
     const own = [...new Set(pages.values())].filter((page) => page.language === language);
-    const home = own.find(({ source }) => source.name === homePage);
-    const navigation = home ? navigationOf(home.source, sources) : [];
+    const readme = own.find(({ source }) => source.name === readmePage);
+    const navigation = readme ? navigationOf(readme.source, sources) : [];
     const entries = own.flatMap((page) => searchEntriesOf(page, navigation));
     const search = addAsset(`search-${language}.json`, JSON.stringify(entries));
     return [language, { ...languages[language], text: texts[language], navigation, search }];
@@ -138,6 +138,17 @@ function searchEntriesOf(
     title: source.language === language ? title : (label ?? title),
     text: text.replaceAll(/\s+/g, ' ').trim(),
     tag: languages[source.language].tag,
-    isForUsers: source.name === homePage || source.file.startsWith('docs/'),
+    readers: readersOf(source, navigation),
   }));
+}
+
+/** The navigation's first two groups are for learners, and its last one is for contributors. */
+function readersOf(
+  { name, file }: Source,
+  navigation: readonly NavigationGroup[],
+): SearchEntry['readers'] {
+  const group = navigation.findIndex(({ links }) => links.some((link) => link.name === name));
+  if (group === 0 || group === 1) return 'learners';
+  const isForUsers = name === readmePage || file.startsWith('docs/');
+  return isForUsers && group !== navigation.length - 1 ? 'users' : 'authors';
 }

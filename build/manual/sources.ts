@@ -17,6 +17,8 @@ export interface Source {
 /** Links avoid `index.html`: some hosts redirect it to an address without the final slash. */
 export const homePage = 'home.html';
 
+export const readmePage = 'about.html';
+
 /** Returns the sources by file. */
 export function readSources(
   root: string,
@@ -51,7 +53,7 @@ function fileIn(language: LessonLanguage, original: string): string {
 }
 
 function pageNameOf(file: string): string {
-  if (file === 'README.md') return homePage;
+  if (file === 'README.md') return readmePage;
   const path = file.replaceAll(/^docs\/|(\/README)?\.md$/g, '');
   return `${path.replaceAll('/', '-').toLowerCase()}.html`;
 }

@@ -7,6 +7,8 @@ import { createSearch } from '../../build/manual/client/search-index.ts';
 import { navigationOf } from '../../build/manual/navigation.ts';
 import { sectionsOf } from '../../build/manual/sections.ts';
 import { readSources } from '../../build/manual/sources.ts';
+import { messages as englishHelp } from '../../src/app/locales/en/help.ts';
+import { messages as chineseHelp } from '../../src/app/locales/zh/help.ts';
 import {
   manualAddress,
   type ManualTarget,
@@ -138,6 +140,30 @@ test.each([
     expect(found.filter((address) => !exists(address, `${language}/home.html`))).toEqual([]);
   },
 );
+
+test.each([
+  ['en', 'stuck', 'help.html#im-stuck'],
+  ['en', 'save progress', 'using.html#your-stored-work'],
+  ['en', 'paste', 'terminal.html#copy-and-paste'],
+  ['en', 'anchor', 'legend.html#the-node-view'],
+  ['en', 'water', 'legend.html#the-node-view'],
+  ['en', 'dashed', 'legend.html#'],
+  ['en', 'undo', 'using.html#rewind-and-undo'],
+  ['zh', '保存进度', 'using.html#your-stored-work'],
+  ['zh', '粘贴', 'terminal.html#copy-and-paste'],
+  ['zh', '锚', 'legend.html#the-node-view'],
+] as const)('the first result in %s for a learner’s "%s" is %s', (language, query, wanted) => {
+  expect(searches[language](query).results[0].address).toContain(wanted);
+});
+
+test.each([
+  ['en', englishHelp],
+  ['zh', chineseHelp],
+])('the legend in %s has each line of the help dialog’s', (language, help) => {
+  const lines = Object.keys(help).filter((key) => /^legend./.test(key));
+  expect(lines.filter((key) => !read(`${language}/legend.html`).includes(help[key]))).toEqual([]);
+  expect(lines.length).toBeGreaterThan(10);
+});
 
 test('a search for signs alone finds nothing', () => {
   expect(searches.en('(*\\').results).toEqual([]);

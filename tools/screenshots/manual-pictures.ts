@@ -175,6 +175,13 @@ export const manualPictures: readonly Picture[] = [
       await page.getByRole('searchbox').waitFor();
     },
   }),
+  picture('legend', {
+    viewport: { width: 1024, height: 1100 },
+    crop: 'dialog[open] .columns ul',
+    width: 440,
+    setUp: ({ held, url }) => held.openHeld(url),
+    arrange: ({ page }) => button(page, 'Help and shortcuts').click(),
+  }),
   picture('exam', {
     viewport: { width: 1024, height: 640 },
     async setUp({ page, url }) {

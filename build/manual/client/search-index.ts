@@ -9,8 +9,8 @@ export interface SearchEntry {
   readonly text: string;
   /** The language tag of the title and the text. */
   readonly tag: string;
-  /** False for the formats' references and the notes on the source, which rank lower. */
-  readonly isForUsers: boolean;
+  /** `authors` read the formats' references and the notes on the source. */
+  readonly readers: 'learners' | 'users' | 'authors';
 }
 
 export interface SearchResult extends SearchEntry {
@@ -20,6 +20,11 @@ export interface SearchResult extends SearchEntry {
 export type Search = (query: string) => { results: SearchResult[]; hasAllWords: boolean };
 
 const MAX_RESULTS = 20;
+const WEIGHTS: Readonly<Record<SearchEntry['readers'], number>> = {
+  learners: 6,
+  users: 2,
+  authors: 1,
+};
 const WORD = /(?<![\w-])--?[a-z][a-z\d-]*|[a-z\d]+|\p{Script=Han}+/gu;
 const HAN = /\p{Script=Han}/u;
 
@@ -59,7 +64,7 @@ export async function createSearch(entries: readonly SearchEntry[]): Promise<Sea
       const entry = entries[id];
       if (!entry || best.has(entry.address)) continue;
       const hasPhrase = `${entry.title} ${entry.text}`.toLowerCase().includes(phrase);
-      const weight = (hasPhrase ? 3 : 1) * (entry.isForUsers ? 2 : 1);
+      const weight = (hasPhrase ? 3 : 1) * WEIGHTS[entry.readers];
       best.set(entry.address, { ...entry, terms, score: score * weight });
     }
     return [...best.values()].sort((a, b) => b.score - a.score).slice(0, MAX_RESULTS);
