@@ -3,6 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import Button from '../../ui/Button.svelte';
   import { can } from '../../route/capabilities.ts';
+  import { manualAddress } from '../../route/manual.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import { closeCatalogue, navigation } from '../../state/navigation.svelte.ts';
@@ -94,6 +95,9 @@
     </nav>
     <div class="settings">
       <Lazy load={learningParts.current.classButton} />
+      <Button href={manualAddress('home', i18n.lessonLanguage)} target="_blank" rel="noopener">
+        {i18n.current.manual}
+      </Button>
       <Button class="docs" href={messages.current.docsAddress} target="_blank" rel="noopener">
         {messages.current.docs}
       </Button>

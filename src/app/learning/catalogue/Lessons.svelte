@@ -13,7 +13,7 @@
 </script>
 
 <script lang="ts">
-  /** The page `#lessons`: the next step and the paths, the search, and its results or the whole catalogue. */
+  /** The page `#lessons`: the next step, the courses and the paths, the search, and its results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Browse from './Browse.svelte';
@@ -115,7 +115,7 @@
         <h1>{messages.current.heading}</h1>
         <p>{messages.current.intro(contents.path.length, contents.challenges.length)}</p>
       </div>
-      <Opening />
+      <Opening onjump={(id) => void jump(id)} />
     </div>
   </div>
   <div class="columns tools" bind:this={tools}>

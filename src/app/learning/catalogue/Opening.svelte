@@ -1,9 +1,10 @@
 <script lang="ts">
-  /** The top of the catalogue: the one next thing to do, and the paths. */
+  /** The top of the catalogue: the one next thing to do, the courses, and the paths. */
   import { onMount } from 'svelte';
   import { localDay } from '../daily/days.ts';
   import { drillsToDo } from '../daily/drills.ts';
   import { library } from '../packs/library.svelte.ts';
+  import CourseCards from './CourseCards.svelte';
   import { contents, paths } from './entries.ts';
   import { isPlacementSet } from './learning-paths.ts';
   import { messages } from './messages.ts';
@@ -12,6 +13,8 @@
   import PathCards from './PathCards.svelte';
   import { currentSituation, loadSuggestedSteps } from './situation.svelte.ts';
   import { learner } from './state.svelte.ts';
+
+  let { onjump }: { onjump: (id: string) => void } = $props();
 
   /** The card waits at most this long for exams and packs, so that it does not change while it is read. */
   const WAIT_MS = 1_000;
@@ -28,13 +31,8 @@
       .flatMap(({ lessons }) => lessons.map(({ entry }) => entry))
       .filter(({ id, kind }) => kind !== 'demo' && kind !== 'sandbox' && !contents.byId.has(id)),
   );
-  const step = $derived(
-    nextStep({
-      ...currentSituation(),
-      added,
-      hasDueDrills: drillsToDo(localDay()).drills.length > 0,
-    }),
-  );
+  const hasDueDrills = $derived(drillsToDo(localDay()).drills.length > 0);
+  const step = $derived(nextStep({ ...currentSituation(), added, hasDueDrills }));
   const isNewcomer = $derived(
     contents.path.filter(({ id }) => learner.isFinished(id)).length < NEWCOMER_LESSONS,
   );
@@ -52,7 +50,9 @@
 </script>
 
 <div style:visibility={isLoading ? 'hidden' : undefined}><NextStepCard {step} /></div>
-<PathCards />
+{#if hasDueDrills && step.is !== 'drills'}
+  <p>{messages.current.dueToday} <a href="#review">{messages.current.dailyReview}</a></p>
+{/if}
 {#if isNewcomer && placements.length > 0}
   <p>
     {messages.current.experienced}
@@ -61,6 +61,8 @@
     {/each}
   </p>
 {/if}
+<CourseCards {onjump} />
+<PathCards />
 
 <style>
   p {

@@ -28,8 +28,12 @@ it.each([
   ['then the open lesson', { ...busy, open: 'a' }, 'unfinished a'],
   ['or a started one', { ...busy, steps: { b: ['one'] } }, 'unfinished b'],
   ['then a weak topic', busy, 'weakTopic c'],
-  ['then due drills', { ...busy, suggested: [] }, 'drills'],
-  ['then the path', { followed }, 'path d'],
+  ['then the path, even while drills are due', { ...busy, suggested: [] }, 'path d'],
+  [
+    'due drills once no lesson is left',
+    { finished: all, steps: { b: ['two'] }, hasDueDrills: true },
+    'drills',
+  ],
   ['the first lesson for a newcomer', {}, 'first a'],
   [
     'no unknown or finished suggestion',

@@ -41,9 +41,9 @@ export function nextStep(situation: Situation): NextStep {
     suggested.find((step) => step.is === 'running-exam') ??
     lessonStep('unfinished', unfinishedLesson(situation)) ??
     lessonStep('weakTopic', weakTopicLesson(situation)) ??
-    (hasDueDrills ? { is: 'drills' } : undefined) ??
     stepOnPath(situation) ??
     stepInCatalogue(situation) ??
+    (hasDueDrills ? { is: 'drills' } : undefined) ??
     (challenge ? { is: 'challenge', entry: challenge } : { is: 'on-call' })
   );
 }

@@ -36,6 +36,7 @@ export const messages = {
   },
   timeLeft: (minutes: number) => `About ${count(minutes, 'minute')} left.`,
   timeIsUp: 'The time is up. Open it to get your result.',
+  dueToday: 'Also due today:',
   experienced: 'Already use Kubernetes? Find where to start:',
   placementOf: (exam: string) => `${exam} placement set`,
   placementKeywords: 'test level assessment experienced',

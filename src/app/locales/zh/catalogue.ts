@@ -30,6 +30,7 @@ export const messages: typeof english = {
   },
   timeLeft: (minutes) => `还剩大约 ${minutes} 分钟。`,
   timeIsUp: '时间已到，打开即可查看成绩。',
+  dueToday: '今天还可以做：',
   experienced: '已经用过 Kubernetes？测一测该从哪里学起：',
   placementOf: (exam) => `${exam} 摸底练习`,
   placementKeywords: '水平 测试 测验 测评 定级 从哪里开始',

@@ -1,0 +1,39 @@
+/** `npm run course-pictures [-- COURSE…]` plays a step of each course, and stores its picture for the catalogue. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { messages as en } from '../src/app/locales/en/picture-words.ts';
+import { loadLesson } from '../src/cli/lesson/author/playthrough.ts';
+import { playPictures } from '../src/cli/lesson/subjects/play-pictures.ts';
+import { layOutPicture } from '../src/lib/picture/layout.ts';
+import type { Picture } from '../src/lib/picture/picture.ts';
+import { pictureRooms } from '../src/lib/picture/rooms.ts';
+
+const file = 'src/app/learning/catalogue/course-pictures.gen.json';
+
+/** Each course's lesson and step. It must not be a last task, whose picture shows the answer. */
+const steps: Readonly<Record<string, readonly [string, string]>> = {
+  'a-cluster-that-heals-itself': ['nobody-lives-here', 'ring-the-bell'],
+};
+
+async function take(lesson: string, step: string): Promise<Picture> {
+  const [played] = await playPictures(loadLesson('lessons', lesson), step);
+  if (played === undefined) throw new Error(`${lesson} has no step ${step} with a picture`);
+  const { after } = played;
+  const { arrangement } = layOutPicture(after, pictureRooms.shared, en);
+  // The numbers belong to the step's explanation.
+  return {
+    ...after,
+    arrangements: after.arrangements.slice(arrangement, arrangement + 1),
+    moments: [],
+  };
+}
+
+const named = process.argv.slice(2);
+const stored = existsSync(file)
+  ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, Picture>)
+  : {};
+const lines: string[] = [];
+for (const [course, [lesson, step]] of Object.entries(steps)) {
+  const kept = named.length > 0 && !named.includes(course) ? stored[course] : undefined;
+  lines.push(`"${course}": ${JSON.stringify(kept ?? (await take(lesson, step)))}`);
+}
+writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
