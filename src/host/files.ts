@@ -3,6 +3,7 @@
  * layer over the image's read-only files, with other file systems mounted into it.
  */
 import { programIn } from './executable.ts';
+import { FileHistory } from './file-history.ts';
 import { FileLayer } from './file-layer.ts';
 import { normalizePath, parentOf } from './file-paths.ts';
 import { type MountPoint, inside } from './mount-point.ts';
@@ -97,6 +98,7 @@ export class Files {
   private readonly mounts: Mount[] = [];
   private readonly watchers = new Set<(path: string) => void>();
   private readonly times = new Map<string, number>();
+  private readonly history = new FileHistory<FileEntry>();
   private readonly clock: () => number;
   /** Whether any link exists. It is an object so that all views of the tree share it. */
   private readonly has = { links: false };
@@ -316,6 +318,26 @@ export class Files {
     return this.times.get(at) ?? shippedAt;
   }
 
+  /** Returns the entry that a path had at a time, as far as the history has it. Links are not followed. */
+  entryAt(path: string, time: number): FileEntry | undefined {
+    const mount = this.mountOf(path);
+    if (mount !== undefined) return mount.files.entryAt(inside(mount, path), time);
+    const version = this.history.at(path, time);
+    return version ? version.entry : this.entry(path);
+  }
+
+  /** Returns when a path was last written or removed, as far as the history has it. */
+  changedAt(path: string): number | undefined {
+    const mount = this.mountOf(path);
+    return mount ? mount.files.changedAt(inside(mount, path)) : this.history.changedAt(path);
+  }
+
+  /** Returns the names in a directory that the history has, including removed ones. */
+  changedNames(path: string): readonly string[] {
+    const mount = this.mountOf(path);
+    return mount ? mount.files.changedNames(inside(mount, path)) : this.history.namesIn(path);
+  }
+
   /** Sets an entry's modification time. */
   setWrittenAt(path: string, time: number): void {
     const at = this.resolveParents(normalizePath(path));
@@ -521,8 +543,9 @@ export class Files {
 
   private beforeWrite(path: string): void {
     // A view's own `entry` may check permissions.
-    if (currentCommand() !== 0)
-      beforeFileWrite(this.upper, this.use, path, () => Files.prototype.entry.call(this, path));
+    const read = () => Files.prototype.entry.call(this, path);
+    if (this.use !== 'scratch') this.history.add(path, this.clock(), read);
+    if (currentCommand() !== 0) beforeFileWrite(this.upper, this.use, path, read);
   }
 
   protected changed(path: string): void {

@@ -8,11 +8,14 @@ import { pictureRooms } from '../../src/lib/picture/rooms.ts';
 import type { DiagramHarness } from '../../src/views/diagrams/testing.ts';
 import { drawForm } from '../../src/views/pictures/draw-form.ts';
 import type { FormContext } from '../../src/views/pictures/form.ts';
+import { subjectFiles } from '../../src/views/pictures/read-files.ts';
 import { printPicture } from '../../src/views/pictures/testing.ts';
 
 export interface FormRequest {
   /** Such as `Pod/web`. */
   readonly of: readonly string[];
+  /** A subject's `files`. The places are machines, or written as in `of`. */
+  readonly files?: readonly string[];
   readonly since: number;
   readonly fields?: readonly string[] | undefined;
   readonly path?: string;
@@ -21,7 +24,7 @@ export interface FormRequest {
 export function contextOf(
   { engine }: DiagramHarness,
   name: FormName,
-  { of, since, fields = formKeys[name].defaultFields, path }: FormRequest,
+  { of, files, since, fields = formKeys[name].defaultFields, path }: FormRequest,
 ): FormContext {
   const { observer } = engine;
   const changes = observer.changeLog.since(since);
@@ -33,6 +36,12 @@ export function contextOf(
     observer,
     objects,
     machines: [],
+    files: subjectFiles(files, (place) => ({
+      machines: /^machine\/(.+)/.exec(place)?.slice(1) ?? [],
+      objects: [...observer.objects.values()].filter(
+        ({ kind, metadata }) => `${kind}/${metadata.name}` === place,
+      ),
+    })),
     fields: new Set(fields),
     path,
     changes,

@@ -3,6 +3,7 @@ import { clusterNamesOf, worldByName } from '../../world/definition.ts';
 import { actionText } from '../course.ts';
 import type { Lesson, Step } from '../lesson.ts';
 import { isPicture } from '../subject/subject-view.ts';
+import { parseFileTarget } from '../subject/file-target.ts';
 import { parseTarget } from '../subject/target.ts';
 import { keyedEditions } from './earlier-goals.ts';
 import type { LessonFile } from './lesson-file.ts';
@@ -120,7 +121,11 @@ function checkPictureKeys(
       );
     for (const target of targets) checkTarget(target, place, lesson, problems);
   };
-  if (isPicture(subject) && !subject.isKept && !subject.isDerived) check('subject', subject.of);
+  if (isPicture(subject) && !subject.isKept && !subject.isDerived)
+    check('subject', [
+      ...subject.of,
+      ...(subject.files ?? []).map((each) => parseFileTarget(each).place),
+    ]);
   const clusters = (isPicture(subject) ? subject.of : [])
     .map(parseTarget)
     .flatMap((target) =>

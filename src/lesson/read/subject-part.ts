@@ -1,5 +1,6 @@
 /** Parses the key `subject`, and the targets in it. */
 import { diagramSubjects } from '../diagram-subjects.ts';
+import { parseFileTarget } from '../subject/file-target.ts';
 import { formKeys } from '../subject/form-keys.ts';
 import { fieldConflict } from '../subject/forms/field-conflicts.ts';
 import type { FormName, PictureSubject, StepSubject, SubjectExtras } from '../subject/subject.ts';
@@ -9,7 +10,15 @@ import { readDiagram } from './scene-parts.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 const views = ['nodes', 'application', 'browser', 'none'] as const;
-const pictureKeys = ['fields', 'laterFields', 'path', 'numbers', 'beside', 'selector'] as const;
+const pictureKeys = [
+  'files',
+  'fields',
+  'laterFields',
+  'path',
+  'numbers',
+  'beside',
+  'selector',
+] as const;
 const subjectKeys = ['show', 'of', ...pictureKeys, 'chart', 'diagram', 'reveal'] as const;
 type SubjectKey = (typeof subjectKeys)[number];
 type SubjectParts = Partial<Record<SubjectKey, YamlPart>>;
@@ -27,7 +36,8 @@ export function readSubject(part: YamlPart): StepSubject {
   const extras = readExtras(parts);
   if (Object.hasOwn(formKeys, show)) {
     refuse('chart');
-    if (parts.of === undefined) part.report('subject needs "of", such as deploy/web or pods');
+    if (parts.of === undefined && parts.files === undefined)
+      part.report('subject needs "of", such as deploy/web or pods');
     return { ...readPicture(show as FormName, parts), ...extras };
   }
   if (Object.hasOwn(diagramSubjects, show)) {
@@ -46,7 +56,7 @@ export const readExtras = ({ diagram, reveal }: SubjectParts): SubjectExtras => 
 });
 
 function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
-  const { of, fields, laterFields, path, numbers, beside, selector } = parts;
+  const { of, files, fields, laterFields, path, numbers, beside, selector } = parts;
   const keys = formKeys[form];
   const readField = (part: YamlPart): string =>
     form === 'objects' && isManifestPath(part.text())
@@ -65,6 +75,7 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
     show: 'picture',
     form,
     of: of ? readTargets(of) : [],
+    ...(files && { files: files.items().map(readFile) }),
     fields: first ?? keys.defaultFields.filter((field) => !later?.includes(field)),
     ...(later && { laterFields: later }),
     ...(path && keys.paths.length > 0 && { path: path.oneOf(keys.paths) }),
@@ -100,6 +111,15 @@ export const readTargets = (part: YamlPart): string[] =>
     if (typeof problem === 'string') each.report(`"${text}" is not a valid target: ${problem}`);
     return text;
   });
+
+function readFile(part: YamlPart): string {
+  const text = part.text();
+  const { place, path } = parseFileTarget(text);
+  const problem =
+    path === '' ? 'it has no path' : lessonNameOf(place) === undefined && parseTarget(place);
+  if (typeof problem === 'string') part.report(`"${text}" is not a valid file: ${problem}`);
+  return text;
+}
 
 /** Parses a goal's `outline`. */
 export function readOutline(part: YamlPart): string[] {

@@ -89,6 +89,8 @@ export interface PictureSubject extends SubjectExtras {
   readonly isKept?: true;
   /** Targets: see `target.ts`. */
   readonly of: readonly string[];
+  /** See `file-target.ts`. */
+  readonly files?: readonly string[];
   readonly fields: readonly string[];
   /** Added once guessing has ended; without a prediction, once the step is solved. */
   readonly laterFields?: readonly string[];

@@ -1,12 +1,14 @@
 /** Builds a step's picture without its lesson, for a figure. */
 import type { StepScene } from '../../lesson/progress/step-scene.ts';
 import { matchesTarget } from '../../lesson/progress/targets.ts';
+import { formatFileTarget, parseFileTarget } from '../../lesson/subject/file-target.ts';
 import { formatTarget, parseTarget } from '../../lesson/subject/target.ts';
 import { inCluster, type ObservedWorld } from '../observed-world.ts';
 import { forms } from './all-forms.ts';
 import { drawForm, drawsRequests } from './draw-form.ts';
 import { lastActionAt } from './last-action.ts';
 import type { DetachedSubject, PictureView } from './picture-view.ts';
+import { subjectFiles } from './read-files.ts';
 
 /** Replaces the lesson's names in targets by what they name now. */
 export const detachTargets = (targets: readonly string[], scene: StepScene): string[] =>
@@ -14,9 +16,16 @@ export const detachTargets = (targets: readonly string[], scene: StepScene): str
     .flatMap((text) => [scene.parse(text) ?? scene.resolve(text)].flat())
     .map((target) => formatTarget({ ...target, cluster: undefined }));
 
+export const detachFiles = (entries: readonly string[], scene: StepScene): string[] =>
+  entries
+    .map(parseFileTarget)
+    .flatMap((file) =>
+      detachTargets([file.place], scene).map((place) => formatFileTarget({ ...file, place })),
+    );
+
 /** The subject comes from a link, so it may name what this release or this world lacks. */
 export async function detachedPicture(
-  { form, of, fields, path, selector, cluster, since }: DetachedSubject,
+  { form, of, files, fields, path, selector, cluster, since }: DetachedSubject,
   whole: ObservedWorld,
 ): Promise<PictureView | undefined> {
   if (!Object.hasOwn(forms, form)) return undefined;
@@ -30,21 +39,24 @@ export async function detachedPicture(
     lastActionAt(world, start, drawsRequests(form, path)),
     observer.clusterName,
   );
-  const targets = of.map(parseTarget).filter((each) => typeof each !== 'string');
-  const objects = targets.flatMap((target) =>
-    [...observer.cluster.of(target.kind).values(), ...changes.deleted].filter((object) =>
-      matchesTarget(object, target),
-    ),
-  );
-  const machines = [
-    ...targets.flatMap(({ kind, name = '' }) => (kind === 'machine' ? name : [])),
-    ...objects.flatMap(({ kind, metadata }) => (kind === 'Node' ? metadata.name : [])),
-  ];
+  const resolve = (texts: readonly string[]) => {
+    const targets = texts.map(parseTarget).filter((each) => typeof each !== 'string');
+    const objects = targets.flatMap((target) =>
+      [...observer.cluster.of(target.kind).values(), ...changes.deleted].filter((object) =>
+        matchesTarget(object, target),
+      ),
+    );
+    const machines = [
+      ...targets.flatMap(({ kind, name = '' }) => (kind === 'machine' ? name : [])),
+      ...objects.flatMap(({ kind, metadata }) => (kind === 'Node' ? metadata.name : [])),
+    ];
+    return { objects: [...new Set(objects)], machines: [...new Set(machines)] };
+  };
   const picture = await drawForm(form, {
     world,
     observer,
-    objects: [...new Set(objects)],
-    machines: [...new Set(machines)],
+    ...resolve(of),
+    files: subjectFiles(files, (place) => resolve([place])),
     fields: new Set(fields),
     path,
     selector,

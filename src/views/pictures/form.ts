@@ -6,6 +6,7 @@ import type { Arrangement, Moment } from '../../lib/picture/picture.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { Observer } from '../observer/observer.ts';
 import type { Changes } from './change-log.ts';
+import type { SubjectFile } from './read-files.ts';
 
 /** An object that a goal asks for, and that does not exist. */
 export interface Outline {
@@ -21,6 +22,8 @@ export interface FormContext {
   /** The subject's objects, including some that were deleted during the step. */
   readonly objects: readonly ApiObject[];
   readonly machines: readonly string[];
+  /** `readFiles` reads them. */
+  readonly files?: readonly SubjectFile[] | undefined;
   /** Only these are drawn, so that a picture has nothing that was not taught. */
   readonly fields: ReadonlySet<string>;
   readonly path: string | undefined;

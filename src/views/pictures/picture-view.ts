@@ -6,6 +6,7 @@ import type { Picture } from '../../lib/picture/picture.ts';
 export interface DetachedSubject {
   readonly form: FormName;
   readonly of: readonly string[];
+  readonly files?: readonly string[] | undefined;
   readonly fields: readonly string[];
   readonly path?: string | undefined;
   readonly selector?: string | undefined;

@@ -49,7 +49,11 @@ export function historyOfPod(pod: Pod, histories: ReadonlyMap<string, PodHistory
 }
 
 /** Returns the subject's Pods and those that it owns, including the ones that were just deleted. */
-export function subjectPods({ objects, observer, changes }: FormContext): Pod[] {
+export function subjectPods({
+  objects,
+  observer,
+  changes,
+}: Pick<FormContext, 'objects' | 'observer' | 'changes'>): Pod[] {
   const uids = new Set(objects.map(({ metadata }) => metadata.uid));
   const deleted = new Map(changes.deleted.map((object) => [object.metadata.uid, object]));
   const isOwned = (object: ApiObject | undefined, levels: number): boolean =>

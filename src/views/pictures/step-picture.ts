@@ -2,12 +2,13 @@
 import { helpLevelIn } from '../../lesson/help-level.ts';
 import { inCluster, type ObservedWorld } from '../observed-world.ts';
 import { justAfter } from './change-log.ts';
-import { detachTargets } from './detached-picture.ts';
+import { detachFiles, detachTargets } from './detached-picture.ts';
 import { drawForm, drawsRequests } from './draw-form.ts';
 import type { FormContext } from './form.ts';
 import { lastActionAt } from './last-action.ts';
 import { otherObjects } from './other-objects.ts';
 import type { PictureRequest, PictureView } from './picture-view.ts';
+import { readFiles, subjectFiles } from './read-files.ts';
 import {
   clusterOfTargets,
   machinesOfTargets,
@@ -15,6 +16,20 @@ import {
   openOutlines,
 } from './step-objects.ts';
 import { withStrip } from './strip.ts';
+
+/** Returns the entries of the step's `files` that name something now. */
+export async function existingFiles(world: ObservedWorld): Promise<string[]> {
+  const scene = world.lesson?.picturedStep?.scene;
+  if (scene?.subject.show !== 'picture') return [];
+  const { observer } = world;
+  const changes = observer.changeLog.since(world.now);
+  const files = subjectFiles(scene.subject.files, (place) => ({
+    machines: machinesOfTargets([place], scene),
+    objects: objectsOfTarget(place, scene, world, { changes, stepChanges: changes }),
+  }));
+  const found = await readFiles({ world, observer, changes, files });
+  return found.flatMap((each) => (each.files.some(({ now }) => now) ? each.target.entry : []));
+}
 
 export async function pictureOfStep(
   whole: ObservedWorld,
@@ -24,7 +39,7 @@ export async function pictureOfStep(
   const step = lesson?.picturedStep;
   const subject = step?.scene.subject;
   if (!lesson || !step || subject?.show !== 'picture') return undefined;
-  const { form, of, fields, laterFields = [], path, numbers, selector } = subject;
+  const { form, of, files, fields, laterFields = [], path, numbers, selector } = subject;
   const world = inCluster(whole, clusterOfTargets(of, step.scene, whole));
   const { observer } = world;
   const { changeLog, clusterName } = observer;
@@ -49,6 +64,10 @@ export async function pictureOfStep(
       ),
     ],
     machines: machinesOfTargets(of, step.scene),
+    files: subjectFiles(files, (place) => ({
+      machines: machinesOfTargets([place], step.scene),
+      objects: objectsOfTarget(place, step.scene, whole, { changes, stepChanges }),
+    })),
     fields: new Set(isLater ? [...fields, ...laterFields] : fields),
     path,
     selector,
@@ -68,6 +87,7 @@ export async function pictureOfStep(
     subject: {
       form,
       of: detachTargets(of, step.scene),
+      ...(files && { files: detachFiles(files, step.scene) }),
       fields: [...context.fields],
       path,
       selector,

@@ -30,6 +30,7 @@ import {
   readImageAvailability,
 } from '../diagnosis/workloads/runtime-reader.ts';
 import type { ImageReference } from '../../host/runtime/index.ts';
+import { type FileQuery, type FileReadings, readFilesOn } from '../pictures/file-reader.ts';
 import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
@@ -42,6 +43,7 @@ import type { UsersFile } from '../../host/users-files.ts';
 export type MachineQuery =
   | ShellQuery
   | RuleQuery
+  | FileQuery
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
   | { readonly type: 'health' }
@@ -81,6 +83,7 @@ export interface MachineDetails extends ShellDetails {
   readonly completion?: Completion;
   readonly configValues?: readonly ConfigValue[];
   readonly directory?: DirectoryListing | undefined;
+  readonly files?: FileReadings | undefined;
   readonly usersFiles?: readonly UsersFile[];
   readonly layers?: MachineData;
   readonly network?: NetworkSettings | undefined;
@@ -111,6 +114,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       };
     case 'directory':
       return { ...noDetails, directory: readDirectory(machine, request.path, request.hasText) };
+    case 'files':
+      return { ...noDetails, files: readFilesOn(machine, request) };
     case 'image-availability':
       return { ...noDetails, availability: readImageAvailability(machine, request.reference) };
     case 'built-images':

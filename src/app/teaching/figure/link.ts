@@ -89,6 +89,7 @@ const isStepSubject = (value: unknown): boolean =>
   isObject(value) &&
   isText(value['form']) &&
   ['of', 'fields'].every((name) => isListOf(value[name], isText)) &&
+  isListOf(value['files'] ?? [], isText) &&
   ['path', 'selector', 'cluster'].every((name) => value[name] === undefined || isText(value[name]));
 
 const isView = (value: unknown): value is Figure['view'] =>

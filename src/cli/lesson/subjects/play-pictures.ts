@@ -6,6 +6,7 @@ import { isPicture } from '../../../lesson/subject/subject-view.ts';
 import { namesOneObject } from '../../../lesson/subject/target.ts';
 import type { Picture } from '../../../lib/picture/picture.ts';
 import { queryPicture } from '../../../views/pictures/query.ts';
+import { existingFiles } from '../../../views/pictures/step-picture.ts';
 import { HelpedLearner } from '../messages/helped-learner.ts';
 
 export interface StepPictures {
@@ -18,7 +19,7 @@ export interface StepPictures {
   readonly after: Picture;
   /** The options' shapes before the action. */
   readonly picks: PredictionView['picks'];
-  /** The subject's targets that never named anything. */
+  /** The subject's targets and files that never named anything. */
   readonly missing: readonly string[];
   /** The targets that name one object, by its uid. */
   readonly named: ReadonlyMap<string, string>;
@@ -62,7 +63,13 @@ async function playStep(
           .some(({ kind, name }) => kind !== 'machine' || observed.observer.machines.has(name)),
     );
   };
+  let missingFiles = (isPicture(subject) && subject.files) || [];
+  const findFiles = async (): Promise<void> => {
+    const existing = missingFiles.length === 0 ? [] : await existingFiles(observed);
+    missingFiles = missingFiles.filter((entry) => !existing.includes(entry));
+  };
   const look = async (): Promise<Picture | undefined> => {
+    await findFiles();
     findTargets();
     return (await queryPicture(observed, {}))?.picture;
   };
@@ -72,6 +79,7 @@ async function playStep(
   const [before, picks] = [await look(), learner.view.prediction?.picks];
   for (const action of firstSolution(source)[id] ?? []) {
     learner.act([action]);
+    await findFiles();
     findTargets();
   }
   const during = await look();
@@ -80,5 +88,14 @@ async function playStep(
   learner.wait(glanceMs);
   const after = await look();
   if (!before || !during || !after || !isPicture(subject)) return undefined;
-  return { step, subject, before, during, after, picks, missing, named };
+  return {
+    step,
+    subject,
+    before,
+    during,
+    after,
+    picks,
+    missing: [...missing, ...missingFiles],
+    named,
+  };
 }
