@@ -15,6 +15,8 @@ import {
   type Problems,
 } from '../read/index.ts';
 import { keyedEditions } from '../read/earlier-goals.ts';
+import { subjectPlace } from '../read/references.ts';
+import { isPicture } from '../subject/subject-view.ts';
 import { hideableTypes } from '../goals/hideable-variables.ts';
 import { resourceTypes } from '../goals/resources.ts';
 import { customUse, fileUse, LessonScope, pathsIn } from '../goals/scope.ts';
@@ -100,6 +102,9 @@ export function checkExpressions(source: CheckedSource, problems: Problems): voi
     }
     for (const { id: hint, when } of hints) {
       if (when !== undefined) scope.check(at(`${id}/hint/${hint}`), when, [answer]);
+    }
+    for (const { cel } of (isPicture(step.subject) ? (step.subject.rows ?? []) : []).flat()) {
+      if (cel !== undefined) scope.check(subjectPlace(places, id), cel, [typed, answer], false);
     }
     for (const cue of camera) {
       for (const expression of cueExpressions(cue)) {

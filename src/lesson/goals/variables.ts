@@ -47,7 +47,10 @@ export class Variables {
   /** The latest report of each machine, by name. */
   private readonly watched = new Map<string, WatchedMachine>();
 
-  constructor(cluster: ClusterState, { names, customKinds, clusters }: CompiledLesson) {
+  constructor(
+    cluster: ClusterState,
+    { names, customKinds, clusters }: Pick<CompiledLesson, 'names' | 'customKinds' | 'clusters'>,
+  ) {
     this.clusters = clusters;
     this.objectsOf = objectsIn(cluster.forCluster(clusters[0]));
     this.customKinds = customKinds;

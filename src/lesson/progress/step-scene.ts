@@ -6,7 +6,7 @@ import { parseSubject, type ResolvedDiagram } from '../diagram-subjects.ts';
 import type { CueView, ObjectName, ScriptedFault, StepSubject } from '../lesson.ts';
 import { isPicture, wholeCluster } from '../subject/subject-view.ts';
 import { lessonNameOf, type ObjectTarget } from '../subject/target.ts';
-import type { CompiledExpression } from '../goals/scope.ts';
+import type { CompiledExpression, LookUp } from '../goals/scope.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { fillTarget, podsOfTarget, resolveTarget } from './targets.ts';
 
@@ -42,6 +42,11 @@ export class StepScene {
   followNames(): void {
     for (const [target, uids] of this.namedUids)
       for (const { uid } of this.resolve(target)) if (uid !== undefined) uids.add(uid);
+  }
+
+  /** The variables of the step's expressions. */
+  get lookUp(): LookUp {
+    return this.context.lookUp;
   }
 
   /** Returns the uids that a target of the form `{name}` has had. */

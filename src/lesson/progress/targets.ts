@@ -7,8 +7,10 @@ import type { GoalContext } from '../goals/goal-context.ts';
 import { withNames, namesIn } from '../read/names.ts';
 import { lessonNameOf, type ObjectTarget, parseTarget } from '../subject/target.ts';
 
+type TargetContext = Pick<GoalContext, 'lookUp' | 'state' | 'defaultCluster'>;
+
 /** Returns what a target names now. */
-export function resolveTarget(text: string, context: GoalContext): ObjectName[] {
+export function resolveTarget(text: string, context: TargetContext): ObjectName[] {
   const lessonName = lessonNameOf(text);
   if (lessonName !== undefined) return [toTarget(context.lookUp(lessonName)) ?? []].flat();
   const target = fillTarget(text, context);
@@ -23,7 +25,7 @@ export function resolveTarget(text: string, context: GoalContext): ObjectName[] 
 /** Parses a target with the values of the lesson's names. Returns undefined while one has none. */
 export function fillTarget(
   text: string,
-  { lookUp, defaultCluster }: GoalContext,
+  { lookUp, defaultCluster }: TargetContext,
 ): ObjectTarget | undefined {
   const values = namesIn(text).map((name) => [name, toTarget(lookUp(name))?.name ?? ''] as const);
   if (lessonNameOf(text) !== undefined || values.some(([, value]) => value === ''))
@@ -57,7 +59,7 @@ export function matchesTarget({ kind, metadata }: ApiObject, target: ObjectTarge
 /** Returns the Pods that a Service selects or another object owns, or those in `default` that a machine runs. */
 export function podsOfTarget(
   { kind, name, uid, namespace: own = namespace }: ObjectName,
-  { state }: GoalContext,
+  { state }: TargetContext,
 ): ObjectName[] {
   const target = state.objects.get(uid ?? '');
   const objectsOf = objectsIn(state.forCluster(target && state.clusterOf(target)));

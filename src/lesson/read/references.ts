@@ -133,7 +133,7 @@ function checkPictureKeys(
         ? []
         : [target.cluster ?? worldByName(lesson.world.name)?.clusters?.[0]?.name],
     );
-  if (new Set(clusters).size > 1)
+  if (new Set(clusters).size > 1 && !(isPicture(subject) && subject.form === 'compare'))
     problems.add(
       subjectPlace(places, id),
       'a picture shows one cluster: give all targets the same --cluster',

@@ -6,6 +6,7 @@ import { fieldConflict } from '../subject/forms/field-conflicts.ts';
 import type { FormName, PictureSubject, StepSubject, SubjectExtras } from '../subject/subject.ts';
 import { asManifestPath } from '../subject/manifest-path.ts';
 import { lessonNameOf, parseTarget } from '../subject/target.ts';
+import { readRows } from './rows-part.ts';
 import { readDiagram } from './scene-parts.ts';
 import type { YamlPart } from './yaml-part.ts';
 
@@ -18,6 +19,7 @@ const pictureKeys = [
   'numbers',
   'beside',
   'selector',
+  'rows',
 ] as const;
 const subjectKeys = ['show', 'of', ...pictureKeys, 'chart', 'diagram', 'reveal'] as const;
 type SubjectKey = (typeof subjectKeys)[number];
@@ -38,7 +40,10 @@ export function readSubject(part: YamlPart): StepSubject {
     refuse('chart');
     if (parts.of === undefined && parts.files === undefined)
       part.report('subject needs "of", such as deploy/web or pods');
-    return { ...readPicture(show as FormName, parts), ...extras };
+    const picture = { ...readPicture(show as FormName, parts), ...extras };
+    if (show === 'compare') return withRows(picture, part);
+    refuse('rows');
+    return picture;
   }
   if (Object.hasOwn(diagramSubjects, show)) {
     refuse(...pictureKeys, 'diagram');
@@ -93,6 +98,20 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
     if (conflict) laterFields?.report(conflict);
   }
   return subject;
+}
+
+function withRows(subject: PictureSubject, part: YamlPart): PictureSubject {
+  const list = part.get('rows');
+  if (list === undefined) part.report('"show: compare" needs "rows"');
+  const rows = list ? readRows(list, subject.of, (each) => readTargets(each)[0] ?? '') : [];
+  const values = rows.flat();
+  const { laterFields = [] } = subject;
+  return {
+    ...subject,
+    rows,
+    of: [...new Set([...subject.of, ...values.map(({ of }) => of)])],
+    ...(values.some(({ isLater }) => isLater) && { laterFields: [...laterFields, 'later'] }),
+  };
 }
 
 /** `spec.replicas`, or a field at the top of a manifest. */

@@ -1,3 +1,4 @@
+import { compare } from './forms/compare.ts';
 import { labels } from './forms/labels.ts';
 import { objects } from './forms/objects.ts';
 import { overlay } from './forms/overlay.ts';
@@ -12,6 +13,7 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   placement,
   pod,
   labels,
+  compare,
   replicas,
   service,
   overlay,

@@ -1,4 +1,5 @@
 /** A step's subject: the picture or the view that it shows. */
+import type { ComparedRows } from './forms/compare.ts';
 
 /** The ways in which a subject can be drawn. */
 export type FormName =
@@ -6,6 +7,7 @@ export type FormName =
   | 'placement'
   | 'pod'
   | 'labels'
+  | 'compare'
   | 'replicas'
   | 'service'
   | 'overlay';
@@ -100,4 +102,6 @@ export interface PictureSubject extends SubjectExtras {
   readonly beside?: 'browser';
   /** The `key=value` conditions to compare with labels, until the learner uses a selector of their own. */
   readonly selector?: string;
+  /** The values of the form `compare`. */
+  readonly rows?: ComparedRows;
 }

@@ -1,5 +1,6 @@
 import type { FormName } from '../../lesson/subject/subject.ts';
 import type { Form } from './form.ts';
+import { compare } from './forms/compare/index.ts';
 import { labels } from './forms/labels/index.ts';
 import { objects } from './forms/objects/index.ts';
 import { overlay } from './forms/overlay/index.ts';
@@ -14,6 +15,7 @@ export const forms: Readonly<Record<FormName, Form>> = {
   replicas,
   service,
   labels,
+  compare,
   overlay,
   placement,
   objects,

@@ -1,6 +1,8 @@
 /** A form draws one kind of subject. It says what there is; `lib/picture` places it. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms } from '../../kernel/index.ts';
+import type { LookUp } from '../../lesson/goals/scope.ts';
+import type { ComparedRows } from '../../lesson/subject/forms/compare.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
 import type { Arrangement, Moment } from '../../lib/picture/picture.ts';
 import type { ObservedWorld } from '../observed-world.ts';
@@ -16,6 +18,19 @@ export interface Outline {
   readonly namespace?: string | undefined;
 }
 
+/** What the form `compare` reads. */
+export interface Comparison {
+  readonly rows: ComparedRows;
+  /** The expressions of the lesson's names. */
+  readonly names: Readonly<Record<string, string>>;
+  /** The world with all its clusters. */
+  readonly whole: ObservedWorld;
+  /** When the step began. */
+  readonly since: Ms;
+  /** The step's variables. A figure has none. */
+  readonly stepLookUp?: LookUp;
+}
+
 export interface FormContext {
   readonly world: ObservedWorld;
   readonly observer: Observer;
@@ -28,6 +43,7 @@ export interface FormContext {
   readonly fields: ReadonlySet<string>;
   readonly path: string | undefined;
   readonly selector?: string | undefined;
+  readonly comparison?: Comparison | undefined;
   /** The changes since the last action; in a step with `numbers`, since the step began. */
   readonly changes: Changes;
   /** In a figure: when its step began. Earlier requests are left out. */

@@ -1,3 +1,4 @@
+import type { ComparedRows } from '../../lesson/subject/forms/compare.ts';
 import type { FormName } from '../../lesson/subject/subject.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
 import type { Picture } from '../../lib/picture/picture.ts';
@@ -10,6 +11,10 @@ export interface DetachedSubject {
   readonly fields: readonly string[];
   readonly path?: string | undefined;
   readonly selector?: string | undefined;
+  /** For the form `compare`: its values, and the lesson's names. */
+  readonly comparison?:
+    | { readonly rows: ComparedRows; readonly names: Readonly<Record<string, string>> }
+    | undefined;
   readonly cluster?: string | undefined;
   /** When the step began, in simulated ms. */
   readonly since?: number | undefined;

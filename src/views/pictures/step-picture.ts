@@ -53,6 +53,7 @@ export async function pictureOfStep(
   const stepChanges = start === stepStart ? changes : changeLog.since(stepStart, clusterName);
   const isSolved = step.solvedAt !== undefined;
   const isLater = isSolved || (step.step.prediction !== undefined && !step.isOpen);
+  const comparison = subject.rows && { rows: subject.rows, names: lesson.lesson.names };
   const context: FormContext = {
     world,
     observer,
@@ -71,6 +72,12 @@ export async function pictureOfStep(
     fields: new Set(isLater ? [...fields, ...laterFields] : fields),
     path,
     selector,
+    comparison: comparison && {
+      ...comparison,
+      whole,
+      since: stepStart,
+      stepLookUp: step.scene.lookUp,
+    },
     changes,
     outlines: isSolved ? [] : openOutlines(step, stepChanges),
     hidesCauses:
@@ -91,6 +98,7 @@ export async function pictureOfStep(
       fields: [...context.fields],
       path,
       selector,
+      ...(comparison && { comparison }),
       cluster: clusterName,
       since: stepStart,
     },

@@ -31,6 +31,11 @@ import {
 } from '../diagnosis/workloads/runtime-reader.ts';
 import type { ImageReference } from '../../host/runtime/index.ts';
 import { type FileQuery, type FileReadings, readFilesOn } from '../pictures/file-reader.ts';
+import {
+  type MachineSnapshot,
+  readSnapshot,
+  type SnapshotQuery,
+} from '../pictures/forms/compare/snapshot-reader.ts';
 import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
@@ -43,6 +48,7 @@ import type { UsersFile } from '../../host/users-files.ts';
 export type MachineQuery =
   | ShellQuery
   | RuleQuery
+  | SnapshotQuery
   | FileQuery
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
@@ -84,6 +90,7 @@ export interface MachineDetails extends ShellDetails {
   readonly configValues?: readonly ConfigValue[];
   readonly directory?: DirectoryListing | undefined;
   readonly files?: FileReadings | undefined;
+  readonly snapshot?: MachineSnapshot;
   readonly usersFiles?: readonly UsersFile[];
   readonly layers?: MachineData;
   readonly network?: NetworkSettings | undefined;
@@ -122,6 +129,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, builtImages: readBuiltImages(machine, request.engine) };
     case 'container-run':
       return { ...noDetails, run: readContainerRun(machine, request.id) };
+    case 'snapshot':
+      return { ...noDetails, snapshot: readSnapshot(machine, request) };
     case 'users-files':
       return { ...noDetails, usersFiles: machine.usersFiles.list(request.maxLength) };
     case 'layers':

@@ -1,4 +1,5 @@
 import { messages as common } from './picture-all-forms.ts';
+import { messages as compare } from './picture-compare.ts';
 import { messages as labels } from './picture-labels.ts';
 import { messages as objects } from './picture-objects.ts';
 import { messages as overlay } from './picture-overlay.ts';
@@ -7,4 +8,14 @@ import { messages as pod } from './picture-pod.ts';
 import { messages as replicas } from './picture-replicas.ts';
 import { messages as service } from './picture-service.ts';
 
-export const messages = { common, objects, placement, pod, labels, replicas, service, overlay };
+export const messages = {
+  common,
+  compare,
+  objects,
+  placement,
+  pod,
+  labels,
+  replicas,
+  service,
+  overlay,
+};

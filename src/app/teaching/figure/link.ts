@@ -85,9 +85,22 @@ const isListOf = <Item>(value: unknown, isItem: (item: unknown) => item is Item)
 const isPace = (value: unknown): value is Pace =>
   value === 'explain' || (typeof value === 'number' && value > 0 && value <= MAX_SPEED);
 
+const isComparedValue = (value: unknown): boolean =>
+  isObject(value) &&
+  isText(value['of']) &&
+  Object.values(value).every((each) => isText(each) || each === true);
+
+const isComparison = (value: unknown): boolean =>
+  isObject(value) &&
+  isObject(value['names']) &&
+  Object.values(value['names']).every(isText) &&
+  Array.isArray(value['rows']) &&
+  value['rows'].every((row) => Array.isArray(row) && row.every(isComparedValue));
+
 const isStepSubject = (value: unknown): boolean =>
   isObject(value) &&
   isText(value['form']) &&
+  (value['comparison'] === undefined || isComparison(value['comparison'])) &&
   ['of', 'fields'].every((name) => isListOf(value[name], isText)) &&
   isListOf(value['files'] ?? [], isText) &&
   ['path', 'selector', 'cluster'].every((name) => value[name] === undefined || isText(value[name]));

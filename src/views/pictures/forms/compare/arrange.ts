@@ -1,0 +1,192 @@
+/** Arranges a comparison's rows. Rows with the same holders share their cards. */
+import { box, column, grid, type Items, row, space, text } from '../../../../lib/picture/items.ts';
+import type { Arrangement, Frame, Group, Item } from '../../../../lib/picture/picture.ts';
+import { say } from '../../../../lib/picture/words/all-forms.ts';
+import type { FormContext } from '../../form.ts';
+import { podState } from '../../object-items.ts';
+import { barOf, captionOf, type Cell, headingOf, signBetween, valueOf } from './cells.ts';
+import type { Holder } from './holders.ts';
+
+export interface Options {
+  /** Whether a row's cards are side by side, or one above the other. */
+  readonly direction: 'across' | 'down';
+  /** The number of columns that the blocks of rows fill. */
+  readonly columns: number;
+  /** The most characters in a value. */
+  readonly length: number;
+}
+
+type Row = readonly Cell[];
+
+const lineHeight = 19;
+const gap = 6;
+
+const holdersOf = (cells: Row): string => cells.map(({ holder }) => holder.id).join(' ');
+
+function blocksOf(rows: readonly Row[]): Row[][] {
+  const blocks = new Map<string, Row[]>();
+  for (const cells of rows)
+    blocks.set(holdersOf(cells), [...(blocks.get(holdersOf(cells)) ?? []), cells]);
+  return [...blocks.values()];
+}
+
+export function arrange(rows: readonly Row[], context: FormContext, options: Options): Arrangement {
+  const blocks = blocksOf(rows).map((block, index) => {
+    const drawing = new BlockDrawing(block, `block-${index}`, context, options);
+    if (new Set(block.flat().map(({ holder }) => holder.id)).size === 1) return drawing.oneCard();
+    return options.direction === 'across' ? drawing.across() : drawing.down();
+  });
+  return {
+    root: grid(Math.min(options.columns, blocks.length) || 1, blocks, { gap: [24, 10] }),
+    links: [],
+  };
+}
+
+class BlockDrawing {
+  private readonly rows: readonly Row[];
+  private readonly id: string;
+  private readonly context: FormContext;
+  private readonly options: Options;
+  private readonly holders: readonly Holder[];
+
+  constructor(rows: readonly Row[], id: string, context: FormContext, options: Options) {
+    this.rows = rows;
+    this.id = id;
+    this.context = context;
+    this.options = options;
+    this.holders = (rows[0] ?? []).map(({ holder }) => holder);
+  }
+
+  /** The values of one holder: side by side, or as bars that start on one line. */
+  oneCard(): Group {
+    const { length, direction } = this.options;
+    const isList = direction === 'down' || this.context.fields.has('bars');
+    const hasSigns = this.rows.some((cells) => cells.some((_, i) => this.signBefore(cells, i)));
+    const listed = (cells: Row): Item[] =>
+      cells.flatMap((cell, index) => {
+        const sign = this.signBefore(cells, index);
+        return [
+          ...(hasSigns ? [sign ? { ...sign, style: 'focus' as const } : space()] : []),
+          captionOf(cell, length),
+          valueOf(cell, length),
+          barOf(cell, length * 5) ?? space(),
+        ];
+      });
+    const lines = this.rows.map((cells) =>
+      row(
+        cells.flatMap((cell, index) => [
+          index > 0 && (this.signBefore(cells, index) ?? space()),
+          this.stack(cell),
+        ]),
+        { gap: 14 },
+      ),
+    );
+    const width = hasSigns ? 4 : 3;
+    const separator = Array.from({ length: width }, () => space({ height: 4 }));
+    const items = this.rows.flatMap((cells, i) => [...(i > 0 ? separator : []), ...listed(cells)]);
+    return this.card(0, isList ? [grid(width, items, { gap: [8, 2], align: 'start' })] : lines);
+  }
+
+  /** A card for each holder. Every line has one height in all cards, so that the signs lie between their values. */
+  across(): Group {
+    const headings = this.holders.map((holder) => this.heading(holder).items.length);
+    const headHeight = Math.max(...headings) * (lineHeight + 1);
+    const heights = this.rows.map((cells) => Math.max(...cells.map((cell) => this.heightOf(cell))));
+    const lines = (draw: (cells: Row) => Items): Group[] =>
+      this.rows.map((cells, i) => column(draw(cells), { minHeight: heights[i] }));
+    const parts = this.holders.flatMap((_, index) => [
+      index > 0 &&
+        column(
+          [space({ height: headHeight }), ...lines((cells) => [this.signBefore(cells, index)])],
+          { gap, minWidth: 30 },
+        ),
+      this.card(
+        index,
+        lines((cells) => [cells[index] && this.stack(cells[index])]),
+        headHeight,
+      ),
+    ]);
+    return row(parts, { gap: 8 });
+  }
+
+  /** The cards one above the other. The signs between them are in the order of the rows. */
+  down(): Group {
+    const { length } = this.options;
+    const parts = this.holders.flatMap((_, index) => {
+      const signs = this.rows.map((cells) => this.signBefore(cells, index));
+      const cells = this.rows.flatMap((each) => each[index] ?? []);
+      const [only] = cells;
+      const values =
+        only && cells.length === 1
+          ? row([captionOf(only, length), valueOf(only, length), barOf(only, length * 4)])
+          : row(
+              cells.map((cell) => this.stack(cell)),
+              { gap: 14 },
+            );
+      return [
+        signs.some((sign) => sign) &&
+          row(
+            signs.map((sign) => (sign ? { ...sign, style: 'focus' } : space({ width: 17 }))),
+            { gap: length * 5 },
+          ),
+        this.card(index, [values], 0, true),
+      ];
+    });
+    return column(parts, { gap: 2 });
+  }
+
+  private signBefore(cells: Row, index: number) {
+    const [a, b] = [cells[index - 1], cells[index]];
+    return a && b && signBetween(a, b, this.context);
+  }
+
+  private stack(cell: Cell): Group {
+    const { length } = this.options;
+    return column([captionOf(cell, length), valueOf(cell, length), barOf(cell, length * 5)], {
+      gap: 2,
+      keepsSize: true,
+    });
+  }
+
+  private heightOf(cell: Cell): number {
+    const value = valueOf(cell, this.options.length);
+    const hasTwoLines = value.type === 'group' && value.columns === 1;
+    return lineHeight + 26 + (hasTwoLines ? lineHeight : 0) + (cell.share === undefined ? 0 : 10);
+  }
+
+  private heading(holder: Holder): Group {
+    const { object, outline } = holder;
+    const state = object?.kind === 'Pod' ? podState(object, this.context) : undefined;
+    return column(
+      [
+        ...headingOf(holder, this.options.length),
+        state && state.tone !== 'ready' && state.word,
+        outline && text('caption', say('notCreated')),
+      ],
+      { gap: 0 },
+    );
+  }
+
+  private card(index: number, items: Items, headHeight = 0, isFlat = false): Group {
+    const holder = this.holders[index] as Holder;
+    const { object, machine } = holder;
+    const heading = this.heading(holder);
+    const head = isFlat ? row(heading.items) : { ...heading, minHeight: headHeight };
+    const name = object?.metadata.name ?? machine;
+    return box(frameOf(holder), [head, ...items], {
+      id: `${this.id}-${index}`,
+      key: object?.metadata.uid ?? (machine && `machine/${machine}`),
+      names: name === undefined ? [] : [name],
+      tone: object?.kind === 'Pod' ? podState(object, this.context).tone : undefined,
+      gap: isFlat ? 1 : gap,
+      padding: [this.options.length > 16 ? 14 : 8, isFlat ? 4 : 8],
+    });
+  }
+}
+
+function frameOf({ object, machine, container, outline, in: place }: Holder): Frame {
+  if (outline) return 'outline';
+  if (object?.kind === 'Pod' || container) return 'pod';
+  const isMachine = machine !== undefined || object?.kind === 'Node';
+  return isMachine && (place ?? 'vm') === 'vm' ? 'machine' : 'card';
+}
