@@ -32,6 +32,19 @@ function findRepository(store: Published, path: string): HostedRepository | unde
   return { branches: [['main', sampleCommits[0]?.id ?? '']], commits: sampleCommits };
 }
 
+/** Returns a branch's commits, newest first. Without a URL, those of the sample repository. */
+export function hostedCommits(
+  store: Published,
+  url: string | undefined,
+  branch = 'main',
+): Commit[] {
+  const path = url?.replace(`https://${gitServerHost}/`, '').replace(/\.git$/, '') ?? samplePath;
+  const { branches = [], commits = [] } = findRepository(store, path) ?? {};
+  return ancestry(new Map(branches).get(branch) ?? '', (id) =>
+    commits.find((each) => each.id === id),
+  );
+}
+
 const respond = (status: number, body: string): HttpResponse =>
   httpResponse(status, `${body}\n`, { Server: gitServerHost, 'Content-Type': 'text/plain' });
 

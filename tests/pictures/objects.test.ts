@@ -112,7 +112,7 @@ test('references are links, and only within a namespace', async () => {
       Pod web-…l97q8, Running
     ConfigMap settings, namespace default, MODE test
     ConfigMap settings, namespace kube-public
-    Ingress site new → Service web: uses
+    Ingress site new → Service web: routes to
     Service web → Deployment web: selects
     Deployment web → ConfigMap settings: uses
     1. Ingress site was created."
@@ -144,6 +144,46 @@ test('an added label, a removed one, a deleted object and an outline', async () 
     1. kubectl label changed labels of Service web.
     2. Secret db was deleted."
   `);
+});
+
+test.each([
+  [
+    'namespaces are frames',
+    'kubectl create ns shop; kubectl create cm mode -n shop; kubectl create cm mode',
+    ['Namespace/shop', 'ConfigMap/mode'],
+    { fields: ['namespace'] },
+    /Namespace shop new\n +ConfigMap mode[^]*Namespace default\n +ConfigMap mode/,
+  ],
+  [
+    'a file in a ConfigMap shows its changed line, and who changed it',
+    `printf 'a\\nb\\n' > f; kubectl create cm file --from-file=f; kubectl patch cm file -p '{"data":{"f":"a\\nc\\n"}}'`,
+    ['ConfigMap/file'],
+    { fields: ['summary', 'actors'] },
+    /\(was b\) → c.*kubectl patch.*created by kubectl create/,
+  ],
+  [
+    'a Helm release has its values, but no password',
+    'helm install app oci://ghcr.io/stefanprodan/charts/podinfo --set replicaCount=2,db.password=x',
+    ['Secret/sh.helm.release.v1.app.v1', 'Deployment/app-podinfo'],
+    { fields: ['values'] },
+    /db.password=•.*replicaCount=2[^]*: manages/,
+  ],
+  [
+    'etcd has a Secret as plain text',
+    'kubectl create secret generic key',
+    ['Secret/key'],
+    { path: 'etcd', fields: ['stored', 'providers'] },
+    /identity[^]*Secret key new, stored as plain text/,
+  ],
+  [
+    'a clone has the commits of the server',
+    'git clone https://git.example.com/team/shop.git',
+    [],
+    { path: 'git' },
+    /Your laptop,? (.*)\nGit server,? \1\n/,
+  ],
+])('%s', async (_, command, targets, options, expected) => {
+  expect(await textAfter([command], targets, options)).toMatch(expected);
 });
 
 test('of many Pods with long names, the failing one stays', async () => {

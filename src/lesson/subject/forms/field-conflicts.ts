@@ -11,7 +11,8 @@ type Rule = (
 const rules: Partial<Record<FormName, Rule>> = {
   objects(field, _, path) {
     if (field === 'nesting') return path !== undefined && `cannot be drawn with "path: ${path}"`;
-    return field === 'checks' && path === undefined && 'needs "path: apply"';
+    if (field === 'stored' || field === 'providers') return path !== 'etcd' && 'needs "path: etcd"';
+    return field === 'checks' && path !== 'apply' && 'needs "path: apply"';
   },
   placement(field, fields, path) {
     const isDrawn = {

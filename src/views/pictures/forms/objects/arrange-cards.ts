@@ -11,10 +11,14 @@ import { type Relation, relationsOf } from './relations.ts';
 export const details = {
   full: { cards: 8, lines: 7, pods: 6, characters: 32, podNames: 'whole' },
   medium: { cards: 6, lines: 4, pods: 6, characters: 22, podNames: 'end' },
+  slim: { cards: 6, lines: 4, pods: 4, characters: 18, podNames: 'none' },
   small: { cards: 6, lines: 2, pods: 0, characters: 16, podNames: 'none' },
   names: { cards: 6, lines: 0, pods: 0, characters: 12, podNames: 'none' },
   least: { cards: 2, lines: 1, pods: 0, characters: 12, podNames: 'none' },
 } as const satisfies Record<string, Detail>;
+
+/** The direction of the arrows, or the number of columns in a grid without arrows. */
+export type Flow = 'x' | 'y' | number;
 
 /** Returns arrangements from wide to narrow, and then the same with less detail. */
 export function arrangeCards(cards: readonly Card[], context: FormContext): Arrangement[] {
@@ -39,36 +43,43 @@ export function arrangeCards(cards: readonly Card[], context: FormContext): Arra
   });
 }
 
-/** Returns the outlines, and the machines that have no card as a Node. */
-function otherBoxes({ outlines, machines, objects }: FormContext): Group[] {
-  const bare = machines.filter(
-    (name) => !objects.some(({ kind, metadata }) => kind === 'Node' && metadata.name === name),
-  );
-  return [
-    ...outlines.map((outline) => outlineBox(outline, { minHeight: 70 })),
-    ...bare.map((name) =>
+export const outlineBoxes = ({ outlines }: FormContext): Group[] =>
+  outlines.map((outline) => outlineBox(outline, { minHeight: 70 }));
+
+/** Returns the machines that have no card as a Node. */
+export const machineBoxes = ({ machines, objects }: FormContext): Group[] =>
+  machines
+    .filter(
+      (name) => !objects.some(({ kind, metadata }) => kind === 'Node' && metadata.name === name),
+    )
+    .map((name) =>
       box('machine', [text('name', shorten(name))], {
         id: `machine/${name}`,
         key: `machine/${name}`,
         names: [name],
       }),
-    ),
-  ];
-}
+    );
 
-/** @param flow the direction of the arrows, or the number of columns in a grid without arrows. */
+const otherBoxes = (context: FormContext): Group[] => [
+  ...outlineBoxes(context),
+  ...machineBoxes(context),
+];
+
+/** A reference to a card that is not among `cards` is written out. */
 export function placeCards(
   cards: readonly Card[],
   painter: CardPainter,
-  flow: 'x' | 'y' | number,
+  flow: Flow,
   relations: readonly Relation[],
+  others: readonly Group[] = otherBoxes(painter.context),
 ): Arrangement {
   const { context, detail } = painter;
   const shown = keepBest(cards, detail.cards, (card) => rankOf(card, context));
-  const layers = typeof flow === 'number' ? [] : layersOf(shown, relations);
+  const inner = relations.filter(({ from, to }) => shown.includes(from) && shown.includes(to));
+  const layers = typeof flow === 'number' ? [] : layersOf(shown, inner);
   const layerOf = (card: Card): number => layers.findIndex((layer) => layer.includes(card));
   // Any other arrow would cross a card, so that reference is written out.
-  const arrows = relations.filter(({ from, to }) => layerOf(to) === layerOf(from) + 1);
+  const arrows = inner.filter(({ from, to }) => layerOf(to) === layerOf(from) + 1);
   const draw = (card: Card): Group => {
     const written = relations.filter((each) => each.from === card && !arrows.includes(each));
     return painter.card(
@@ -84,16 +95,23 @@ export function placeCards(
   const stacks = layers.map((layer) =>
     (flow === 'x' ? column : row)(layer.map(draw), { keepsSize: true }),
   );
-  const loose = [...shown.filter((card) => layerOf(card) < 0).map(draw), ...otherBoxes(context)];
+  const loose = [...shown.filter((card) => layerOf(card) < 0).map(draw), ...others];
   const links = arrows.map(({ from, to, verb }): Link => {
-    const isAlone = arrows.filter((each) => layerOf(each.to) === layerOf(to)).length === 1;
+    const beside = arrows.filter((each) => layerOf(each.to) === layerOf(to));
+    // Two arrows that fan out sideways have room for their labels.
+    const hasRoom =
+      beside.length === 1 ||
+      (flow === 'x' &&
+        beside.length === 2 &&
+        beside[0]?.from === beside[1]?.from &&
+        layers[layerOf(to)]?.length === 2);
     return {
       from: partOf(from.object, context).id,
       to: partOf(to.object, context).id,
       style: 'dashed',
       tone: 'plain',
       axis: flow === 'x' ? 'x' : 'y',
-      label: isAlone ? text('caption', say(verb)) : undefined,
+      label: hasRoom ? text('caption', say(verb)) : undefined,
       addedIn: (from.createdAt ?? to.createdAt) === undefined ? undefined : 'created',
     };
   });

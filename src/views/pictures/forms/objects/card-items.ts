@@ -7,6 +7,7 @@ import { say } from '../../../../lib/picture/words/objects.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, isDeleted, partOf, podState, shorten } from '../../object-items.ts';
 import { type Card, hasChanged } from './cards.ts';
+import { releaseBox } from './helm-release.ts';
 import { fieldTable, valueHistory } from './line-items.ts';
 
 /** The most that an arrangement draws of each thing. */
@@ -37,6 +38,9 @@ export function keepBest<T>(
 export const moreText = (count: number): Text | false =>
   count > 0 && text('caption', sayCommon('more', count));
 
+export const hasFrames = ({ fields, path }: FormContext): boolean =>
+  fields.has('namespace') || path === 'kustomize';
+
 const states = new WeakMap<Card, ReturnType<typeof podState>>();
 
 /** Each arrangement asks for the state of every Pod. */
@@ -65,7 +69,8 @@ export class CardPainter {
     this.detail = detail;
     this.podColumns = podColumns;
     const places = [...context.objects.map(({ metadata }) => metadata), ...context.outlines];
-    this.hasNamespaces = new Set(places.flatMap(({ namespace }) => namespace ?? [])).size > 1;
+    this.hasNamespaces =
+      !hasFrames(context) && new Set(places.flatMap(({ namespace }) => namespace ?? [])).size > 1;
   }
 
   /** Gives a moment's number only to the first part that asks for it. */
@@ -76,7 +81,8 @@ export class CardPainter {
   };
 
   card(card: Card, extras: Items = []): Group {
-    const { object, createdAt } = card;
+    if (card.revisions) return releaseBox(card, this);
+    const { object, createdAt, creator, deleter } = card;
     const { namespace, deletionTimestamp } = object.metadata;
     const state = object.kind === 'Pod' ? stateOf(card, this.context) : undefined;
     const end = isDeleted(object, this.context)
@@ -92,7 +98,9 @@ export class CardPainter {
         text('caption', say('inNamespace', shorten(namespace)), { names: [namespace] }),
       ...this.lines(card),
       ...extras,
+      creator && !end && text('caption', say('createdBy', shorten(creator.name))),
       word && { ...word, badge: this.badgeOf(part.removedIn) },
+      deleter && text('caption', say('deletedBy', shorten(deleter.name)), { tone: 'accent' }),
       ...this.pods(card),
     ];
     const frame = state ? 'pod' : object.kind === 'Node' ? 'machine' : 'card';
@@ -115,7 +123,9 @@ export class CardPainter {
     const least = Number(lines.some(({ edits }) => edits.length > 0));
     const shown = keepBest(lines, Math.max(least, count), ({ edits }) => edits.length);
     return [
-      fieldTable(shown, characters, (line) => valueHistory(line, characters, this.badgeOf)),
+      fieldTable(shown, characters, (line) =>
+        valueHistory(line, characters, this.badgeOf, this.context.fields.has('actors')),
+      ),
       count > 0 && moreText(lines.length - shown.length),
     ];
   }

@@ -6,6 +6,7 @@ import type { WriteRecord } from '../../../../trace/records.ts';
 import type { Change } from '../../change-log.ts';
 import type { FormContext } from '../../form.ts';
 import { type FieldValue, readFields } from './field-values.ts';
+import { joinRevisions, releaseOf } from './helm-release.ts';
 
 export interface Edit {
   readonly moment: 'applied' | 'changed' | 'updated';
@@ -29,10 +30,21 @@ export interface Card {
   readonly createdAt: number | undefined;
   readonly deletedAt: number | undefined;
   readonly pods: Card[];
+  /** With the field `actors`: the writes that created and deleted it. */
+  readonly creator?: Actor | undefined;
+  readonly deleter?: Actor | undefined;
+  /** For a Helm release: the cards of its revisions' Secrets, oldest first. */
+  readonly revisions?: readonly Card[];
+}
+
+export interface Actor {
+  readonly user: string;
+  /** `kubectl scale`, or the end of the user's name. */
+  readonly name: string;
 }
 
 /** The fields that the Pods of a workload show too. */
-const podFields = ['labels', 'address', 'node'];
+const podFields = ['labels', 'address', 'node', 'claims'];
 /** CronJob, Job, Pod. It also ends a cycle of owners. */
 const maxOwners = 2;
 
@@ -73,7 +85,7 @@ export function readCards(context: FormContext): Card[] {
     if (subjects.has(uid)) cards.get(uid)?.pods.push(cardOf(pod, shared));
   }
   for (const { pods } of cards.values()) pods.sort((a, b) => (ageOf(a) < ageOf(b) ? -1 : 1));
-  return [...cards.values()];
+  return joinRevisions([...cards.values()]);
 }
 
 /** Sorts Pods so that a new or deleted one moves no other. */
@@ -87,11 +99,14 @@ function readCard(
   context: FormContext,
 ): Card {
   const createdAt = writes.find(({ record }) => record.verb === 'create')?.at;
-  const deletedAt = writes.find(
+  const deletion = writes.find(
     ({ record }) => record.verb === 'delete' || record.object.metadata.deletionTimestamp,
-  )?.at;
+  );
+  const deletedAt = deletion?.at;
   const valuesOf = (version: ApiObject): Map<string, FieldValue> =>
-    new Map(readFields(version, fields).map((field) => [field.id, field]));
+    new Map(
+      (releaseOf(version) ? [] : readFields(version, fields)).map((field) => [field.id, field]),
+    );
   const all = valuesOf(object);
   const edits = new Map<string, Edit[]>();
   for (const { at, record, previous } of writes) {
@@ -104,14 +119,45 @@ function readCard(
       const [before, after] = [old.get(id)?.value, next.get(id)?.value];
       if (before === after) continue;
       if (!all.has(id)) all.set(id, field);
-      edits.set(id, withEdit(edits.get(id) ?? [], { ...cause, at, before, after }));
+      edits.set(
+        id,
+        withEdit(edits.get(id) ?? [], { ...cause, at, ...changedLines(before, after) }),
+      );
     }
   }
   const current = edits.size === 0 ? all : valuesOf(object);
   const lines = [...all.values()]
     .map((field) => ({ ...field, edits: edits.get(field.id) ?? [] }))
     .filter((line) => line.edits.length > 0 || current.has(line.id));
-  return { object, lines, createdAt, deletedAt, pods: [] };
+  const card = { object, lines, createdAt, deletedAt, pods: [] };
+  if (!new Set(fields).has('actors')) return card;
+  const [first] = context.observer.changeLog.since(0).writesOf(object);
+  const actorOf = (write: Change<WriteRecord> | undefined): Actor | undefined =>
+    write && { user: write.record.user, name: shortActor(causeOf(write.record, context).actor) };
+  const creator = first?.record.verb === 'create' ? actorOf(first) : undefined;
+  return { ...card, creator, deleter: actorOf(deletion) };
+}
+
+/** Returns `operator` for `system:serviceaccount:shop:operator`. */
+export const shortActor = (actor: string): string => actor.replace(/^system:.*:|^system:/, '');
+
+/** Of a value with several lines, such as a file in a ConfigMap, keeps only the lines that differ. */
+function changedLines(
+  before: string | undefined,
+  after: string | undefined,
+): Pick<Edit, 'before' | 'after'> {
+  if (!before?.trim().includes('\n') || after === undefined) return { before, after };
+  const linesOf = (value: string): string[] => value.split('\n').map((line) => line.trim());
+  const onlyIn = (value: string, other: string): string | undefined => {
+    const others = new Set(linesOf(other));
+    return (
+      linesOf(value)
+        .filter((line) => !others.has(line))
+        .join(' ') || undefined
+    );
+  };
+  const changed = { before: onlyIn(before, after), after: onlyIn(after, before) };
+  return (changed.before ?? changed.after) === undefined ? { before, after } : changed;
 }
 
 /** Kubernetes' own edits in a row count as one, such as those of a counter. */
@@ -144,7 +190,12 @@ export function momentsOf(cards: readonly Card[]): Moment[] {
 }
 
 function* momentsOfCard(card: Card): Generator<Moment> {
-  const nameOf = ({ object }: Card): string => `${object.kind} ${object.metadata.name}`;
+  const nameOf = ({ object }: Card): string => {
+    const release = releaseOf(object);
+    return release
+      ? `Helm ${release.name} v${release.version}`
+      : `${object.kind} ${object.metadata.name}`;
+  };
   const ends = [
     ['createdAt', 'created', 'pods-added', 'podsAdded'],
     ['deletedAt', 'deleted', 'pods-removed', 'podsRemoved'],

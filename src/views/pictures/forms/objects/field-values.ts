@@ -1,5 +1,6 @@
 /** Reads the fields of an object or a manifest as short lines. A manifest may have any value anywhere. */
-import { isObject, type JsonObject } from '../../../../lib/json.ts';
+import { isObject } from '../../../../lib/json.ts';
+import { itemLines, type TextAt } from './item-lines.ts';
 import { pathsOf } from './named-fields.ts';
 
 type Keys = readonly (string | number)[];
@@ -19,7 +20,7 @@ const internalKeys =
   /^(managedFields|pod-template-hash|controller-revision-hash)$|\/(last-applied-configuration|metadata\.name)$/;
 const labelMaps = /^(labels|matchLabels|selector|nodeSelector)$/;
 /** Keys that say little without the key above them. */
-const vagueKeys = /^(name|key|value|kind|type|path|number|cpu|memory|storage|add|drop)$/;
+const vagueKeys = /^(name|key|value|kind|type|path|number|cpu|memory|storage|add|drop|ip|uid)$/;
 
 export function readFields(
   object: { readonly kind?: unknown },
@@ -31,7 +32,7 @@ export function readFields(
       object,
       [...keys].map(([plain, bracketed]) => bracketed ?? plain),
       [],
-    );
+    ).flatMap((field) => withSource(object, field));
   });
   return [...new Map(found.map((field) => [field.id, field])).values()].map((field) =>
     object.kind === 'Secret' && !/^(metadata|type|kind|immutable)$/.test(String(field.keys[0]))
@@ -63,9 +64,11 @@ function flatten(value: unknown, keys: Keys): FieldValue[] {
     return [{ ...field, value: value.join(/^(command|args)$/.test(key) ? ' ' : ', ') }];
   if (Array.isArray(value)) return value.flatMap((item, index) => flatten(item, [...keys, index]));
   if (isObject(value)) {
-    const [label, line] = (typeof keys.at(-1) === 'number' && itemLine(key, value)) || [];
+    const [label, line] =
+      (typeof keys.at(-1) === 'number' && itemLines.get(key)?.(textsOf(value), value)) || [];
     if (typeof label === 'string' && typeof line === 'string') {
-      const name = label === key ? line : label;
+      // Several rules of a Role may name the same resource.
+      const name = label === key ? line : key === 'rules' ? `${keys.at(-1)}` : label;
       return [{ ...field, id: [...keys.slice(0, -1), name].join('.'), label, value: line }];
     }
     const entries = Object.entries(value);
@@ -76,33 +79,24 @@ function flatten(value: unknown, keys: Keys): FieldValue[] {
   const text = String(value);
   if (labelMaps.test(parent))
     return [{ ...field, label: parent, value: `${key}=${text}`, type: 'label' }];
+  const [, commit] = /@sha1:(\w{7})/.exec(text) ?? [];
+  if (commit !== undefined) return [{ ...field, label: 'commit', value: commit }];
   if (key === 'image') return [{ ...field, value: text, type: 'image' }];
   const needsParent = vagueKeys.test(key) && !/^(|spec|metadata|data)$/.test(parent);
   return [{ ...field, label: needsParent ? `${parent}.${key}` : key, value: text }];
 }
 
-/** Returns the label and the value of a list item that people write on one line. */
-function itemLine(list: string, item: JsonObject): readonly unknown[] | undefined {
-  const textAt = (...path: string[]): string => follow(item, path, [])[0]?.value ?? '';
-  switch (list) {
-    case 'env':
-      return [item['name'], item['value']];
-    case 'conditions':
-      return [item['type'], item['status']];
-    case 'taints':
-    case 'tolerations':
-      return [
-        list,
-        `${textAt('key') || '*'}${textAt('value') && '='}${textAt('value')}:${textAt('effect')}`,
-      ];
-    case 'matchExpressions':
-      return [list, `${textAt('key')} ${textAt('operator')} ${textAt('values')}`];
-    case 'paths':
-      return [
-        item['path'],
-        `${textAt('backend', 'service', 'name')}:${textAt('backend', 'service', 'port')}`,
-      ];
-    default:
-      return undefined;
-  }
+const textsOf =
+  (item: unknown): TextAt =>
+  (...path) =>
+    follow(item, path, [])[0]?.value ?? '';
+
+/** Gives a mount its volume's source in place of the volume's name. The token's mount is left out. */
+function withSource(object: unknown, field: FieldValue): FieldValue[] {
+  const { keys, value } = field;
+  if (keys.at(-2) === 'volumes' && field.label.startsWith('kube-api-access-')) return [];
+  if (keys.at(-2) !== 'volumeMounts') return [field];
+  if (value.startsWith('kube-api-access-')) return [];
+  const volumes = [...keys.slice(0, -4).map(String), 'volumes', value];
+  return [{ ...field, value: follow(object, volumes, [])[0]?.value ?? value }];
 }

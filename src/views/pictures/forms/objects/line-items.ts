@@ -1,9 +1,9 @@
 /** Draws fields as a table of labels and values. */
-import { grid, row, space, text } from '../../../../lib/picture/items.ts';
+import { column, grid, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Part, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/all-forms.ts';
 import { shorten, shortImage } from '../../object-items.ts';
-import type { Line } from './cards.ts';
+import { type Line, shortActor } from './cards.ts';
 import type { FieldValue } from './field-values.ts';
 
 /** @param length the most characters to draw. */
@@ -21,6 +21,7 @@ export function valueHistory(
   line: Line,
   length: number,
   badgeOf: (moment: string) => string | undefined,
+  hasActors = false,
 ): Item[] {
   const { edits } = line;
   const [first] = edits;
@@ -31,15 +32,16 @@ export function valueHistory(
       : [valueText({ ...line, value: first.before }, length, { removedIn: first.moment })];
   return [
     ...old,
-    ...edits.flatMap(({ moment, before, after }, index) => {
+    ...edits.flatMap(({ moment, before, after, actor }, index) => {
       const added = { tone: 'accent', addedIn: moment } as const;
       const part = { ...added, badge: badgeOf(moment), removedIn: edits[index + 1]?.moment };
-      return after === undefined
-        ? text('caption', say('deleted'), part)
-        : [
-            text('value', before === undefined ? '+' : '→', added),
-            valueText({ ...line, value: after }, length, part),
-          ];
+      if (after === undefined) return text('caption', say('deleted'), part);
+      const value = valueText({ ...line, value: after }, length, part);
+      const author = text('caption', shorten(shortActor(actor), 20), { addedIn: moment });
+      return [
+        text('value', before === undefined ? '+' : '→', added),
+        hasActors ? column([value, author], { gap: 0 }) : value,
+      ];
     }),
   ];
 }

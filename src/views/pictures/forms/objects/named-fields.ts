@@ -15,30 +15,50 @@ const namedFields: Readonly<Record<string, readonly string[]>> = {
   ],
   address: ['status.podIP', 'spec.clusterIP', 'status.loadBalancer.ingress.ip'],
   node: ['spec.nodeName'],
+  env: [...inPodSpec('containers.env'), ...inPodSpec('containers.envFrom')],
+  mounts: inPodSpec('containers.volumeMounts'),
+  account: inPodSpec('serviceAccountName'),
+  claims: ['spec.volumes.persistentVolumeClaim.claimName'],
 };
 
 const workload = ['spec.replicas', 'image'];
-const role = ['rules.resources', 'rules.verbs'];
-const binding = ['roleRef.name', 'subjects.name'];
+const role = ['.rules'];
+const binding = ['roleRef.name', '.subjects'];
 
 const summaries: Readonly<Record<string, readonly string[]>> = {
   Pod: ['image'],
   Deployment: workload,
   ReplicaSet: workload,
   StatefulSet: workload,
-  DaemonSet: workload,
-  Job: ['spec.completions', 'status.succeeded', 'status.failed'],
+  DaemonSet: ['status.desiredNumberScheduled', 'image'],
+  Job: [
+    'spec.completions',
+    'status.succeeded',
+    'status.failed',
+    'status.conditions[Complete]',
+    'status.conditions[Failed]',
+  ],
   CronJob: ['spec.schedule', 'spec.suspend'],
-  Service: ['spec.type', 'selector', 'ports', 'spec.externalName'],
+  Service: [
+    'spec.type',
+    'selector',
+    'ports',
+    'spec.externalName',
+    'status.loadBalancer.ingress.ip',
+  ],
   EndpointSlice: ['endpoints.addresses'],
   Ingress: ['spec.rules.host', 'spec.rules.http.paths', 'spec.tls.secretName'],
-  Gateway: ['spec.gatewayClassName', 'spec.listeners.port'],
-  HTTPRoute: ['spec.hostnames', 'spec.rules.matches.path.value', 'spec.rules.backendRefs.name'],
+  Gateway: ['spec.gatewayClassName', 'spec.listeners'],
+  HTTPRoute: ['spec.hostnames', 'spec.rules.matches.path.value', 'spec.rules.backendRefs'],
+  NetworkPolicy: ['selector', 'spec.policyTypes', 'spec.ingress', 'spec.egress'],
+  PodDisruptionBudget: ['spec.minAvailable', 'spec.maxUnavailable', 'status.disruptionsAllowed'],
+  ResourceQuota: ['status.hard', 'status.used'],
+  ServiceAccount: ['.automountServiceAccountToken'],
   ConfigMap: ['.data'],
   Secret: ['.data', '.stringData'],
   PersistentVolumeClaim: ['status.phase', 'spec.resources.requests', 'spec.storageClassName'],
   PersistentVolume: ['status.phase', 'spec.capacity', 'spec.persistentVolumeReclaimPolicy'],
-  StorageClass: ['.provisioner', '.reclaimPolicy'],
+  StorageClass: ['.provisioner', '.reclaimPolicy', '.volumeBindingMode'],
   Namespace: ['labels'],
   Node: ['status.conditions[Ready]', 'spec.unschedulable', 'spec.taints'],
   Role: role,
@@ -48,7 +68,17 @@ const summaries: Readonly<Record<string, readonly string[]>> = {
   PriorityClass: ['.value'],
   HorizontalPodAutoscaler: ['spec.minReplicas', 'spec.maxReplicas', 'status.desiredReplicas'],
   CertificateSigningRequest: ['spec.signerName', 'status.conditions', 'status.certificate'],
-  CustomResourceDefinition: ['spec.names.kind', 'spec.scope', 'spec.versions.name'],
+  CustomResourceDefinition: ['spec.names.kind', 'spec.group', 'spec.versions.name'],
+  ValidatingAdmissionPolicy: [
+    'spec.matchConstraints.resourceRules.resources',
+    'spec.validations.message',
+  ],
+  ValidatingAdmissionPolicyBinding: [
+    'spec.validationActions',
+    'spec.matchResources.namespaceSelector',
+  ],
+  GitRepository: ['spec.ref.branch', 'status.artifact.revision'],
+  Kustomization: ['spec.path', 'status.lastAppliedRevision'],
 };
 
 export const pathsOf = (kind: string, fields: Iterable<string>): string[] =>

@@ -9,11 +9,22 @@ import {
 import type { Pod, RoleBinding, Service } from '../../../../api/types.gen.ts';
 import { cardView, referencesOfPod } from '../../../observer/card-view.ts';
 import type { Card } from './cards.ts';
+import { releaseOf } from './helm-release.ts';
 
 export interface Relation {
   readonly from: Card;
   readonly to: Card;
-  readonly verb: 'selects' | 'uses' | 'owns';
+  readonly verb:
+    | 'selects'
+    | 'uses'
+    | 'owns'
+    | 'routes'
+    | 'bound'
+    | 'scales'
+    | 'defines'
+    | 'applies'
+    | 'manages'
+    | 'creates';
 }
 
 interface Specified {
@@ -23,6 +34,12 @@ interface Specified {
     readonly selector?: LabelSelectorObject;
     readonly podSelector?: LabelSelectorObject;
     readonly storageClassName?: string;
+    readonly ingressClassName?: string;
+    readonly gatewayClassName?: string;
+    readonly policyName?: string;
+    readonly sourceRef?: { readonly kind?: string; readonly name?: string };
+    readonly group?: string;
+    readonly names?: { readonly kind?: string };
   };
 }
 
@@ -36,13 +53,48 @@ export function relationsOf(cards: readonly Card[]): Relation[] {
       if (from === to) return [];
       if (metadata.ownerReferences?.some((owner) => owner.uid === uid))
         return { from, to, verb: 'owns' };
+      const origin = originOf(to, from);
+      if (origin) return { from, to, verb: origin };
       if (used.has(`${metadata.namespace ?? namespace}/${kind}/${metadata.name}`))
-        return { from, to, verb: 'uses' };
+        return { from, to, verb: verbs[`${from.object.kind} ${kind}`] ?? 'uses' };
       const isSelected =
         metadata.namespace === namespace && podsIn(to).some((pod) => selects(from.object, pod));
       return isSelected ? { from, to, verb: 'selects' } : [];
     });
   });
+}
+
+/** The references that have a more exact word than "uses". */
+const verbs: Readonly<Record<string, Relation['verb']>> = {
+  'Ingress Service': 'routes',
+  'HTTPRoute Service': 'routes',
+  'PersistentVolumeClaim PersistentVolume': 'bound',
+  'HorizontalPodAutoscaler Deployment': 'scales',
+  'HorizontalPodAutoscaler StatefulSet': 'scales',
+};
+
+/** Returns how an object came from another that is not its owner, if it did. */
+function originOf({ object, creator }: Card, source: Card): Relation['verb'] | undefined {
+  const { kind, metadata, spec } = source.object as ApiObject & Specified;
+  const { labels = {}, annotations = {} } = object.metadata;
+  const isNamedIn = (map: typeof labels, prefix: string, name: string | undefined): boolean =>
+    name !== undefined &&
+    map[`${prefix}name`] === name &&
+    map[`${prefix}namespace`] === metadata.namespace;
+  if (isNamedIn(annotations, 'meta.helm.sh/release-', releaseOf(source.object)?.name))
+    return 'manages';
+  if (kind === 'Kustomization' && isNamedIn(labels, 'kustomize.toolkit.fluxcd.io/', metadata.name))
+    return 'applies';
+  if (
+    kind === 'CustomResourceDefinition' &&
+    spec?.names?.kind === object.kind &&
+    object.apiVersion.startsWith(`${spec.group}/`)
+  )
+    return 'defines';
+  const isCreator = (pod: Pod): boolean =>
+    creator?.user ===
+    `system:serviceaccount:${metadata.namespace}:${pod.spec?.serviceAccountName ?? 'default'}`;
+  return creator && podsIn(source).some(isCreator) ? 'creates' : undefined;
 }
 
 /** Returns a card's Pods, and its Pod template. A custom resource's template may be anything. */
@@ -62,11 +114,16 @@ function usedBy(card: Card): Set<string> {
   const { roleRef, subjects = [] } = (
     object.apiVersion.startsWith('rbac.authorization.') ? object : {}
   ) as Partial<RoleBinding>;
+  const { spec } = object as Specified;
   const local = [
     ...leadsTo,
     ...podsIn(card).flatMap(referencesOfPod),
     ...[...needs, ...(roleRef ? [roleRef] : [])].map(({ kind, name }) => `${kind}/${name}`),
-    `StorageClass/${(object as Specified).spec?.storageClassName ?? ''}`,
+    `StorageClass/${spec?.storageClassName}`,
+    `IngressClass/${spec?.ingressClassName}`,
+    `GatewayClass/${spec?.gatewayClassName}`,
+    `ValidatingAdmissionPolicy/${spec?.policyName}`,
+    `${spec?.sourceRef?.kind}/${spec?.sourceRef?.name}`,
   ];
   return new Set([
     ...local.map((each) => `${namespace}/${each}`),
