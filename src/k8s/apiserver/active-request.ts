@@ -332,6 +332,7 @@ export class ActiveRequest implements StreamPort {
       user,
       attributes: accessAttributesOf(context),
       progress,
+      ...(route.subresource === 'log' && { logOptions: request.query ?? {} }),
       isDryRun: request.query?.['dryRun'] !== undefined,
       warnings,
       status,

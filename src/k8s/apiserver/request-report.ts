@@ -34,6 +34,8 @@ export interface RequestReport<User, Attributes> {
   readonly attributes: Attributes;
   /** Undefined if authentication failed. */
   readonly progress: RequestProgress | undefined;
+  /** The query of a request for a container's log. */
+  readonly logOptions?: Readonly<Record<string, string | undefined>> | undefined;
   readonly isDryRun: boolean;
   readonly warnings: readonly string[];
   readonly status: number;

@@ -122,5 +122,5 @@ function describeContainer(
 const commandOf = ({ args: [first = ''] }: Process): string =>
   first.split(/[: ]/, 1)[0]?.split('/').at(-1) ?? '';
 
-const distributionOf = (files: Files): string =>
+export const distributionOf = (files: Files): string =>
   /^PRETTY_NAME="?([^"\n]*)/m.exec(files.read('/etc/os-release') ?? '')?.[1] ?? '';

@@ -36,6 +36,11 @@ import {
   readSnapshot,
   type SnapshotQuery,
 } from '../pictures/forms/compare/snapshot-reader.ts';
+import {
+  type ContentsQuery,
+  type PodContents,
+  readContents,
+} from '../pictures/forms/pod/contents-reader.ts';
 import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
@@ -49,6 +54,7 @@ export type MachineQuery =
   | ShellQuery
   | RuleQuery
   | SnapshotQuery
+  | ContentsQuery
   | FileQuery
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
@@ -92,6 +98,7 @@ export interface MachineDetails extends ShellDetails {
   readonly files?: FileReadings | undefined;
   readonly snapshot?: MachineSnapshot;
   readonly usersFiles?: readonly UsersFile[];
+  readonly contents?: PodContents;
   readonly layers?: MachineData;
   readonly network?: NetworkSettings | undefined;
   readonly ruleEndpoints?: readonly string[] | undefined;
@@ -139,6 +146,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, chart: readChart(machine.site, request.scope, request.instance) };
     case 'network':
       return { ...noDetails, network: readNetwork(machine, request.uid) };
+    case 'pod-contents':
+      return { ...noDetails, contents: readContents(machine, request) };
     case 'service-rule':
       return { ...noDetails, ruleEndpoints: readServiceRule(machine, request) };
     case 'queues':

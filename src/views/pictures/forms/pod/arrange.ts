@@ -7,19 +7,32 @@ import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, partOf, shorten } from '../../object-items.ts';
 import type { PodFacts } from './facts.ts';
-import { containerId, Inside, type InsideOptions } from './inside.ts';
+import { Inside, type InsideOptions } from './inside.ts';
 import { type Source, sourceCard } from './sources.ts';
 
-export interface Options extends InsideOptions {
-  /** The number of characters in a line of the events or the log. */
-  readonly lineLength: number;
+/** Places several Pods side by side, without the kubelet. */
+export function arrangeSeveral(
+  pods: readonly PodFacts[],
+  context: FormContext,
+  options: InsideOptions,
+): Arrangement {
+  const insides = pods.map(
+    (facts) => new Inside(facts, context, { ...options, hasKubelet: false, hasOldBoxes: false }),
+  );
+  return {
+    root: row(
+      insides.map((inside) => ({ ...inside.box, grows: true })),
+      { gap: options.isTight ? 6 : 14 },
+    ),
+    links: insides.flatMap(({ links }) => links),
+  };
 }
 
 export function arrange(
   facts: PodFacts,
   sources: readonly Source[],
   context: FormContext,
-  options: Options,
+  options: InsideOptions,
 ): Arrangement {
   const { isTight, lineLength } = options;
   const hasRecord = context.fields.has('record');
@@ -31,11 +44,11 @@ export function arrange(
   const inside = new Inside(facts, context, {
     ...options,
     hasKubelet,
-    hasOldBoxes: options.hasOldBoxes && !hasNeighbours,
+    hasOldBoxes: options.hasOldBoxes && !hasNeighbours && !context.fields.has('node'),
   });
   const podId = partOf(facts.pod, context).id;
   const [only, second] = inside.containers;
-  const target = only && !second && !hasRecord ? containerId(only) : podId;
+  const target = only && !second && !hasRecord ? only.id : podId;
   const kubelet = hasKubelet && kubeletCard(facts, context);
   const links = [...inside.links, ...(kubelet ? kubeletLinks(facts, target, context) : [])];
   const isLost = facts.isGone && !facts.pod.metadata.ownerReferences?.length;

@@ -5,7 +5,10 @@ import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, partOf, podState, shorten, shortImage, tones } from '../../object-items.ts';
-import type { ContainerFacts, PodFacts } from './facts.ts';
+import { logCards } from './container-logs.ts';
+import { Details } from './details.ts';
+import { type ContainerFacts, momentOfContainer, type PodFacts } from './facts.ts';
+import { mountLinks, mountPaths, volumeCard, volumesOf } from './volumes.ts';
 
 export interface InsideOptions {
   /** Whether a container that was replaced has a box of its own, beside the new one. */
@@ -14,11 +17,13 @@ export interface InsideOptions {
   readonly hasKubelet: boolean;
   readonly maxContainers: number;
   readonly isTight: boolean;
+  /** The number of characters in a line of the events or the log. Other values are a little shorter. */
+  readonly lineLength: number;
+  /** Leaves out the images, and the state of a container that runs. */
+  readonly isBare?: boolean;
 }
 
 const oldWidth = 150;
-
-export const containerId = ({ name }: ContainerFacts): string => `container/${name}`;
 
 export class Inside {
   /** The containers that there is room for. Those that fail or have changed are kept. */
@@ -35,7 +40,10 @@ export class Inside {
     this.padding = options.isTight ? [9, 5] : undefined;
     const rankOf = ({ restart, exit, look, role }: ContainerFacts): number =>
       restart ? 4 : tones[look] === 'failed' ? 3 : exit ? 2 : Number(role !== 'initContainer');
+    const debuggers = facts.containers.filter(({ role }) => role === 'ephemeralContainer');
+    // Of the ephemeral containers, only the newest is drawn.
     const kept = facts.containers
+      .filter((each) => !debuggers.slice(0, -1).includes(each))
       .toSorted((a, b) => rankOf(b) - rankOf(a))
       .slice(0, options.maxContainers);
     this.containers = facts.containers.filter((each) => kept.includes(each));
@@ -45,16 +53,22 @@ export class Inside {
     const { facts, context, containers, padding } = this;
     const hidden = facts.containers.length - containers.length;
     const cards = containers.flatMap((each) => [this.container(each), this.oldContainer(each)]);
-    return box(
+    const volumes = this.volumeCards(false);
+    const pod = box(
       'pod',
       [
         row(
           [heading(facts.pod), this.note(), hidden > 0 && text('caption', common('more', hidden))],
           { gap: 12 },
         ),
-        column([row(cards), this.hasNetwork && row([this.network(), this.oldPause()])], {
-          gap: padding ? 12 : 20,
-        }),
+        column(
+          [
+            row(cards, this.targetLinks.length > 0 ? { gap: padding ? 24 : 84 } : {}),
+            volumes.length > 0 && row(volumes),
+            this.hasNetwork && row([this.network(), this.oldPause()]),
+          ],
+          { gap: padding ? 12 : 20 },
+        ),
       ],
       {
         ...partOf(facts.pod, context),
@@ -64,16 +78,41 @@ export class Inside {
         padding: padding ? [10, 8] : [16, 12],
       },
     );
+    const onNode = this.volumeCards(true);
+    return onNode.length > 0 ? column([pod, row(onNode)], { gap: 16 }) : pod;
   }
 
-  /** The lines from the running containers to the address that they share. */
   get links(): Link[] {
+    const mounts = this.context.fields.has('volumes')
+      ? this.containers.flatMap((each) => mountLinks(each, this.facts))
+      : [];
+    // The lines to the address would cross the volumes.
+    return [...(mounts.length > 0 ? mounts : this.networkLinks), ...this.targetLinks];
+  }
+
+  private volumeCards(isOnNode: boolean): Group[] {
+    return (this.context.fields.has('volumes') ? volumesOf(this.facts) : [])
+      .filter(({ hostPath }) => (hostPath !== undefined) === isOnNode)
+      .map((volume) => volumeCard(volume, this.facts, this.options.lineLength));
+  }
+
+  /** The arrow from an ephemeral container to the one whose processes it sees. */
+  private get targetLinks(): Link[] {
+    return this.containers.flatMap(({ id, spec }): Link[] => {
+      const target = this.containers.find(({ name }) => name === spec.targetContainerName);
+      const label = this.padding ? undefined : text('value', '--target', { tone: 'accent' });
+      return target ? [{ from: id, to: target.id, style: 'path', axis: 'x', label }] : [];
+    });
+  }
+
+  /** The lines from the containers to the address that they share. */
+  private get networkLinks(): Link[] {
     if (!this.hasNetwork || this.facts.address === '' || this.facts.isStopped) return [];
     return this.containers
-      .filter(({ status }) => status === 'Running')
+      .filter(({ status, role }) => status === 'Running' || role === 'ephemeralContainer')
       .map((each) => ({
-        from: containerId(each),
-        to: 'network',
+        from: each.id,
+        to: `${this.facts.prefix}network`,
         style: 'relation',
         axis: 'y',
         tone: 'network',
@@ -82,7 +121,7 @@ export class Inside {
   }
 
   private get hasNetwork(): boolean {
-    return this.context.fields.has('address') || this.context.fields.has('pause');
+    return ['address', 'pause', 'ports'].some((field) => this.context.fields.has(field));
   }
 
   private get removedIn(): string | undefined {
@@ -104,6 +143,11 @@ export class Inside {
         badge: context.fields.has('record') ? undefined : 'deleted',
       };
     if (facts.isNodeOff) return text('caption', say('nodeIsOff'), { tone: 'failed' });
+    if (context.fields.has('phase'))
+      return row([
+        text('caption', 'phase'),
+        text('title', facts.pod.status?.phase ?? '', { tone }),
+      ]);
     if (facts.containers.some(({ restart }) => restart))
       return text('title', say('samePod'), { tone: 'ready', addedIn: 'restarted' });
     return (
@@ -135,7 +179,7 @@ export class Inside {
           earlier.problem !== undefined &&
             text('title', `✕ ${earlier.problem}`, { tone: 'failed' }),
         ],
-        { id: `old/${container.name}`, removedIn: 'new-image', padding: this.padding },
+        { id: `old/${container.id}`, removedIn: 'new-image', padding: this.padding },
       );
     const removedIn = this.facts.killedPause ? 'restarted' : 'exited';
     return (
@@ -159,7 +203,7 @@ export class Inside {
           this.exitReason(container),
         ],
         {
-          id: `old/${container.name}`,
+          id: `old/${container.id}`,
           removedIn,
           minWidth: oldWidth,
           padding: this.padding,
@@ -174,9 +218,12 @@ export class Inside {
   }
 
   private container(container: ContainerFacts): Group {
-    const { name, image, path, look, status, role, exit, exitCode, restart, variables, earlier } =
+    const { name, image, path, look, status, role, exitCode, restart, variables, earlier } =
       container;
-    const { fields } = this.context;
+    const { facts, context } = this;
+    const { fields } = context;
+    const { isBare, lineLength } = this.options;
+    const moment = momentOfContainer(container, facts);
     const { isNodeOff, stoppedAt } = this.facts;
     const isNew = this.hasOldBox(container);
     const isStopped = this.facts.isStopped || isNodeOff;
@@ -190,19 +237,21 @@ export class Inside {
       container: [],
       initContainer: ['init-container'],
       sidecar: ['sidecar-container'],
+      ephemeralContainer: ['ephemeral-container'],
     }[role];
     return box(
       'card',
       [
         row([isNew && text('title', common('added'), { tone: 'accent' }), this.title(container)]),
-        row([
-          text('caption', say('image')),
-          text('pair', shortImage(image), {
-            names: [image, 'image'],
-            ...(earlier && { badge: 'new-image', addedIn: 'new-image' }),
-            field: { path: `${path}.image` },
-          }),
-        ]),
+        (!isBare || earlier !== undefined) &&
+          row([
+            text('caption', say('image')),
+            text('pair', shortImage(image), {
+              names: [image, 'image'],
+              ...(earlier && { badge: 'new-image', addedIn: 'new-image' }),
+              field: { path: `${path}.image` },
+            }),
+          ]),
         fields.has('env') &&
           variables.length > 0 &&
           row(
@@ -218,26 +267,30 @@ export class Inside {
               field: { path: `${path}.env` },
             },
           ),
-        text('title', state, {
-          tone,
-          addedIn: this.removedIn,
-          badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
-        }),
+        ...new Details(facts, container, context, lineLength - 4).items,
+        (!isBare || look !== 'ready' || isStopped) &&
+          text('title', state, {
+            tone,
+            addedIn: this.removedIn,
+            badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
+          }),
         !isStopped && !isNew && (exitCode ?? restart) !== undefined && this.exitReason(container),
         counts.some(Boolean) && grid(this.containers.length > 1 ? 1 : 2, counts, { gap: [12, 3] }),
         restart && this.actor('restarted'),
+        fields.has('container-logs') && logCards(container, facts, context, lineLength - 4),
+        ...(fields.has('volumes') ? mountPaths(container, facts, lineLength) : []),
       ],
       {
-        id: containerId(container),
+        id: container.id,
         gap: this.options.isTight ? 0 : 3,
         names: [name, 'container', ...term],
         tone: isNew ? 'accent' : tone,
         addedIn: isNew ? 'restarted' : undefined,
         removedIn: this.removedIn,
-        badge: exit && !isNew ? this.exitBadge : undefined,
+        badge: moment.at === undefined || isNew || facts.killedPause ? undefined : moment.id,
         grows: true,
         padding: this.padding,
-        minWidth: this.containers.length > 1 ? 0 : this.options.isTight ? 180 : 210,
+        minWidth: this.containers.length > 1 || facts.prefix ? 0 : this.options.isTight ? 180 : 210,
       },
     );
   }
@@ -314,10 +367,11 @@ export class Inside {
               }),
           ]),
         this.context.fields.has('address') && this.address(),
+        this.context.fields.has('ports') && this.ports(),
         newPauseAt !== undefined && this.actor('new-address'),
       ],
       {
-        id: 'network',
+        id: `${this.facts.prefix}network`,
         names: hasPause ? ['pause', 'pause-container'] : ['IP'],
         tone: isAbsent ? 'quiet' : 'network',
         addedIn: hasOldPause ? 'new-address' : undefined,
@@ -327,6 +381,14 @@ export class Inside {
         padding: this.padding,
       },
     );
+  }
+
+  private ports(): Item {
+    const ports = this.context.observer.runtime.get(this.facts.view.uid)?.listening ?? [];
+    return row([
+      text('caption', say('listensOn')),
+      text('focus', ports.slice(0, 4).join(' ') || say('none'), { tone: 'network' }),
+    ]);
   }
 
   private address(): Item {

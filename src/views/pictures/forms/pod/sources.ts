@@ -83,10 +83,10 @@ async function logLines({ pod }: PodFacts, context: FormContext): Promise<string
   return status?.lastState?.terminated || failing ? [decisiveLine(lines)] : lines.slice(-1);
 }
 
-const clip = (line: string, length: number): string =>
+export const clip = (line: string, length: number): string =>
   line.length > length ? `${line.slice(0, length - 1)}…` : line;
 
-function wrap(line: string, length: number): string[] {
+export function wrap(line: string, length: number): string[] {
   const parts = line.match(new RegExp(`\\S.{0,${length - 1}}(?= |$)|\\S{${length}}`, 'g')) ?? [];
   return [...parts.slice(0, maxLines - 1), parts.slice(maxLines - 1).join(' ')].filter(Boolean);
 }

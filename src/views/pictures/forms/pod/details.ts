@@ -1,0 +1,163 @@
+/** Draws a container's settings and processes. A changed setting keeps its old value beside the new one. */
+import { quantityValue } from '../../../../api/quantity.ts';
+import type { Container, Pod } from '../../../../api/types.gen.ts';
+import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import type { Phrase } from '../../../../lib/picture/phrase.ts';
+import type { Item } from '../../../../lib/picture/picture.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
+import { say } from '../../../../lib/picture/words/pod.ts';
+import type { FormContext } from '../../form.ts';
+import { type ContainerFacts, containerIn, type PodFacts, statusIn } from './facts.ts';
+import { clip } from './sources.ts';
+
+/** A label, and its value if it is set. */
+type Setting = readonly [label: Phrase, value: Phrase | undefined];
+type SettingsReader = (container: Container, pod: Pod) => readonly Setting[];
+
+const maxProcesses = 3;
+
+const settingsByField: Readonly<Record<string, SettingsReader>> = {
+  command: ({ command = [], args = [] }) => [
+    ['command', command.join(' ') || undefined],
+    ['args', args.join(' ') || undefined],
+  ],
+  resources: ({ resources: { requests, limits } = {} }) =>
+    ['cpu', 'memory'].flatMap((name): Setting[] => [
+      // A request that equals its limit is the default.
+      [
+        say('request', name),
+        requests?.[name] === limits?.[name] ? undefined : requests?.[name]?.toString(),
+      ],
+      [say('limit', name), limits?.[name]?.toString()],
+    ]),
+  security: ({ name, securityContext: own = {} }, pod) => {
+    const uid =
+      statusIn(pod, name)?.user?.linux?.uid ?? own.runAsUser ?? pod.spec.securityContext?.runAsUser;
+    return [
+      [say('user'), uid === 0 ? '0 (root)' : uid?.toString()],
+      [say('rootFiles'), say(own.readOnlyRootFilesystem ? 'readOnly' : 'writable')],
+      ['capabilities.drop', own.capabilities?.drop?.join(' ')],
+      ['capabilities.add', own.capabilities?.add?.join(' ')],
+      ['privileged', own.privileged ? 'true' : undefined],
+    ];
+  },
+};
+
+export class Details {
+  private readonly facts: PodFacts;
+  private readonly container: ContainerFacts;
+  private readonly context: FormContext;
+  /** The number of characters in a value. */
+  private readonly length: number;
+
+  constructor(facts: PodFacts, container: ContainerFacts, context: FormContext, length: number) {
+    this.facts = facts;
+    this.container = container;
+    this.context = context;
+    this.length = length;
+  }
+
+  get items(): Items {
+    const { fields } = this.context;
+    const { run } = this.container;
+    const cells = [...this.settings(), ...(fields.has('probes') ? this.probes() : [])];
+    return [
+      fields.has('distribution') &&
+        !!run?.distribution &&
+        text('title', clip(run.distribution.replace(/ \(.*| LTS|GNU\/Linux /g, ''), this.length)),
+      cells.length > 0 && grid(2, cells, { align: 'start', keepsSize: true, gap: [10, 1] }),
+      fields.has('memory') && this.memory(),
+      fields.has('processes') && this.processes(),
+    ];
+  }
+
+  private settings(): Item[] {
+    const { pod, replaced } = this.facts;
+    const { name, spec, run } = this.container;
+    const old = replaced && containerIn(replaced, name);
+    const value = (phrase: Phrase | undefined): Phrase =>
+      typeof phrase === 'string' ? clip(phrase, this.length) : (phrase ?? say('none'));
+    const cells = Object.entries(settingsByField).flatMap(([field, read]) => {
+      if (!this.context.fields.has(field)) return [];
+      const before = old && read(old, replaced);
+      return read(spec, pod).flatMap(([label, now], index) => {
+        const was = before ? before[index]?.[1] : now;
+        if (JSON.stringify(was) === JSON.stringify(now))
+          return now === undefined ? [] : [text('caption', label), text('value', value(now))];
+        const added = { tone: 'accent', addedIn: 'changed' } as const;
+        return [
+          text('caption', label),
+          row([
+            text('value', value(was), { removedIn: 'changed' }),
+            text('value', '→', added),
+            text('value', value(now), { ...added, badge: 'changed' }),
+          ]),
+        ];
+      });
+    });
+    return this.context.fields.has('command') && run && !spec.command && !spec.args
+      ? [text('caption', say('imageCommand')), text('value', value(run.command)), ...cells]
+      : cells;
+  }
+
+  /** Each probe with its last result. */
+  private probes(): Item[] {
+    const { name, spec } = this.container;
+    const entries = this.context.observer.history.byObject.get(this.facts.view.uid) ?? [];
+    return (['startup', 'readiness', 'liveness'] as const).flatMap((type) => {
+      if (spec[`${type}Probe`] === undefined) return [];
+      const last = entries.findLast(
+        ({ record }) => record['name'] === name && record['probe'] === type,
+      )?.record;
+      const result = last?.['isSuccess']
+        ? text('value', say('passes'), { tone: 'ready' })
+        : text('value', say(last ? 'fails' : 'notProbed'), { tone: last ? 'failed' : 'quiet' });
+      return [text('caption', `${type}Probe`), result];
+    });
+  }
+
+  private memory(): Item | false {
+    const { spec, run, status, wasOomKilled } = this.container;
+    const limit = spec.resources?.limits?.['memory'];
+    const isFull = wasOomKilled && status !== 'Running' && !this.context.hidesCauses;
+    if (!isFull && (!run || status !== 'Running')) return false;
+    const bytes = run?.memoryBytes ?? 0;
+    const share = isFull ? 1 : bytes / (quantityValue(String(limit ?? 0)) || Infinity);
+    const tone = isFull ? 'failed' : 'ready';
+    return column([
+      limit !== undefined && { type: 'meter', share: Math.min(1, share), width: 180, tone },
+      text('caption', isFull ? say('outOfMemory') : say('uses', Math.ceil(bytes / 2 ** 20)), {
+        tone,
+      }),
+    ]);
+  }
+
+  /** The processes in its PID namespace. One that has ended lists the command that it ran. */
+  private processes(): Item | false {
+    const { run } = this.container;
+    if (run === undefined) return false;
+    const seen = this.facts.containers.flatMap((other) =>
+      other.run?.pidNamespace === run.pidNamespace
+        ? other.run.processes.map((each) => ({ ...each, isOwn: other.run === run }))
+        : [],
+    );
+    const lines = seen.slice(0, maxProcesses).map(({ pid, command, isOwn }) =>
+      text('value', `PID ${pid}  ${clip(command, this.length)}`, {
+        tone: isOwn ? undefined : 'accent',
+      }),
+    );
+    const hidden = seen.length - lines.length;
+    return box(
+      'area',
+      [
+        text('caption', say(seen.every(({ isOwn }) => isOwn) ? 'ownProcesses' : 'sharedProcesses')),
+        ...lines,
+        hidden > 0 && text('caption', common('more', hidden)),
+        run.processes.length === 0 && text('value', clip(run.command, this.length)),
+      ],
+      { id: processesId(this.container), padding: [8, 4], gap: 0, names: ['linux-namespace'] },
+    );
+  }
+}
+
+export const processesId = ({ id }: ContainerFacts): string => `${id}/processes`;

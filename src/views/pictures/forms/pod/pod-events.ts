@@ -1,0 +1,81 @@
+/** Draws Event objects beside the Pod that they report on, which may no longer exist. */
+import type { ApiObject } from '../../../../api/object.ts';
+import { box, column, row, text } from '../../../../lib/picture/items.ts';
+import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
+import { say } from '../../../../lib/picture/words/pod.ts';
+import type { Drawing, FormContext } from '../../form.ts';
+import { shorten } from '../../object-items.ts';
+import { clip } from './sources.ts';
+
+interface PodEvent extends ApiObject {
+  readonly type?: string;
+  readonly reason?: string;
+  readonly message?: string;
+  readonly source?: { readonly component?: string };
+  readonly reportingComponent?: string;
+  readonly involvedObject: {
+    readonly kind?: string;
+    readonly name?: string;
+    readonly uid?: string;
+  };
+}
+
+const maxEvents = 3;
+
+/** Draws the first event of each reason about the Pod that has the subject's newest event. */
+export function drawEvents({ objects, observer, fields }: FormContext): Drawing | undefined {
+  const all = (objects as readonly PodEvent[])
+    .filter(({ kind, involvedObject }) => kind === 'Event' && involvedObject.kind === 'Pod')
+    .toSorted((a, b) =>
+      (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''),
+    );
+  const about = all.at(-1)?.involvedObject;
+  if (about === undefined) return undefined;
+  const own = all.filter(({ involvedObject }) => involvedObject.uid === about.uid);
+  const events = own
+    .filter((event) => own.find(({ reason }) => reason === event.reason) === event)
+    .slice(0, maxEvents);
+  const isGone = !observer.objects.has(about.uid ?? '');
+  const pod = box(
+    isGone ? 'outline' : 'pod',
+    [
+      row([text('caption', 'Pod'), text('name', shorten(about.name ?? '', 16))]),
+      isGone && text('title', common('deleted'), { tone: 'failed' }),
+      isGone && text('caption', say('noLog')),
+    ],
+    { id: 'pod', names: [about.name ?? ''], keepsSize: true, padding: [10, 12] },
+  );
+  const card = (event: PodEvent, length: number): Group => {
+    const tone = event.type === 'Warning' ? 'warning' : undefined;
+    const source = event.source?.component ?? event.reportingComponent ?? '';
+    return box(
+      'card',
+      [
+        row([
+          text('caption', 'Event'),
+          text('title', event.reason ?? '', { tone }),
+          text('caption', source.replace('default-', '')),
+        ]),
+        fields.has('events') && text('value', clip(event.message ?? '', length)),
+      ],
+      { id: event.metadata.uid, names: ['event-object'], tone, padding: [10, 5] },
+    );
+  };
+  const arrangement = (length: number, gap: number): Arrangement => ({
+    root: row(
+      [
+        pod,
+        column([text('caption', say('storedEvents')), ...events.map((each) => card(each, length))]),
+      ],
+      { gap },
+    ),
+    links: events.map(({ metadata }): Link => ({
+      from: metadata.uid,
+      to: 'pod',
+      style: 'dashed',
+      axis: 'x',
+    })),
+  });
+  return { arrangements: [arrangement(46, 80), arrangement(26, 30)], moments: [] };
+}
