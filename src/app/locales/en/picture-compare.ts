@@ -44,5 +44,7 @@ export const messages: Wording<CompareWords> = {
   container: 'container',
   vm: 'virtual machine',
   registry: 'registry',
+  before: 'before this step',
+  now: 'now',
   visitors: 'visitors',
 };

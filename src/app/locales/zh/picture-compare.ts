@@ -44,5 +44,7 @@ export const messages: Wording<CompareWords> = {
   container: '容器',
   vm: '虚拟机',
   registry: '镜像仓库',
+  before: '这一步之前',
+  now: '现在',
   visitors: '访客',
 };

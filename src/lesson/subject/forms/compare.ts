@@ -47,6 +47,8 @@ export const placeWords = [
   'vm',
   'registry',
   'visitors',
+  'before',
+  'now',
 ] as const;
 
 /** One value of a comparison. It has `cel`, `env`, `usage`, `file`, `field`, or the last two. */

@@ -1,6 +1,6 @@
 /** Finds the fields that a form would not draw, because of the subject's path or its other fields. */
 import type { FormName } from '../subject.ts';
-import { placementLayout } from './placement.ts';
+import { fitFields, placementLayout } from './placement.ts';
 
 type Rule = (
   field: string,
@@ -15,10 +15,13 @@ const rules: Partial<Record<FormName, Rule>> = {
     return field === 'checks' && path !== 'apply' && 'needs "path: apply"';
   },
   placement(field, fields, path) {
+    if (fitFields.includes(field)) return path !== 'fit' && 'needs "path: fit"';
     const isDrawn = {
+      fit: ['labels', 'taints', 'tolerations', 'images'].includes(field),
+      zones: false,
       start: ['laptop', 'taints', 'labels'].includes(field),
       reports: !['laptop', 'roles', 'images', 'scheduler'].includes(field),
-      cluster: !['scheduler', 'endpoints'].includes(field),
+      cluster: !['budget', 'version', 'scheduler', 'endpoints'].includes(field),
       workers: true,
     }[placementLayout(fields, path)];
     const cause = path ? `"path: ${path}"` : '"laptop", "roles" or "images"';

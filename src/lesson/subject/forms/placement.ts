@@ -1,5 +1,8 @@
 import type { FormKeys } from '../subject.ts';
 
+/** The fields that only `path: fit` draws. */
+export const fitFields = ['verdicts', 'requests', 'memory', 'usage', 'priority', 'anti-affinity'];
+
 export const placement: FormKeys = {
   fields: [
     'laptop',
@@ -14,9 +17,12 @@ export const placement: FormKeys = {
     'tolerations',
     'endpoints',
     'scheduler',
+    'budget',
+    'version',
+    ...fitFields,
   ],
   defaultFields: ['status', 'taints', 'tolerations', 'labels'],
-  paths: ['reports', 'command', 'request', 'start'],
+  paths: ['reports', 'command', 'request', 'start', 'fit', 'zones'],
   moments: [
     'asked',
     'answered',
@@ -40,6 +46,11 @@ export const placement: FormKeys = {
     'ready',
     'cordoned',
     'labelled',
+    'unlabelled',
+    'preempted',
+    'refused',
+    'kubelet-upgraded',
+    'api-server-upgraded',
   ],
 };
 
@@ -47,8 +58,8 @@ export const placement: FormKeys = {
 export function placementLayout(
   fields: ReadonlySet<string>,
   path: string | undefined,
-): 'start' | 'reports' | 'cluster' | 'workers' {
-  if (path === 'start' || path === 'reports') return path;
+): 'start' | 'reports' | 'fit' | 'zones' | 'cluster' | 'workers' {
+  if (path === 'start' || path === 'reports' || path === 'fit' || path === 'zones') return path;
   return path || ['laptop', 'roles', 'images'].some((field) => fields.has(field))
     ? 'cluster'
     : 'workers';

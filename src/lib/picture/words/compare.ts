@@ -44,6 +44,8 @@ export interface CompareWords {
   vm: [];
   registry: [];
   visitors: [];
+  before: [];
+  now: [];
 }
 
 export const say = phrasesOf<CompareWords>('compare');

@@ -154,9 +154,15 @@ class BlockDrawing {
     return lineHeight + 26 + (hasTwoLines ? lineHeight : 0) + (cell.share === undefined ? 0 : 10);
   }
 
+  private stateOf({ object, in: place }: Holder) {
+    return object?.kind === 'Pod' && place !== 'before'
+      ? podState(object, this.context)
+      : undefined;
+  }
+
   private heading(holder: Holder): Group {
-    const { object, outline } = holder;
-    const state = object?.kind === 'Pod' ? podState(object, this.context) : undefined;
+    const { outline } = holder;
+    const state = this.stateOf(holder);
     return column(
       [
         ...headingOf(holder, this.options.length),
@@ -177,7 +183,7 @@ class BlockDrawing {
       id: `${this.id}-${index}`,
       key: object?.metadata.uid ?? (machine && `machine/${machine}`),
       names: name === undefined ? [] : [name],
-      tone: object?.kind === 'Pod' ? podState(object, this.context).tone : undefined,
+      tone: this.stateOf(holder)?.tone,
       gap: isFlat ? 1 : gap,
       padding: [this.options.length > 16 ? 14 : 8, isFlat ? 4 : 8],
     });

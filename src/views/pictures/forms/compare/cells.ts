@@ -28,7 +28,9 @@ function amountOf(whole = ''): number | undefined {
 export function cellsOf(readings: readonly Reading[], { fields }: FormContext): Cell[] {
   const hides = ({ value }: Reading): boolean => value.isLater === true && !fields.has('later');
   const amounts = readings.map((each) =>
-    fields.has('bars') && !hides(each) && !each.isSecret ? amountOf(each.text) : undefined,
+    fields.has('bars') && readings.length > 1 && !hides(each) && !each.isSecret
+      ? amountOf(each.text)
+      : undefined,
   );
   const largest = Math.max(1, ...amounts.map((amount) => amount ?? 0));
   return readings.map((reading, index) => {

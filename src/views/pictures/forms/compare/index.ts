@@ -33,7 +33,9 @@ export const compare: Form = {
   appliesTo: () => false,
   async draw(context) {
     const readings = context.comparison ? await readComparison(context.comparison) : [];
-    const rows = readings.map((each) => cellsOf(each, context));
+    const all = readings.map((each) => cellsOf(each, context));
+    const open = all.filter((cells) => cells.some(({ isHidden }) => !isHidden));
+    const rows = open.length > 0 ? open : all;
     return {
       arrangements: choices.map((options) => arrange(rows, context, options)),
       moments: momentsOf(rows.flat()),

@@ -2,6 +2,7 @@
 import { homeOf } from '../../../../host/home.ts';
 import type { Files, Machine } from '../../../../host/index.ts';
 import { profileTexts } from '../../../../host/kernel-facts/apparmor.ts';
+import { kernelRelease } from '../../../../host/kernel-facts/index.ts';
 import { stackOf } from '../../../../host/net/stack.ts';
 import { runtimeOf } from '../../../../host/runtime/index.ts';
 import { standaloneContainersOf } from '../../../../host/runtime/standalone.ts';
@@ -30,14 +31,17 @@ export interface MachineSnapshot extends WatchedMachine {
 /** The kernel's files that are safe to read: others draw random numbers, or never end. */
 const kernelSettings = /^\/proc\/(version$|sys\/(?!kernel\/random\/))/;
 
+/** A machine that has not booted in the simulation has no such file. */
+const releasePath = '/proc/sys/kernel/osrelease';
+
 export function readSnapshot(machine: Machine, query: SnapshotQuery): MachineSnapshot {
   const read = (files: Files, home = ''): WatchedFiles =>
     Object.fromEntries(
       query.paths.flatMap((path) => {
         const target = files.follow(path.startsWith('/') ? path : `${home}/${path}`);
         const isSafe = isWatchablePath(target) || kernelSettings.test(target);
-        const text = isSafe ? files.read(target) : undefined;
-        return text === undefined ? [] : [[path, text]];
+        const text = target === releasePath ? kernelRelease(files) : isSafe && files.read(target);
+        return typeof text === 'string' ? [[path, text]] : [];
       }),
     );
   const isRunning = ({ state }: { readonly state: string }): boolean =>

@@ -7,6 +7,7 @@ import { hasChanged } from '../../../../trace/command-history.ts';
 import { isSystemNamespace } from '../../../machine-views.ts';
 import type { PageView } from '../../../queries/browser-view.ts';
 import type { FormContext } from '../../form.ts';
+import { refusedEvictions } from './budget.ts';
 import { type NodeFacts, readGraceMs, readNodes } from './node-facts.ts';
 import { type PlacedPod, readPods } from './pod-facts.ts';
 
@@ -39,6 +40,8 @@ export interface Facts {
   readonly command: CommandFacts | undefined;
   readonly page: PageView | undefined;
   readonly service: ServiceFacts | undefined;
+  /** When each Pod's eviction was first refused, by its name. */
+  readonly refusals: ReadonlyMap<string, Ms>;
 }
 
 export function indexPods(pods: readonly PlacedPod[]): Pick<Facts, 'pods' | 'podsByMachine'> {
@@ -75,6 +78,7 @@ export function readFacts(context: FormContext): Facts {
         .map((pod) => observer.machineOf(pod)),
     ),
     graceMs: readGraceMs(context),
+    refusals: refusedEvictions(context),
     command: path === 'command' || path === 'start' ? readCommand(context) : undefined,
     page: page && page.at >= changes.start ? page : undefined,
     service: fields.has('endpoints') ? readService(context) : undefined,

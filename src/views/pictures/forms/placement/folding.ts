@@ -69,6 +69,7 @@ export function shownPods(
   );
   return keep(pods, count, (each) => {
     if (facts.page && hasAnswered(each, facts)) return 6;
+    if (facts.refusals.has(each.pod.metadata.name)) return 6;
     if (examples.includes(each)) return each.isGone ? 4 : 5;
     if (each.isGone) return 0;
     return each.isReady ? (each.changedAt ? 2 : 1) : 3;

@@ -7,9 +7,12 @@ import { subjectPods } from '../../pod-history.ts';
 import { withShownMoments } from '../../shown-moments.ts';
 import { arrangeCluster } from './cluster.ts';
 import { type Facts, readFacts } from './facts.ts';
+import { readFit } from './fit-facts.ts';
+import { arrangeFit, fitMoments } from './fit.ts';
 import { momentsOf } from './moments.ts';
 import { arrangeStart } from './start.ts';
 import { arrangeWorkers } from './workers.ts';
+import { arrangeZones } from './zones.ts';
 
 export const placement: Form = {
   title: say('title'),
@@ -18,9 +21,11 @@ export const placement: Form = {
     context.objects.some(({ kind }) => kind === 'Node') ||
     subjectPods(context).length > 0,
 
-  draw(context) {
+  async draw(context) {
     const facts = readFacts(context);
-    return withShownMoments(arrange(facts), momentsOf(facts));
+    if (context.path !== 'fit') return withShownMoments(arrange(facts), momentsOf(facts));
+    const fit = await readFit(facts);
+    return withShownMoments(arrangeFit(fit), [...fitMoments(fit), ...momentsOf(fit)]);
   },
 };
 
@@ -28,5 +33,6 @@ function arrange(facts: Facts): Arrangement[] {
   const { path, fields } = facts.context;
   const layout = placementLayout(fields, path);
   if (layout === 'start') return arrangeStart(facts);
+  if (layout === 'zones') return arrangeZones(facts);
   return layout === 'cluster' ? arrangeCluster(facts) : arrangeWorkers(facts);
 }

@@ -5,14 +5,27 @@ import { momentAt } from '../../shown-moments.ts';
 import type { Facts } from './facts.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { PlacedPod } from './pod-facts.ts';
+import { versionMoments } from './version-items.ts';
 
-export function momentsOf({ nodes, pods, command, page, service }: Facts): Moment[] {
+export function momentsOf({
+  nodes,
+  pods,
+  command,
+  page,
+  service,
+  refusals,
+  context,
+}: Facts): Moment[] {
   const server = page?.by.at(-1)?.pod?.name;
   return [
     ...momentAt('asked', command?.at, say('commandWasSent')),
     ...momentAt('answered', command?.list?.at, say('clusterAnswered')),
     ...momentAt('requested', page?.at, server ? say('podAnswered', server) : say('noPodAnswered')),
     ...nodes.flatMap(nodeMoments),
+    ...nodes.flatMap((node) => versionMoments(node, context)),
+    ...[...refusals].flatMap(([pod, at]) =>
+      momentAt('refused', at, say('evictionWasRefused', pod)),
+    ),
     ...pods.flatMap(podMoments).toSorted((a, b) => a.at - b.at),
     ...momentAt(
       'endpoints',

@@ -48,6 +48,12 @@ export function podItem(
         ? []
         : restartItems(placed, facts, density)),
       node && !isLeast && podToleration(placed, node, facts),
+      facts.refusals.has(pod.metadata.name) &&
+        text('caption', say(deletedAt ? 'evictionWaited' : 'evictionRefused'), {
+          tone: 'failed',
+          badge: 'refused',
+          addedIn: 'refused',
+        }),
       fields.has('owners') && !isGone && ownerText(placed, density),
     ],
     {

@@ -4,6 +4,7 @@ import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/pic
 import { say } from '../../../../lib/picture/words/placement.ts';
 import { isNodeUnknown } from '../../../observer/machine-view.ts';
 import { heading, partOf, shorten } from '../../object-items.ts';
+import { budgetItem } from './budget.ts';
 import type { Facts, ServiceFacts } from './facts.ts';
 import {
   type Density,
@@ -19,6 +20,7 @@ import { faultText, markItems, nodeBox, nodeId, nodeName, statusItem } from './n
 import type { PlacedPod } from './pod-facts.ts';
 import { podItem, unplacedItem } from './pod-items.ts';
 import { sharedToleration } from './toleration.ts';
+import { versionItems } from './version-items.ts';
 
 const densities: readonly Density[] = [
   { maxNodes: 4, maxPods: 6, podColumns: 2, detail: 'full' },
@@ -72,7 +74,14 @@ function arrange(facts: Facts, density: Density): Arrangement {
     all.length > nodes.length && text('caption', say('moreNodes', all.length - nodes.length)),
   ];
   return {
-    root: column([layers, rest.some(Boolean) && row(rest, { gap: 20 })], { gap: 6 }),
+    root: column(
+      [
+        context.fields.has('budget') && budgetItem(context, density),
+        layers,
+        rest.some(Boolean) && row(rest, { gap: 20 }),
+      ],
+      { gap: 6 },
+    ),
     links: [
       ...nodes.flatMap((node) => [
         ...(hasReports && node.node ? [reportLink(node, facts, density)] : []),
@@ -145,6 +154,7 @@ function worker(
         { gap: 10, minHeight: 22 },
       ),
       fault && hasStatus && !(node.fault && node.isReady) && statusItem(node),
+      ...versionItems(node, facts.context),
       ...(path === 'reports' ? [] : markItems(node, facts, density)),
       column(
         [
