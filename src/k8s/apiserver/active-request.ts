@@ -94,6 +94,7 @@ export class ActiveRequest implements StreamPort {
       stages: this.chart,
       user: anonymous,
       progress: undefined,
+      admissionPlugin: undefined,
       warnings: [],
       notes: [],
       reverts: [],
@@ -321,9 +322,14 @@ export class ActiveRequest implements StreamPort {
   private report({ status, body }: ApiResponse): void {
     const { context } = this;
     const { request, route, user, progress, warnings } = context;
-    if (progress === undefined && (status !== 401 || !this.isReported)) return;
+    const isUsers = progress !== undefined || (status === 401 && this.isReported);
+    if (!isUsers && context.admissionPlugin === undefined) return;
     this.server.site.report({
-      type: 'api-report',
+      type: isUsers ? 'api-report' : 'admission-refusal',
+      id: context.id,
+      kind: route.resource?.kind.kind,
+      sent: request.body,
+      refusedBy: context.admissionPlugin,
       connection: this.connection.firstId ?? 0,
       agent: header(context, 'user-agent'),
       sentBy: request.sentBy,

@@ -14,8 +14,18 @@ export type WebhookReport = {
   readonly message: string;
 };
 
+/** Every call of a webhook, also one that changes nothing or belongs to a dry run. */
+export type WebhookCallReport = {
+  readonly type: 'webhook-call';
+  /** The id of the request. */
+  readonly id: number;
+  readonly name: string;
+  readonly outcome: 'allowed' | 'refused' | 'failed' | 'ignored';
+};
+
 export type ActorReport =
   | WebhookReport
+  | WebhookCallReport
   | {
       readonly type: 'program-request';
       readonly id: number;

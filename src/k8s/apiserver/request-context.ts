@@ -114,6 +114,8 @@ export interface RequestContext {
   user: User;
   /** Set for an authenticated request that will be reported. */
   progress: RequestProgress | undefined;
+  /** The admission plugin that is running, or that has refused the request. */
+  admissionPlugin?: string | undefined;
   /** Set while the server creates a default object that Kubarium 1.1.0 did not have. */
   readonly isAddedDefault?: boolean;
   /** For the Warning header. */

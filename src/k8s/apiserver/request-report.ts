@@ -21,7 +21,15 @@ export interface RequestProgress {
 
 /** A report is not hashed. `User` and `Attributes` are the server's types for the user and the action. */
 export interface RequestReport<User, Attributes> {
-  readonly type: 'api-report';
+  /** Of the cluster's own requests, only those that admission refused are reported. */
+  readonly type: 'api-report' | 'admission-refusal';
+  readonly id: number;
+  /** Undefined for a path that is no resource. */
+  readonly kind: string | undefined;
+  /** The request's body. */
+  readonly sent: Json | undefined;
+  /** The admission plugin that refused it. */
+  readonly refusedBy: string | undefined;
   /** The id of the first request on the same connection. */
   readonly connection: number;
   readonly agent: string;

@@ -1,4 +1,5 @@
 import { compare } from './forms/compare.ts';
+import { exchange } from './forms/exchange.ts';
 import { labels } from './forms/labels.ts';
 import { objects } from './forms/objects.ts';
 import { overlay } from './forms/overlay.ts';
@@ -13,6 +14,7 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   placement,
   pod,
   labels,
+  exchange,
   compare,
   replicas,
   service,

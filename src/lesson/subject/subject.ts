@@ -7,6 +7,7 @@ export type FormName =
   | 'placement'
   | 'pod'
   | 'labels'
+  | 'exchange'
   | 'compare'
   | 'replicas'
   | 'service'

@@ -9,6 +9,7 @@ import {
   type Part,
   type Text,
 } from './picture.ts';
+import { layOutSequence, lifelinesOf } from './sequence-layout.ts';
 import {
   badgeAt,
   badgeSize,
@@ -122,11 +123,13 @@ export class GridLayout {
       const width = area.width - badges.length * badgeRoom;
       return [{ type: 'text', part, text: this.textOf(part), ...placed, width }, ...badges];
     }
+    const cells = this.cellsOf(part, area);
     return [
       { type: 'group', part, ...placed },
-      ...this.cellsOf(part, area).flatMap(([item, cell], index) =>
+      ...cells.flatMap(([item, cell], index) =>
         this.place(item, cell, `${id}.${index}`, inherited),
       ),
+      ...(part.isSequence ? lifelinesOf(part, cells, area) : []),
       ...this.badgesOf(part, area.x + 2, area.y + 2, id),
     ];
   }
@@ -152,6 +155,7 @@ export class GridLayout {
         height: Math.max(item.height ?? 0, label?.height ?? 0),
       };
     }
+    if (item.isSequence) return layOutSequence(item, (each) => this.sizeOf(each)).size;
     const [[columns, rows], gap, padding] = [this.tracksOf(item), gapOf(item), paddingOf(item)];
     return {
       width: Math.max(item.minWidth ?? 0, lengthOf(columns.sizes, gap[0]) + 2 * padding[0]),
@@ -179,6 +183,7 @@ export class GridLayout {
   }
 
   private cellsOf(group: Group, area: Rectangle): (readonly [Item, Rectangle])[] {
+    if (group.isSequence) return layOutSequence(group, (each) => this.sizeOf(each), area).cells;
     const [tracks, gap, [left, top]] = [this.tracksOf(group), gapOf(group), paddingOf(group)];
     const across = shares[group.align ?? 'centre'];
     const down = shares[group.verticalAlign ?? 'centre'];

@@ -42,9 +42,13 @@ export function placeLinks(
 ): Shape[] {
   const routes = links.flatMap((link) => {
     const [from, to] = [shapes.get(link.from), shapes.get(link.to)];
-    if (!from || !to) return [];
+    // A note on a lifeline has no arrow.
+    if (!from || !to || from === to) return [];
     const addedIn = link.addedIn ?? grid.laterOf(from.addedIn, to.addedIn);
-    return routeOf({ ...link, addedIn }, from, to);
+    const row = link.below === undefined ? undefined : shapes.get(link.below);
+    return row
+      ? routeOf({ ...link, addedIn, axis: 'x' }, pointBelow(row, from), pointBelow(row, to))
+      : routeOf({ ...link, addedIn }, from, to);
   });
   // The links from one side of a shape are a fan. A straight one would cross its curved neighbours.
   const fanOf = ({ link, axis, direction }: Route): string => `${axis} ${direction} ${link.from}`;
@@ -60,6 +64,14 @@ export function placeLinks(
     );
   });
 }
+
+/** Returns the point of a lifeline that is just below a row. */
+const pointBelow = (row: Rectangle, head: Rectangle): Rectangle => ({
+  x: head.x + head.width / 2,
+  y: row.y + row.height + 3,
+  width: 0,
+  height: 0,
+});
 
 const bendOf = ([leaves, arrives]: Range): number => arrives - leaves;
 
@@ -89,11 +101,13 @@ function placeLink({ link, axis, direction, span }: Route, ends: Range, grid: Gr
 
   const headLength = { path: 10, possible: 7, dashed: 8, relation: 0 }[link.style];
   const base = end - direction * headLength;
+  // In a sequence, the label is above the middle.
+  const cross = link.below === undefined ? along : end - direction * 10;
   const paths = link.isBroken
     ? {
-        line: `M${at(start, leaves)}Q${at(along, leaves)} ${at(along, across)}`,
+        line: `M${at(start, leaves)}Q${at(cross, leaves)} ${at(cross, across)}`,
         head: [-7, 7]
-          .map((side) => `M${at(along - 7, across + side)}L${at(along + 7, across - side)}`)
+          .map((side) => `M${at(cross - 7, across + side)}L${at(cross + 7, across - side)}`)
           .join(''),
       }
     : {

@@ -88,6 +88,10 @@ export interface Group extends Part {
   readonly grows?: boolean | undefined;
   readonly minWidth?: number | undefined;
   readonly minHeight?: number | undefined;
+  /** Makes it a sequence diagram. Its first `columns` items each head a lifeline, and the others are rows below them. */
+  readonly isSequence?: boolean | undefined;
+  /** In a sequence: the indices of the lifelines between which this row lies. With equal ones, it lies on that line. */
+  readonly between?: readonly [number, number] | undefined;
 }
 
 /** `pair` is a label or a selector's condition, drawn in that label's colour. `focus` is the value that matters most. */
@@ -133,4 +137,6 @@ export interface Link extends Part {
   readonly label?: Text | undefined;
   /** Draws a cross where it ends, halfway. */
   readonly isBroken?: boolean | undefined;
+  /** In a sequence: the id of the row that labels it. It runs below that row, between the lifelines of its ends. */
+  readonly below?: string | undefined;
 }

@@ -35,7 +35,9 @@ export function textFormOf(
   function linesOf(item: Item, depth: number): TextLine[] {
     if (item.type !== 'group' || !itemsIn(item).some(isBox))
       return [{ depth, text: wordsOf(item), id: item.id, key: keyIn(item) }];
-    if (!item.frame) return item.items.flatMap((each) => linesOf(each, depth));
+    // The rows of a sequence are read with their links.
+    const items = item.isSequence ? item.items.slice(0, item.columns) : item.items;
+    if (!item.frame) return items.flatMap((each) => linesOf(each, depth));
     const inner = item.items.filter((each) => itemsIn(each).some(isBox));
     const own: Group = { ...item, items: item.items.filter((each) => !inner.includes(each)) };
     return [
@@ -45,13 +47,18 @@ export function textFormOf(
   }
 
   const all = itemsIn(first.root);
+  // All lines of a sequence's head make up its name.
+  const heads = new Set(first.links.flatMap(({ below, from, to }) => (below ? [from, to] : [])));
   function nameOf(id: string): string {
     const item = all.find((each) => each.id === id);
     const lines = item ? linesOf(item, 0) : [];
-    return lines.find(({ text }) => text !== '')?.text.split(', ')[0] ?? '';
+    const words = lines.find(({ text }) => text !== '')?.text.split(', ') ?? [];
+    return words.slice(0, heads.has(id) ? undefined : 1).join(' ');
   }
 
-  function describe({ from, to, label, style, isBroken }: Link): string {
+  function describe({ from, to, style, isBroken, below, ...link }: Link): string {
+    const label = below === undefined ? link.label : all.find(({ id }) => id === below);
+    if (label && from === to) return `${nameOf(from)}: ${wordsOf(label)}`;
     const word = isBroken ? 'brokenLink' : style === 'possible' ? 'possibleLink' : 'link';
     return read(say(word, nameOf(from), nameOf(to))) + (label ? `: ${wordsOf(label)}` : '');
   }

@@ -219,7 +219,11 @@ function admissionOf({ progress, warnings, status }: ApiReport): Admission | und
 }
 
 /** Returns the paths of the fields that differ, without their values. */
-function changedPaths(before: Json | undefined, after: Json | undefined, path: string): string[] {
+export function changedPaths(
+  before: Json | undefined,
+  after: Json | undefined,
+  path: string,
+): string[] {
   if (before === after) return [];
   const within = (keys: Iterable<string | number>, pathOf: (key: string | number) => string) =>
     [...keys].flatMap((key) =>

@@ -16,6 +16,7 @@ import type { WorldDefinition } from '../../world/definition.ts';
 import { DiagramHistory } from '../diagrams/history.ts';
 import { RequestTracker } from '../diagrams/request-path/tracker.ts';
 import { ChangeLog } from '../pictures/change-log.ts';
+import { MessageLog } from '../pictures/forms/exchange/message-log.ts';
 import { ServiceCallLog } from '../pictures/forms/service/call-log.ts';
 import { VisitorLog } from '../../trace/visitor-log.ts';
 import { IncidentLog } from '../incident/incident-log.ts';
@@ -81,6 +82,7 @@ export class Observer {
   private readonly decisions = new Map<string, DecisionFacts>();
   readonly machines: MachineFactsByName;
   readonly changeLog = new ChangeLog();
+  readonly messageLog = new MessageLog(this.actors, this.state);
   readonly history = new DiagramHistory();
   /** Created with the first packet that is traced hop by hop after the world has opened. */
   requests: RequestTracker | undefined;
@@ -198,6 +200,7 @@ export class Observer {
     if (request !== undefined) this.traffic.add(request);
     if (fields['type'] === 'visitor') this.changes?.addPart('traffic');
     if (request) this.serviceCalls.addVisitor(request);
+    if (request) this.messageLog.addVisitor(request);
     if (request) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);
     if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
@@ -214,6 +217,7 @@ export class Observer {
     if (this.cluster.isErasedBy(entry)) this.erase(entry.at, cluster);
     const previous = this.cluster.apply(entry);
     if (entry.at >= this.definition.openAt) this.changeLog.take(entry, previous);
+    if (entry.at >= this.definition.openAt) this.messageLog.take(entry, cluster);
     this.incident?.take(entry);
     this.machineObserver.trackSetup(entry);
     this.actions.take(entry);

@@ -5,7 +5,7 @@ import { formatFileTarget, parseFileTarget } from '../../lesson/subject/file-tar
 import { formatTarget, parseTarget } from '../../lesson/subject/target.ts';
 import { inCluster, type ObservedWorld } from '../observed-world.ts';
 import { forms } from './all-forms.ts';
-import { drawForm, drawsRequests } from './draw-form.ts';
+import { drawForm, drawsRequests, drawsWholeStep } from './draw-form.ts';
 import { lastActionAt } from './last-action.ts';
 import type { DetachedSubject, PictureView } from './picture-view.ts';
 import { subjectFiles } from './read-files.ts';
@@ -36,7 +36,7 @@ export async function detachedPicture(
   const { observer } = world;
   const start = typeof since === 'number' ? since : 0;
   const changes = observer.changeLog.since(
-    lastActionAt(world, start, drawsRequests(form, path)),
+    drawsWholeStep(form) ? start : lastActionAt(world, start, drawsRequests(form, path)),
     observer.clusterName,
   );
   const resolve = (texts: readonly string[]) => {

@@ -3,7 +3,7 @@ import { helpLevelIn } from '../../lesson/help-level.ts';
 import { inCluster, type ObservedWorld } from '../observed-world.ts';
 import { justAfter } from './change-log.ts';
 import { detachFiles, detachTargets } from './detached-picture.ts';
-import { drawForm, drawsRequests } from './draw-form.ts';
+import { drawForm, drawsRequests, drawsWholeStep } from './draw-form.ts';
 import type { FormContext } from './form.ts';
 import { lastActionAt } from './last-action.ts';
 import { otherObjects } from './other-objects.ts';
@@ -46,7 +46,7 @@ export async function pictureOfStep(
   // The picture stays during the next step's setup, whose changes it must not mark.
   const stepStart = justAfter(Math.min(Math.max(step.begunAt, lesson.setupEndedAt), world.now));
   const start =
-    numbers && changeLog.isCompleteSince(stepStart)
+    drawsWholeStep(form) || (numbers && changeLog.isCompleteSince(stepStart))
       ? stepStart
       : lastActionAt(world, stepStart, drawsRequests(form, path));
   const changes = changeLog.since(start, clusterName);

@@ -1,5 +1,6 @@
 import { messages as common } from './picture-all-forms.ts';
 import { messages as compare } from './picture-compare.ts';
+import { messages as exchange } from './picture-exchange.ts';
 import { messages as labels } from './picture-labels.ts';
 import { messages as objects } from './picture-objects.ts';
 import { messages as overlay } from './picture-overlay.ts';
@@ -15,6 +16,7 @@ export const messages = {
   placement,
   pod,
   labels,
+  exchange,
   replicas,
   service,
   overlay,

@@ -112,7 +112,9 @@ export function* runAdmission(attributes: AdmissionAttributes): Coroutine<ApiObj
     if (plugin.admit === undefined || !plugin.handles(attributes)) continue;
     const call: AdmissionCall = { name: plugin.name, before: object };
     attributes.context.progress?.admission.push(call);
+    attributes.context.admissionPlugin = plugin.name;
     call.after = object = yield* plugin.admit(attributes, object);
+    attributes.context.admissionPlugin = undefined;
   }
   return object;
 }
@@ -125,7 +127,9 @@ export function* runValidation(attributes: AdmissionAttributes): Coroutine {
     if (plugin.validate === undefined || !plugin.handles(attributes)) continue;
     const call: AdmissionCall = { name: plugin.name };
     attributes.context.progress?.admission.push(call);
+    attributes.context.admissionPlugin = plugin.name;
     yield* plugin.validate(attributes);
+    attributes.context.admissionPlugin = undefined;
     call.after = true;
   }
 }

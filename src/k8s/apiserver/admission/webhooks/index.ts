@@ -23,7 +23,7 @@ import { callWebhook } from './client.ts';
 import { type Webhook, matchesWebhook } from './matching.ts';
 import { applyWebhookPatch } from './patch.ts';
 import type { AdmissionResponse } from './review.ts';
-import { reportWebhook } from './report.ts';
+import { reportWebhook, reportWebhookCall } from './report.ts';
 import type { WebhookReport } from '../../actor-reports.ts';
 
 const maxWarnings = 100;
@@ -119,6 +119,7 @@ function* callOne(
   );
   const report = (outcome: WebhookReport['outcome'], message = ''): void =>
     reportWebhook(attributes, { name: hook.name, outcome, object, message });
+  reportWebhookCall(attributes, hook, response);
   if (typeof response === 'string') {
     report(hook.failurePolicy === 'Ignore' ? 'ignored' : 'failed');
     if (hook.failurePolicy === 'Ignore') return object;

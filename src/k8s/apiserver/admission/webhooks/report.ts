@@ -1,6 +1,7 @@
 /** Reports what a webhook has done, for the narration, "Why?" and the request's diagram. */
-import type { WebhookReport } from '../../actor-reports.ts';
+import type { WebhookCallReport, WebhookReport } from '../../actor-reports.ts';
 import type { AdmissionAttributes } from '../plugin.ts';
+import type { AdmissionResponse } from './review.ts';
 
 export function reportWebhook(
   { context, options }: AdmissionAttributes,
@@ -12,4 +13,16 @@ export function reportWebhook(
     call.webhooks = outcome === 'changed' ? [...new Set(call.webhooks).add(name)] : [name];
   if (options?.isDryRun !== true)
     context.server.site.report({ type: 'webhook', id: context.id, ...facts });
+}
+
+/** @param response a string if the call failed. */
+export function reportWebhookCall(
+  { context }: AdmissionAttributes,
+  { name, failurePolicy }: { readonly name: string; readonly failurePolicy?: string | undefined },
+  response: AdmissionResponse | string,
+): void {
+  const failure = failurePolicy === 'Ignore' ? 'ignored' : 'failed';
+  const outcome = typeof response === 'string' ? failure : response.allowed ? 'allowed' : 'refused';
+  const report: WebhookCallReport = { type: 'webhook-call', id: context.id, name, outcome };
+  context.server.site.report(report);
 }

@@ -1,0 +1,53 @@
+import { phrasesOf } from '../phrase.ts';
+
+export interface ExchangeWords {
+  title: [];
+  you: [];
+  apiServer: [];
+  admission: [];
+  webhook: [];
+  controller: [];
+  controllerManager: [];
+  garbageCollector: [];
+  scheduler: [];
+  program: [];
+  container: [];
+  visitors: [];
+  none: [];
+  earlier: [count: number];
+  later: [seconds: number];
+  atOnce: [];
+  as: [user: string];
+  dryRun: [];
+  unchanged: [];
+  stored: [];
+  notStored: [];
+  authentication: [];
+  authorization: [];
+  validation: [];
+  admitting: [];
+  adds: [];
+  asks: [];
+  allowed: [];
+  denied: [];
+  warning: [];
+  noAnswer: [];
+  ignored: [];
+  refused: [];
+  unreachable: [];
+  connected: [];
+  answered: [];
+  waiting: [];
+  watch: [];
+  unschedulable: [];
+  nominates: [node: string];
+  started: [];
+  stopped: [];
+  starts: [];
+  exits: [code: number];
+  requests: [count: number];
+  lost: [];
+  ready: [ready: number, wanted: number];
+}
+
+export const say = phrasesOf<ExchangeWords>('exchange');

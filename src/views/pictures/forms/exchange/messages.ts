@@ -1,0 +1,93 @@
+/** The parties of an exchange, and the messages between them. */
+import type { Pod } from '../../../../api/types.gen.ts';
+import type { Ms } from '../../../../kernel/index.ts';
+import { text } from '../../../../lib/picture/items.ts';
+import type { Phrase } from '../../../../lib/picture/phrase.ts';
+import type { Frame, Text, Tone } from '../../../../lib/picture/picture.ts';
+import { say } from '../../../../lib/picture/words/exchange.ts';
+import { shortName } from '../../object-items.ts';
+
+export interface Party {
+  readonly id: string;
+  /** Decides the order of the columns. A `helper` is called by the server. */
+  readonly role: 'user' | 'client' | 'server' | 'helper';
+  readonly lines: readonly Text[];
+  readonly frame?: Frame;
+  readonly key?: string | undefined;
+}
+
+export interface Message {
+  readonly from: Party;
+  /** A note on a party's own line has no receiver. */
+  readonly to?: Party;
+  /** Its parts. A line breaks between them, and inside a long caption. */
+  readonly label: readonly (Text | false | undefined)[];
+  readonly tone?: Tone | undefined;
+  readonly isReply?: boolean;
+  readonly isLost?: boolean;
+  /** Whether the smallest arrangements leave it out. */
+  readonly isDetail?: boolean;
+}
+
+/** A request with all that followed until its answer. It is drawn or left out as a whole. */
+export interface Call {
+  readonly at: Ms;
+  /** The uid of the object that it stored. */
+  readonly key?: string | undefined;
+  readonly messages: readonly Message[];
+  /** Whether its sender repeats it, so that all attempts are counted as one call. */
+  readonly isRetried?: boolean;
+}
+
+export const caption = (phrase: Phrase, tone?: Tone): Text => text('caption', phrase, { tone });
+export const value = (phrase: Phrase, tone?: Tone): Text => text('value', phrase, { tone });
+
+export const apiServer: Party = {
+  id: 'api-server',
+  role: 'server',
+  lines: [text('title', say('apiServer'))],
+};
+
+export const userParty = (program: string): Party => ({
+  id: `user/${program}`,
+  role: 'user',
+  lines: [caption(say('you')), text('name', program)],
+});
+
+export const kubeletParty = (node: string, role: Party['role'] = 'client'): Party => ({
+  id: `kubelet/${node}`,
+  role,
+  lines: [text('title', 'kubelet'), caption(node)],
+});
+
+export const podParty = (pod: Pod, role: Party['role']): Party => ({
+  id: pod.metadata.uid,
+  key: pod.metadata.uid,
+  role,
+  frame: 'pod',
+  lines: [caption('Pod'), text('name', shortName(pod, 18))],
+});
+
+/** Calls that look alike are one call if they follow each other within this time. */
+const burstMs = 3_000;
+
+/** Sorts calls by time, and counts those that look alike on the first arrow of one of them. */
+export function mergeCalls(calls: readonly Call[]): Call[] {
+  const merged: { call: Call; look: string; count: number }[] = [];
+  for (const call of calls.toSorted((a, b) => a.at - b.at)) {
+    const look = JSON.stringify(call.messages);
+    const same = merged.findLast((each) => each.look === look);
+    const last = merged.at(-1);
+    if (same && (same === last || call.isRetried || call.at - same.call.at < burstMs))
+      same.count += 1;
+    else merged.push({ call, look, count: 1 });
+  }
+  return merged.map(({ call, count }) => ({
+    ...call,
+    messages: call.messages.map((message, index) =>
+      index === 0 && count > 1
+        ? { ...message, label: [...message.label, caption(`×${count}`)] }
+        : message,
+    ),
+  }));
+}
