@@ -8,10 +8,11 @@ interface Version<Entry> {
   readonly entry: Entry | undefined;
 }
 
-const maxPaths = 400;
+const maxPaths = 1_000;
 const maxVersions = 12;
 /** Programs write these all the time, and they would push out the rest. */
-const busyPaths = /^\/(proc|sys|dev|var\/lib\/containerd|var\/log\/(pods|containers))\//;
+const busyPaths =
+  /^\/(proc\/sys(?!\/net\/ipv4\/ip_forward$)|sys\/fs\/cgroup|dev|var\/lib\/containerd|var\/log\/(pods|containers))\//;
 
 export class FileHistory<Entry> {
   private readonly versions = new Map<string, Version<Entry>[]>();

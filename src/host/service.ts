@@ -15,6 +15,8 @@ export interface JournalLine {
 
 export type ActiveState = 'inactive' | 'active' | 'activating' | 'deactivating' | 'failed';
 
+const keptStates = 100;
+
 export class Service {
   /** The unit's definition, as last read from its files. */
   unit: Unit;
@@ -36,11 +38,25 @@ export class Service {
   readonly stopped: (() => void)[] = [];
 
   private readonly machine: Machine;
+  /** Its recent states, for pictures. */
+  private readonly earlier: { readonly state: ActiveState; readonly until: number }[] = [];
 
   constructor(unit: Unit, machine: Machine) {
     this.unit = unit;
     this.machine = machine;
     this.changedAt = machine.site.clock;
+  }
+
+  setState(state: ActiveState): void {
+    const until = this.machine.site.clock;
+    if (this.earlier.push({ state: this.state, until }) > keptStates) this.earlier.shift();
+    this.state = state;
+    this.changedAt = until;
+  }
+
+  /** Returns its state at a time in ms since 1970, as far as it is remembered. */
+  stateAt(time: number): ActiveState {
+    return this.earlier.find(({ until }) => until >= time)?.state ?? this.state;
   }
 
   /** Whether it starts at boot. */

@@ -352,8 +352,7 @@ export class Systemd {
   private enter(service: Service, state: ActiveState): void {
     if (service.state === state) return;
     reportChange();
-    service.state = state;
-    service.changedAt = this.machine.site.clock;
+    service.setState(state);
     this.machine.site.trace({
       type: 'unit',
       machine: this.machine.name,

@@ -50,20 +50,29 @@ export function startKernel(machine: Machine): void {
   loadListedModules(files);
   setListedParameters(files);
   writeSwaps(files, []);
-  if (files.follow('/etc/systemd/system/swap.target') === '/dev/null') return;
-  for (const path of swapsInFstab(files)) if (files.stat(path) !== undefined) addSwap(files, path);
+  for (const path of swapsAtBoot(files)) addSwap(files, path);
 }
 
-/** Loads the modules listed in /etc/modules-load.d, and in /etc/modules, which Ubuntu links there. */
+/** Returns the swap areas that a boot enables. */
+export const swapsAtBoot = (files: Files): readonly string[] =>
+  files.follow('/etc/systemd/system/swap.target') === '/dev/null'
+    ? []
+    : swapsInFstab(files).filter((path) => files.stat(path) !== undefined);
+
 export function loadListedModules(files: Files): void {
+  for (const name of listedModules(files)) loadModule(files, name);
+}
+
+/** Returns the modules in /etc/modules-load.d, and in /etc/modules, which Ubuntu links there. */
+export function listedModules(files: Files): string[] {
   const paths = (files.list('/etc/modules-load.d') ?? [])
     .filter((name) => name.endsWith('.conf'))
     .map((name) => `/etc/modules-load.d/${name}`);
   if (files.stat('/etc/redhat-release') === undefined) paths.push('/etc/modules');
-  for (const path of paths) {
-    const lines = (files.read(path) ?? '').split('\n');
-    for (const line of lines) if (/^\s*[^#;\s]/.test(line)) loadModule(files, line.trim());
-  }
+  return paths
+    .flatMap((path) => (files.read(path) ?? '').split('\n'))
+    .filter((line) => /^\s*[^#;\s]/.test(line))
+    .map((line) => line.trim());
 }
 
 /** Applies the sysctls in /etc/sysctl.d and the other configuration files. */

@@ -1,5 +1,6 @@
 import { compare } from './forms/compare.ts';
 import { exchange } from './forms/exchange.ts';
+import { files } from './forms/files.ts';
 import { labels } from './forms/labels.ts';
 import { objects } from './forms/objects.ts';
 import { overlay } from './forms/overlay.ts';
@@ -18,5 +19,6 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   compare,
   replicas,
   service,
+  files,
   overlay,
 };

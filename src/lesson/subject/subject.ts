@@ -11,6 +11,7 @@ export type FormName =
   | 'compare'
   | 'replicas'
   | 'service'
+  | 'files'
   | 'overlay';
 
 /** The words that a lesson may use with a form. */

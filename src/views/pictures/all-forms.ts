@@ -2,6 +2,7 @@ import type { FormName } from '../../lesson/subject/subject.ts';
 import type { Form } from './form.ts';
 import { compare } from './forms/compare/index.ts';
 import { exchange } from './forms/exchange/index.ts';
+import { files } from './forms/files/index.ts';
 import { labels } from './forms/labels/index.ts';
 import { objects } from './forms/objects/index.ts';
 import { overlay } from './forms/overlay/index.ts';
@@ -15,6 +16,7 @@ export const forms: Readonly<Record<FormName, Form>> = {
   pod,
   replicas,
   service,
+  files,
   labels,
   exchange,
   compare,

@@ -4,6 +4,7 @@ import { type Ms, timeResolution, type TraceEntry } from '../../kernel/index.ts'
 import { isHeartbeat } from '../../lesson/check/settled.ts';
 import { isLearnerUser } from '../../lib/learner-user.ts';
 import { type HistoryRecord, recordOf, type WriteRecord } from '../../trace/records.ts';
+import type { KubeadmRecord } from '../../trace/setup-records.ts';
 
 export interface Change<Record extends HistoryRecord = HistoryRecord> {
   readonly at: Ms;
@@ -20,6 +21,7 @@ const keptTypes: ReadonlySet<string> = new Set([
   'fault',
   'power',
   'cable',
+  'kubeadm',
 ]);
 
 /** The log is cut to this length when it reaches twice as many entries. */
@@ -34,6 +36,10 @@ const isByUser = (record: HistoryRecord): boolean =>
   record.type === 'write'
     ? !!record.by?.command || isLearnerUser(record.user)
     : record.type === 'fault' || record.type === 'power' || record.type === 'cable';
+
+/** kubeadm has hundreds of these in one run. */
+const isDetail = (record: KubeadmRecord): boolean =>
+  ['file', 'object'].includes(record.event) || ('phase' in record && record.phase.includes('/'));
 
 /** A list of the newest changes. */
 class RecentChanges {
@@ -66,6 +72,7 @@ export class ChangeLog {
   take(entry: TraceEntry, previous: ApiObject | undefined): void {
     const record = keptTypes.has(entry.record.type) ? recordOf(entry) : undefined;
     if (record === undefined || (record.type === 'write' && isHeartbeat(record.object))) return;
+    if (record.type === 'kubeadm' && isDetail(record)) return;
     const change = { at: entry.at, record, previous };
     this.changes.add(change);
     if (record.type === 'write' && record.verb === 'delete')

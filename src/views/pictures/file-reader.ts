@@ -48,6 +48,8 @@ const maxLevels = 3;
 const maxEntries = 200;
 const maxTextLength = 100_000;
 const maxLinks = 10;
+/** A volume's versions, Git's folder, and the files that keep a folder from being empty. */
+const bookkeeping = /^\.(\.|git$|.*keep$)/;
 
 /** Returns undefined if the Pod has no running container. */
 export function readFilesOn(machine: Machine, query: FileQuery): FileReadings | undefined {
@@ -106,7 +108,7 @@ class TreeReader {
   private readFolder(
     path: string,
     levels: number,
-    isMatch = (name: string) => !name.startsWith('..') && name !== '.git',
+    isMatch = (name: string) => !bookkeeping.test(name),
   ): FileReading[] {
     const names = new Set([...(this.files.list(path) ?? []), ...this.files.changedNames(path)]);
     const kept = [...names].filter(isMatch).toSorted().slice(0, this.entriesLeft);

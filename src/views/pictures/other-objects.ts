@@ -37,7 +37,12 @@ export function otherObjects(
   const candidates = created.toReversed().flatMap(([uid, at]) => {
     const object = objects.get(uid);
     const isFolded = at <= step.begunAt && expected.has(uid);
-    if (object === undefined || (isFolded && !context.objects.includes(object))) return [];
+    if (
+      object === undefined ||
+      isByKubeadm(object) ||
+      (isFolded && !context.objects.includes(object))
+    )
+      return [];
     const own = pods.get(uid) ?? [];
     return {
       object,
@@ -64,6 +69,10 @@ export function otherObjects(
     );
   };
 }
+
+/** kubeadm's objects are parts of the cluster, although the learner's command created them. */
+const isByKubeadm = ({ metadata }: ApiObject): boolean =>
+  metadata.managedFields?.some(({ manager }) => manager === 'kubeadm') === true;
 
 /** Whether a time is in a step, and not in a setup. */
 function isInStep(at: Ms, { view: { steps } }: Progress): boolean {

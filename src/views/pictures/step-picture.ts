@@ -39,7 +39,7 @@ export async function pictureOfStep(
   const step = lesson?.picturedStep;
   const subject = step?.scene.subject;
   if (!lesson || !step || subject?.show !== 'picture') return undefined;
-  const { form, of, files, fields, laterFields = [], path, numbers, selector } = subject;
+  const { form, of, fields, laterFields = [], path, numbers, selector } = subject;
   const world = inCluster(whole, clusterOfTargets(of, step.scene, whole));
   const { observer } = world;
   const { changeLog, clusterName } = observer;
@@ -54,6 +54,7 @@ export async function pictureOfStep(
   const isSolved = step.solvedAt !== undefined;
   const isLater = isSolved || (step.step.prediction !== undefined && !step.isOpen);
   const comparison = subject.rows && { rows: subject.rows, names: lesson.lesson.names };
+  const files = isLater || !laterFields.includes('files') ? subject.files : undefined;
   const context: FormContext = {
     world,
     observer,

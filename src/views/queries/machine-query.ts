@@ -41,6 +41,11 @@ import {
   type PodContents,
   readContents,
 } from '../pictures/forms/pod/contents-reader.ts';
+import {
+  readSystem,
+  type SystemQuery,
+  type SystemReading,
+} from '../pictures/forms/files/system-reader.ts';
 import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
@@ -56,6 +61,7 @@ export type MachineQuery =
   | SnapshotQuery
   | ContentsQuery
   | FileQuery
+  | SystemQuery
   | { readonly type: 'pod'; readonly pod: Pod; readonly decision?: DecisionFacts }
   | { readonly type: 'machine' }
   | { readonly type: 'health' }
@@ -97,6 +103,7 @@ export interface MachineDetails extends ShellDetails {
   readonly directory?: DirectoryListing | undefined;
   readonly files?: FileReadings | undefined;
   readonly snapshot?: MachineSnapshot;
+  readonly system?: SystemReading;
   readonly usersFiles?: readonly UsersFile[];
   readonly contents?: PodContents;
   readonly layers?: MachineData;
@@ -130,6 +137,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, directory: readDirectory(machine, request.path, request.hasText) };
     case 'files':
       return { ...noDetails, files: readFilesOn(machine, request) };
+    case 'system':
+      return { ...noDetails, system: readSystem(machine, request) };
     case 'image-availability':
       return { ...noDetails, availability: readImageAvailability(machine, request.reference) };
     case 'built-images':

@@ -1,6 +1,7 @@
 import { messages as common } from './picture-all-forms.ts';
 import { messages as compare } from './picture-compare.ts';
 import { messages as exchange } from './picture-exchange.ts';
+import { messages as files } from './picture-files.ts';
 import { messages as labels } from './picture-labels.ts';
 import { messages as objects } from './picture-objects.ts';
 import { messages as overlay } from './picture-overlay.ts';
@@ -19,5 +20,6 @@ export const messages = {
   exchange,
   replicas,
   service,
+  files,
   overlay,
 };

@@ -1,0 +1,183 @@
+/** Pairs the files of a place with what reads or provides them. */
+import type { Pod } from '../../../../api/types.gen.ts';
+import { column } from '../../../../lib/picture/items.ts';
+import type { Group, Link } from '../../../../lib/picture/picture.ts';
+import type { Observer } from '../../../observer/observer.ts';
+import { type FileReading, filesIn } from '../../read-files.ts';
+import { fileId, fileItem, hasChanged } from './file-items.ts';
+import { kubeadmCard } from './kubeadm-card.ts';
+import type { NamedFile, Place } from './places.ts';
+import {
+  nodeCard,
+  objectCard,
+  type StaticPod,
+  staticPodBox,
+  staticPodId,
+  staticPodsOf,
+} from './pod-items.ts';
+import type { Sheet } from './sheet.ts';
+import {
+  imagesCard,
+  type Machine,
+  packagesCard,
+  serviceCard,
+  settingCard,
+} from './system-items.ts';
+import { settingNames } from './system-reader.ts';
+import { isInside, providerCard } from './volume-items.ts';
+
+export interface Row {
+  readonly files: readonly Group[];
+  readonly reader: Group | undefined;
+}
+
+/** A row before it is drawn, since drawing adds links and moments. */
+interface Plan {
+  readonly files: readonly NamedFile[];
+  readonly draw?: () => Group;
+  readonly linksOf?: (file: NamedFile, reader: Group) => Link[];
+}
+
+/** The files that each field's subject reads. */
+const readPaths: Readonly<Record<string, RegExp>> = {
+  packages: /^\/etc\/(apt|yum\.repos\.d)\b/,
+  containerd: /^\/etc\/containerd\b/,
+  kubelet:
+    /^\/(var\/lib\/kubelet\/(config|kubeadm-flags|pki)|etc\/(default|sysconfig)\/kubelet|etc\/kubernetes\/kubelet\.conf)/,
+  swap: /^\/etc\/fstab$/,
+  forwarding: /^\/etc\/sysctl\./,
+  br_netfilter: /^\/etc\/modules/,
+  selinux: /^\/etc\/selinux\b/,
+  ports: /^\/etc\/firewalld\b/,
+  apparmor: /^\/etc\/apparmor\.d\b/,
+  hostname: /^\/etc\/hostname$/,
+  node: /^\/etc\/cni\/net\.d\b/,
+};
+
+/** Whether the learner has passed a file of this name to kubeadm. */
+const isKubeadmConfig = (path: string, { actions }: Observer): boolean =>
+  actions
+    .since(0)
+    .some(
+      ({ text }) =>
+        /kubeadm .*--config[= ](?:\S*\/)?([\w.-]+)/.exec(text)?.[1] === path.split('/').at(-1),
+    );
+
+const arrow = (from: string, to: string, file: FileReading): Link => ({
+  from,
+  to,
+  style: file.now ? 'path' : 'dashed',
+  tone: file.now && !hasChanged(file) ? 'quiet' : undefined,
+  axis: 'x',
+});
+
+export const isMachine = (place: Place): place is Machine => place.system?.isOn === true;
+
+/** Returns the static Pods to draw: those of the drawn manifests, and those that read a drawn file. */
+export const drawnStaticPods = (sheet: Sheet, machine: Machine): StaticPod[] =>
+  staticPodsOf(machine).filter(
+    (pod) =>
+      sheet.has('all-static-pods') ||
+      (sheet.has('static-pods') &&
+        machine.files.some(
+          ({ reading: { path } }) => isInside(pod.file, path) || isOnlyReader(pod, path, machine),
+        )),
+  );
+
+function isOnlyReader({ file }: StaticPod, path: string, { system }: Machine): boolean {
+  const readers = system.staticPods.filter(({ paths }) => paths.includes(path));
+  return readers.length === 1 && readers[0]?.file === file;
+}
+
+function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
+  const { objects, observer } = sheet.context;
+  const linksOf = ({ reading }: NamedFile, { id = '' }: Group): Link[] => [
+    arrow(fileId(machine, reading.path), id, reading),
+  ];
+  const configReader = sheet.has('kubeadm') ? 'kubeadm' : 'images';
+  const plan = (field: string, draw: () => Group): Plan[] => {
+    const files = machine.files.filter(({ reading }) =>
+      field === configReader
+        ? isKubeadmConfig(reading.path, observer)
+        : readPaths[field]?.test(reading.path),
+    );
+    return sheet.has(field) ? [{ files, draw, linksOf }] : [];
+  };
+  const service = (name: string) => plan(name, () => serviceCard(sheet, machine, name));
+  const pods = objects.filter(
+    (object) => object.kind === 'Pod' && observer.machineOf(object as Pod) === machine.machine,
+  );
+  const podColumn = (): Group =>
+    column(
+      pods.slice(0, sheet.density.maxEntries).map((pod) => objectCard(sheet, pod)),
+      { gap: 4 },
+    );
+  return [
+    ...plan('packages', () => packagesCard(sheet, machine)),
+    ...plan('kubeadm', () => kubeadmCard(sheet, machine)),
+    ...service('containerd'),
+    ...plan('images', () => imagesCard(sheet, machine)),
+    ...withStaticPods(sheet, machine, service('kubelet')),
+    ...service('firewalld'),
+    ...settingNames.flatMap((name) => plan(name, () => settingCard(sheet, machine, name))),
+    ...plan('node', () => nodeCard(sheet, machine)),
+    ...(pods.length > 0 ? [{ files: [], draw: podColumn }] : []),
+  ];
+}
+
+/** Puts the static Pods into the kubelet's card, since the kubelet runs them. */
+function withStaticPods(sheet: Sheet, machine: Machine, [kubelet]: readonly Plan[]): Plan[] {
+  const pods = drawnStaticPods(sheet, machine);
+  if (pods.length === 0) return kubelet ? [kubelet] : [];
+  const readersOf = (path: string): StaticPod[] =>
+    pods.filter((pod) => pod.file === path || isOnlyReader(pod, path, machine));
+  const files = machine.files.filter(({ reading }) =>
+    filesIn(reading).some(({ path }) => readersOf(path).length > 0),
+  );
+  const draw = (): Group => {
+    const boxes = pods.map((pod) => staticPodBox(sheet, machine, pod));
+    return kubelet
+      ? serviceCard(sheet, machine, 'kubelet', boxes)
+      : column(boxes, { gap: 4, verticalAlign: 'end', padding: [0, 6] });
+  };
+  const linksOf = (file: NamedFile, reader: Group): Link[] =>
+    kubelet?.files.includes(file)
+      ? (kubelet.linksOf?.(file, reader) ?? [])
+      : filesIn(file.reading).flatMap((each) =>
+          readersOf(each.path).map((pod) =>
+            arrow(fileId(machine, each.path), staticPodId(machine, pod), each),
+          ),
+        );
+  return [{ files: [...(kubelet?.files ?? []), ...files], draw, linksOf }];
+}
+
+function containerPlans(sheet: Sheet, place: Place): Plan[] {
+  const providers = place.files.map(({ reading }) => providerCard(sheet, place, reading.path));
+  return [...new Map(providers.map((each) => [each?.id, each])).values()].flatMap((provider) => {
+    if (provider === undefined) return [];
+    const files = place.files.filter((_, index) => providers[index]?.id === provider.id);
+    const linksOf = ({ reading }: NamedFile): Link[] => [
+      arrow(provider.id ?? '', fileId(place, reading.path), reading),
+    ];
+    return { files, draw: () => provider, linksOf };
+  });
+}
+
+/** Returns the rows that fit the density, and the number of the others. */
+export function rowsOf(sheet: Sheet, place: Place): { rows: Row[]; more: number } {
+  const read = isMachine(place) ? machinePlans(sheet, place) : containerPlans(sheet, place);
+  const unread = place.files.filter((file) => !read.some(({ files }) => files.includes(file)));
+  const all: Plan[] = [...unread.map((file) => ({ files: [file] })), ...read];
+  const rankOf = ({ files, draw }: Plan): number =>
+    (files.some(({ reading }) => hasChanged(reading)) ? 0 : 2) + Number(!draw);
+  const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, sheet.density.maxRows);
+  const rows = all
+    .filter((plan) => kept.includes(plan))
+    .map(({ files, draw, linksOf }) => {
+      const items = files.map((file) => fileItem(sheet, place, file, draw !== undefined));
+      const reader = draw?.();
+      if (reader && linksOf) sheet.links.push(...files.flatMap((file) => linksOf(file, reader)));
+      return { files: items, reader };
+    });
+  return { rows, more: all.length - rows.length };
+}
