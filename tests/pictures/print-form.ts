@@ -19,12 +19,13 @@ export interface FormRequest {
   readonly since: number;
   readonly fields?: readonly string[] | undefined;
   readonly path?: string;
+  readonly user?: string;
 }
 
 export function contextOf(
   { engine }: DiagramHarness,
   name: FormName,
-  { of, files, since, fields = formKeys[name].defaultFields, path }: FormRequest,
+  { of, files, since, fields = formKeys[name].defaultFields, path, user }: FormRequest,
 ): FormContext {
   const { observer } = engine;
   const changes = observer.changeLog.since(since);
@@ -44,6 +45,7 @@ export function contextOf(
     })),
     fields: new Set(fields),
     path,
+    user,
     changes,
     outlines: [],
     hidesCauses: false,

@@ -19,6 +19,7 @@ const pictureKeys = [
   'numbers',
   'beside',
   'selector',
+  'user',
   'rows',
 ] as const;
 const subjectKeys = ['show', 'of', ...pictureKeys, 'chart', 'diagram', 'reveal'] as const;
@@ -76,6 +77,8 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
     numbers?.report('a moment can have only one number');
   if (keys.paths.length === 0) path?.report(`"path" has no effect with "show: ${form}"`);
   if (form !== 'labels') selector?.report('"selector" needs "show: labels"');
+  if (form !== 'trust' && form !== 'permissions')
+    parts.user?.report('"user" needs "show: trust" or "show: permissions"');
   const subject: PictureSubject = {
     show: 'picture',
     form,
@@ -87,6 +90,7 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
     ...(moments && { numbers: moments }),
     ...(beside && { beside: beside.oneOf(['browser'] as const) }),
     ...(selector && { selector: selector.text() }),
+    ...(parts.user && { user: parts.user.text() }),
   };
   const all = [...subject.fields, ...(later ?? [])];
   for (const field of first ?? []) {

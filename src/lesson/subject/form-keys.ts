@@ -4,10 +4,12 @@ import { files } from './forms/files.ts';
 import { labels } from './forms/labels.ts';
 import { objects } from './forms/objects.ts';
 import { overlay } from './forms/overlay.ts';
+import { permissions } from './forms/permissions.ts';
 import { placement } from './forms/placement.ts';
 import { pod } from './forms/pod.ts';
 import { replicas } from './forms/replicas.ts';
 import { service } from './forms/service.ts';
+import { trust } from './forms/trust.ts';
 import type { FormKeys, FormName } from './subject.ts';
 
 export const formKeys: Readonly<Record<FormName, FormKeys>> = {
@@ -16,6 +18,8 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   pod,
   labels,
   exchange,
+  trust,
+  permissions,
   compare,
   replicas,
   service,

@@ -8,6 +8,8 @@ export type FormName =
   | 'pod'
   | 'labels'
   | 'exchange'
+  | 'trust'
+  | 'permissions'
   | 'compare'
   | 'replicas'
   | 'service'
@@ -104,6 +106,8 @@ export interface PictureSubject extends SubjectExtras {
   readonly beside?: 'browser';
   /** The `key=value` conditions to compare with labels, until the learner uses a selector of their own. */
   readonly selector?: string;
+  /** The user whose permissions, or whose context of the kubeconfig, are drawn. */
+  readonly user?: string;
   /** The values of the form `compare`. */
   readonly rows?: ComparedRows;
 }

@@ -105,7 +105,7 @@ function userTestFor(object: ApiObject | undefined, observer: Observer): (user: 
 }
 
 /** Returns the question and the answer of an access review. */
-function reviewOf({ status, body, user, attributes }: ApiReport) {
+export function reviewOf({ status, body, user, attributes }: ApiReport) {
   if (status >= 400 || !attributes.resource.endsWith('accessreviews')) return undefined;
   const { spec, status: answer } = body as unknown as {
     readonly spec: {

@@ -6,10 +6,12 @@ import { files } from './forms/files/index.ts';
 import { labels } from './forms/labels/index.ts';
 import { objects } from './forms/objects/index.ts';
 import { overlay } from './forms/overlay/index.ts';
+import { permissions } from './forms/permissions/index.ts';
 import { placement } from './forms/placement/index.ts';
 import { pod } from './forms/pod/index.ts';
 import { replicas } from './forms/replicas/index.ts';
 import { service } from './forms/service/index.ts';
+import { trust } from './forms/trust/index.ts';
 
 /** In the order in which an object's close-up offers them. */
 export const forms: Readonly<Record<FormName, Form>> = {
@@ -19,6 +21,8 @@ export const forms: Readonly<Record<FormName, Form>> = {
   files,
   labels,
   exchange,
+  trust,
+  permissions,
   compare,
   overlay,
   placement,

@@ -25,7 +25,7 @@ export const detachFiles = (entries: readonly string[], scene: StepScene): strin
 
 /** The subject comes from a link, so it may name what this release or this world lacks. */
 export async function detachedPicture(
-  { form, of, files, fields, path, selector, comparison, cluster, since }: DetachedSubject,
+  { form, of, files, fields, path, selector, user, comparison, cluster, since }: DetachedSubject,
   whole: ObservedWorld,
 ): Promise<PictureView | undefined> {
   if (!Object.hasOwn(forms, form)) return undefined;
@@ -60,6 +60,7 @@ export async function detachedPicture(
     fields: new Set(fields),
     path,
     selector,
+    user,
     comparison: comparison && { ...comparison, whole, since: start },
     changes,
     since: start,

@@ -43,6 +43,7 @@ export interface FormContext {
   readonly fields: ReadonlySet<string>;
   readonly path: string | undefined;
   readonly selector?: string | undefined;
+  readonly user?: string | undefined;
   readonly comparison?: Comparison | undefined;
   /** The changes since the last action; in a step with `numbers`, since the step began. */
   readonly changes: Changes;

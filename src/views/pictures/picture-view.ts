@@ -11,6 +11,7 @@ export interface DetachedSubject {
   readonly fields: readonly string[];
   readonly path?: string | undefined;
   readonly selector?: string | undefined;
+  readonly user?: string | undefined;
   /** For the form `compare`: its values, and the lesson's names. */
   readonly comparison?:
     | { readonly rows: ComparedRows; readonly names: Readonly<Record<string, string>> }

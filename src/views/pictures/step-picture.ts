@@ -73,6 +73,7 @@ export async function pictureOfStep(
     fields: new Set(isLater ? [...fields, ...laterFields] : fields),
     path,
     selector,
+    user: subject.user,
     comparison: comparison && {
       ...comparison,
       whole,
@@ -99,6 +100,7 @@ export async function pictureOfStep(
       fields: [...context.fields],
       path,
       selector,
+      ...(subject.user !== undefined && { user: subject.user }),
       ...(comparison && { comparison }),
       cluster: clusterName,
       since: stepStart,

@@ -5,10 +5,12 @@ import { messages as files } from './picture-files.ts';
 import { messages as labels } from './picture-labels.ts';
 import { messages as objects } from './picture-objects.ts';
 import { messages as overlay } from './picture-overlay.ts';
+import { messages as permissions } from './picture-permissions.ts';
 import { messages as placement } from './picture-placement.ts';
 import { messages as pod } from './picture-pod.ts';
 import { messages as replicas } from './picture-replicas.ts';
 import { messages as service } from './picture-service.ts';
+import { messages as trust } from './picture-trust.ts';
 
 export const messages = {
   common,
@@ -18,6 +20,8 @@ export const messages = {
   pod,
   labels,
   exchange,
+  trust,
+  permissions,
   replicas,
   service,
   files,

@@ -103,7 +103,9 @@ const isStepSubject = (value: unknown): boolean =>
   (value['comparison'] === undefined || isComparison(value['comparison'])) &&
   ['of', 'fields'].every((name) => isListOf(value[name], isText)) &&
   isListOf(value['files'] ?? [], isText) &&
-  ['path', 'selector', 'cluster'].every((name) => value[name] === undefined || isText(value[name]));
+  ['path', 'selector', 'user', 'cluster'].every(
+    (name) => value[name] === undefined || isText(value[name]),
+  );
 
 const isView = (value: unknown): value is Figure['view'] =>
   isObject(value)
