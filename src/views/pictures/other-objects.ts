@@ -8,6 +8,7 @@ import type { StepProgress } from '../../lesson/progress/step-progress.ts';
 import { readsOfGoal } from '../../lesson/subject/goal-reads.ts';
 import { isPicture } from '../../lesson/subject/subject-view.ts';
 import { formatTarget, namesOneObject } from '../../lesson/subject/target.ts';
+import { isReleaseSecret } from '../observer/activity/helm-releases.ts';
 import type { FormContext } from './form.ts';
 import { podState } from './object-items.ts';
 
@@ -40,6 +41,7 @@ export function otherObjects(
     if (
       object === undefined ||
       isByKubeadm(object) ||
+      isReleaseSecret(object) ||
       (isFolded && !context.objects.includes(object))
     )
       return [];

@@ -47,6 +47,7 @@ export interface ObjectsWords {
   plainText: [];
   encrypted: [];
   writesAndReads: [];
+  providers: [];
   onlyReads: [];
   unreadable: [file: string];
   refused: [file: string];

@@ -72,9 +72,9 @@ export function arrangeGit(cards: readonly Card[], context: FormContext): Arrang
   const hasCluster = cards.length + context.outlines.length > 0;
   const isFetched = cards.some(({ object }) => object.apiVersion.includes('.fluxcd.io/'));
   const sizes = [
-    { detail: details.full, flow: 'x', characters: 30, gap: 70 },
     { detail: details.full, flow: 'y', characters: 30, gap: 70 },
     { detail: details.medium, flow: 'y', characters: 18, gap: 46 },
+    { detail: details.slim, flow: 'y', characters: 12, gap: 40 },
     { detail: details.slim, flow: 1, characters: 14, gap: 46 },
   ] as const;
   return sizes.map(({ detail, flow, characters, gap }) => {

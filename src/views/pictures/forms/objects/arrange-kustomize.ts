@@ -61,7 +61,7 @@ export function arrangeKustomize(cards: readonly Card[], context: FormContext): 
   };
   return [details.full, details.medium, details.slim].flatMap((detail) =>
     (['x', 'y', 1] as const).map((flow) => {
-      const frames = placeNamespaces(cards, new CardPainter(context, detail, 2), flow);
+      const frames = placeNamespaces(cards, new CardPainter(context, detail, 2, true), flow);
       const links = frames.flatMap((frame) => frame.links);
       const boxes = frames.map(({ name: namespace, root }, index): Item => {
         const directory = directoryAt(namespace);

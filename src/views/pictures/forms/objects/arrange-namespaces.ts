@@ -19,6 +19,7 @@ const shapes: readonly (readonly [isRow: boolean, flow: Flow])[] = [
   [true, 'x'],
   [true, 'y'],
   [false, 'x'],
+  [false, 'y'],
   [true, 1],
   [false, 2],
 ];
@@ -26,7 +27,11 @@ const shapes: readonly (readonly [isRow: boolean, flow: Flow])[] = [
 export const arrangeNamespaces = (cards: readonly Card[], context: FormContext): Arrangement[] =>
   Object.values(details).flatMap((detail) =>
     shapes.map(([isRow, flow]) => {
-      const frames = placeNamespaces(cards, new CardPainter(context, detail, isRow ? 2 : 3), flow);
+      const frames = placeNamespaces(
+        cards,
+        new CardPainter(context, detail, isRow ? 2 : 3, true),
+        flow,
+      );
       return {
         root: (isRow ? row : column)(frames.map(({ root }) => root)),
         links: frames.flatMap(({ links }) => links),

@@ -38,9 +38,6 @@ export function keepBest<T>(
 export const moreText = (count: number): Text | false =>
   count > 0 && text('caption', sayCommon('more', count));
 
-export const hasFrames = ({ fields, path }: FormContext): boolean =>
-  fields.has('namespace') || path === 'kustomize';
-
 const states = new WeakMap<Card, ReturnType<typeof podState>>();
 
 /** Each arrangement asks for the state of every Pod. */
@@ -64,13 +61,14 @@ export class CardPainter {
   private readonly hasNamespaces: boolean;
   private readonly numbered = new Set<string>();
 
-  constructor(context: FormContext, detail: Detail, podColumns: number) {
+  /** @param isFramed whether a frame around the cards names their namespace. */
+  constructor(context: FormContext, detail: Detail, podColumns: number, isFramed = false) {
     this.context = context;
     this.detail = detail;
     this.podColumns = podColumns;
     const places = [...context.objects.map(({ metadata }) => metadata), ...context.outlines];
     this.hasNamespaces =
-      !hasFrames(context) && new Set(places.flatMap(({ namespace }) => namespace ?? [])).size > 1;
+      !isFramed && new Set(places.flatMap(({ namespace }) => namespace ?? [])).size > 1;
   }
 
   /** Gives a moment's number only to the first part that asks for it. */
@@ -98,7 +96,10 @@ export class CardPainter {
         text('caption', say('inNamespace', shorten(namespace)), { names: [namespace] }),
       ...this.lines(card),
       ...extras,
-      creator && !end && text('caption', say('createdBy', shorten(creator.name))),
+      creator &&
+        !end &&
+        card.lines.every(({ edits }) => edits.length === 0) &&
+        text('caption', say('createdBy', shorten(creator.name))),
       word && { ...word, badge: this.badgeOf(part.removedIn) },
       deleter && text('caption', say('deletedBy', shorten(deleter.name)), { tone: 'accent' }),
       ...this.pods(card),
@@ -124,7 +125,12 @@ export class CardPainter {
     const shown = keepBest(lines, Math.max(least, count), ({ edits }) => edits.length);
     return [
       fieldTable(shown, characters, (line) =>
-        valueHistory(line, characters, this.badgeOf, this.context.fields.has('actors')),
+        valueHistory(
+          line,
+          characters,
+          this.badgeOf,
+          characters > 16 && this.context.fields.has('actors'),
+        ),
       ),
       count > 0 && moreText(lines.length - shown.length),
     ];

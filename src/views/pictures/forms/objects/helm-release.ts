@@ -66,12 +66,12 @@ export function releaseBox(card: Card, painter: CardPainter): Group {
     return [
       column(
         [
-          text('caption', say('revision', version), {
-            ...part,
-            badge: isNew ? painter.badgeOf('created') : undefined,
-          }),
-          isRollback && text('caption', shorten(info.description ?? ''), part),
-          !/deployed|superseded/.test(info.status) && text('caption', info.status, part),
+          fields.has('revisions') && text('caption', say('revision', version), part),
+          isRollback &&
+            fields.has('revisions') &&
+            text('caption', shorten(info.description ?? ''), part),
+          !/deployed|superseded|uninstalling/.test(info.status) &&
+            text('caption', info.status, part),
         ],
         start,
       ),
@@ -102,7 +102,7 @@ export function releaseBox(card: Card, painter: CardPainter): Group {
       ...partOf(card.object, context),
       names: [name],
       removedIn,
-      badge: painter.badgeOf(removedIn),
+      badge: painter.badgeOf(removedIn ?? (card.createdAt === undefined ? undefined : 'created')),
       gap: 6,
     },
   );

@@ -7,7 +7,6 @@ import { arrangeGit } from './arrange-git.ts';
 import { arrangeKustomize } from './arrange-kustomize.ts';
 import { arrangeManifest } from './arrange-manifest.ts';
 import { arrangeNamespaces } from './arrange-namespaces.ts';
-import { hasFrames } from './card-items.ts';
 import { momentsOf, readCards } from './cards.ts';
 import { readManifest } from './manifest.ts';
 import { arrangeNesting } from './nesting.ts';
@@ -32,7 +31,7 @@ export const objects: Form = {
       arrangements: [
         ...(manifest ? arrangeManifest(manifest, cards, context) : []),
         ...(arrangePath.get(context.path ?? '')?.(cards, context) ?? []),
-        ...(hasFrames(context) && cards.length + context.outlines.length > 0
+        ...(context.fields.has('namespace') && cards.length + context.outlines.length > 0
           ? arrangeNamespaces(cards, context)
           : []),
         ...arrangeCards(cards, context),

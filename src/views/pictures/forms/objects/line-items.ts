@@ -46,6 +46,12 @@ export function valueHistory(
   ];
 }
 
+/** A variable's name or a mount's path does not say what it is. */
+const prefixes: ReadonlyMap<unknown, string> = new Map([
+  ['env', 'env '],
+  ['volumeMounts', 'mount '],
+]);
+
 /** The pairs of one map share their label. */
 export function fieldTable<Field extends FieldValue>(
   fields: readonly Field[],
@@ -55,7 +61,7 @@ export function fieldTable<Field extends FieldValue>(
   const cells = fields.flatMap((field, index) => [
     field.type === 'label' && fields[index - 1]?.label === field.label
       ? space()
-      : text('caption', shorten(field.label, length), {
+      : text('caption', (prefixes.get(field.keys.at(-2)) ?? '') + shorten(field.label, length), {
           names:
             field.type === 'label'
               ? [field.label, field.label === 'labels' ? 'label' : 'selector']

@@ -45,7 +45,7 @@ interface Specified {
 
 export function relationsOf(cards: readonly Card[]): Relation[] {
   const existing = cards.filter(({ deletedAt }) => deletedAt === undefined);
-  return existing.flatMap((from) => {
+  const all = existing.flatMap((from) => {
     const used = usedBy(from);
     return existing.flatMap((to): Relation | [] => {
       const { kind, metadata } = to.object;
@@ -62,6 +62,10 @@ export function relationsOf(cards: readonly Card[]): Relation[] {
       return isSelected ? { from, to, verb: 'selects' } : [];
     });
   });
+  // The objects of one release are drawn side by side.
+  const managerOf = (card: Card): Card | undefined =>
+    all.find(({ to, verb }) => to === card && verb === 'manages')?.from;
+  return all.filter(({ from, to }) => !managerOf(from) || managerOf(from) !== managerOf(to));
 }
 
 /** The references that have a more exact word than "uses". */
