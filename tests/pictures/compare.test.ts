@@ -36,8 +36,8 @@ const greeting = [
 
 test('a changed field keeps its old value, and differs from the variable', async () => {
   expect(await print(greeting)).toMatchInlineSnapshot(`
-    "ConfigMap shop, not created yet, data.GREETING, none
-    not created yet, variable GREETING, none"
+    "ConfigMap shop, not created yet, data.GREETING, —
+    not created yet, variable GREETING, —"
   `);
   harness.run(
     'kubectl create configmap shop --from-literal=GREETING=hello',
@@ -97,8 +97,8 @@ test('rows with the same holders share their cards', async () => {
     { file: '/etc/os-release', match: '^ID=(.*)' },
   ].map((value) => ['machine/worker-1', 'deploy/web'].map((of) => ({ ...value, of })));
   expect(await print(rows)).toMatchInlineSnapshot(`
-    "machine worker-1, kernel, none, /etc/os-release, ubuntu
-    ≠, ≠
+    "machine worker-1, kernel, 6.8.0-60-generic, /etc/os-release, ubuntu
+    =, ≠
     Pod web-…, kernel, 6.8.0-60-generic, /etc/os-release, debian"
   `);
 });

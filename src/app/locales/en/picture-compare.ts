@@ -35,6 +35,7 @@ export const messages: Wording<CompareWords> = {
   stored: 'stored as',
   served: 'served',
   failed: 'failed',
+  work: 'work for one page',
   'mean-time': 'mean response time',
   'slowest-time': 'slowest response',
   git: 'Git',

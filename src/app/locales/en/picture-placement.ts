@@ -76,7 +76,7 @@ export const messages: Wording<PlacementWords> = {
   requestsFailedFor: (seconds) => `requests failed for ${seconds} s`,
   failedFor: (seconds) => `failed for ${seconds} s`,
   scheduled: 'scheduled',
-  notBeside: 'not beside a Pod with',
+  notBeside: 'anti-affinity: avoids',
   podRequests: (resource) => `requests ${resource}`,
   priority: 'priority',
   priorityOf: (value) => `priority ${value}`,

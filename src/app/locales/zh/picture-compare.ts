@@ -35,6 +35,7 @@ export const messages: Wording<CompareWords> = {
   stored: '存储形式',
   served: '成功',
   failed: '失败',
+  work: '一个页面的计算量',
   'mean-time': '平均响应时间',
   'slowest-time': '最慢的响应',
   git: 'Git',

@@ -76,7 +76,7 @@ export const messages: Wording<PlacementWords> = {
   requestsFailedFor: (seconds) => `请求失败了 ${seconds} 秒`,
   failedFor: (seconds) => `失败 ${seconds} 秒`,
   scheduled: '已调度',
-  notBeside: '不与这种 Pod 同处',
+  notBeside: '反亲和性：避开',
   podRequests: (resource) => `请求 ${resource}`,
   priority: '优先级',
   priorityOf: (value) => `优先级 ${value}`,

@@ -33,6 +33,7 @@ export const valueWords = [
   'stored',
   'served',
   'failed',
+  'work',
   'mean-time',
   'slowest-time',
 ] as const;

@@ -1,7 +1,15 @@
 import type { FormKeys } from '../subject.ts';
 
 /** The fields that only `path: fit` draws. */
-export const fitFields = ['verdicts', 'requests', 'memory', 'usage', 'priority', 'anti-affinity'];
+export const fitFields = [
+  'verdicts',
+  'requests',
+  'memory',
+  'usage',
+  'priority',
+  'anti-affinity',
+  'strategy',
+];
 
 export const placement: FormKeys = {
   fields: [

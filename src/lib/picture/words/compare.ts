@@ -34,6 +34,7 @@ export interface CompareWords {
   stored: [];
   served: [];
   failed: [];
+  work: [];
   'mean-time': [];
   'slowest-time': [];
   git: [];

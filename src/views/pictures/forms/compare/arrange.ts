@@ -3,7 +3,7 @@ import { box, column, grid, type Items, row, space, text } from '../../../../lib
 import type { Arrangement, Frame, Group, Item } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/all-forms.ts';
 import type { FormContext } from '../../form.ts';
-import { podState } from '../../object-items.ts';
+import { idOf, partOf, podState } from '../../object-items.ts';
 import { barOf, captionOf, type Cell, headingOf, signBetween, valueOf } from './cells.ts';
 import type { Holder } from './holders.ts';
 
@@ -21,7 +21,10 @@ type Row = readonly Cell[];
 const lineHeight = 19;
 const gap = 6;
 
-const holdersOf = (cells: Row): string => cells.map(({ holder }) => holder.id).join(' ');
+function holdersOf(cells: Row): string {
+  const ids = cells.map(({ holder }) => holder.id);
+  return (new Set(ids).size === 1 ? ids.slice(0, 1) : ids).join(' ');
+}
 
 function blocksOf(rows: readonly Row[]): Row[][] {
   const blocks = new Map<string, Row[]>();
@@ -31,8 +34,9 @@ function blocksOf(rows: readonly Row[]): Row[][] {
 }
 
 export function arrange(rows: readonly Row[], context: FormContext, options: Options): Arrangement {
+  const ids = new Set<string>();
   const blocks = blocksOf(rows).map((block, index) => {
-    const drawing = new BlockDrawing(block, `block-${index}`, context, options);
+    const drawing = new BlockDrawing(block, `block-${index}`, context, options, ids);
     if (new Set(block.flat().map(({ holder }) => holder.id)).size === 1) return drawing.oneCard();
     return options.direction === 'across' ? drawing.across() : drawing.down();
   });
@@ -47,9 +51,18 @@ class BlockDrawing {
   private readonly id: string;
   private readonly context: FormContext;
   private readonly options: Options;
+  /** The ids of the picture's cards so far. */
+  private readonly ids: Set<string>;
   private readonly holders: readonly Holder[];
 
-  constructor(rows: readonly Row[], id: string, context: FormContext, options: Options) {
+  constructor(
+    rows: readonly Row[],
+    id: string,
+    context: FormContext,
+    options: Options,
+    ids: Set<string>,
+  ) {
+    this.ids = ids;
     this.rows = rows;
     this.id = id;
     this.context = context;
@@ -84,7 +97,8 @@ class BlockDrawing {
     const width = hasSigns ? 4 : 3;
     const separator = Array.from({ length: width }, () => space({ height: 4 }));
     const items = this.rows.flatMap((cells, i) => [...(i > 0 ? separator : []), ...listed(cells)]);
-    return this.card(0, isList ? [grid(width, items, { gap: [8, 2], align: 'start' })] : lines);
+    const content = isList ? [grid(width, items, { gap: [8, 2], align: 'start' })] : lines;
+    return this.card(0, content, 0, direction === 'down');
   }
 
   /** A card for each holder. Every line has one height in all cards, so that the signs lie between their values. */
@@ -115,14 +129,17 @@ class BlockDrawing {
     const parts = this.holders.flatMap((_, index) => {
       const signs = this.rows.map((cells) => this.signBefore(cells, index));
       const cells = this.rows.flatMap((each) => each[index] ?? []);
-      const [only] = cells;
-      const values =
-        only && cells.length === 1
-          ? row([captionOf(only, length), valueOf(only, length), barOf(only, length * 4)])
-          : row(
-              cells.map((cell) => this.stack(cell)),
-              { gap: 14 },
-            );
+      const isInline = cells.length === 1 || (cells.length === 2 && length <= 14);
+      const inline = (cell: Cell): Group =>
+        row([
+          captionOf(cell, length),
+          valueOf(cell, length),
+          cells.length === 1 && barOf(cell, length * 4),
+        ]);
+      const values = row(
+        cells.map((cell) => (isInline ? inline(cell) : this.stack(cell))),
+        { gap: 14 },
+      );
       return [
         signs.some((sign) => sign) &&
           row(
@@ -132,7 +149,7 @@ class BlockDrawing {
         this.card(index, [values], 0, true),
       ];
     });
-    return column(parts, { gap: 2 });
+    return column(parts, { gap: 4 });
   }
 
   private signBefore(cells: Row, index: number) {
@@ -175,12 +192,16 @@ class BlockDrawing {
 
   private card(index: number, items: Items, headHeight = 0, isFlat = false): Group {
     const holder = this.holders[index] as Holder;
-    const { object, machine } = holder;
+    const { object, machine, outline } = holder;
+    // A holder's first card has its usual id, so that an object takes the place of its outline.
+    const usual = object ? partOf(object, this.context).id : outline && idOf(outline);
+    const id = usual === undefined || this.ids.has(usual) ? `${this.id}-${index}` : usual;
+    this.ids.add(id);
     const heading = this.heading(holder);
     const head = isFlat ? row(heading.items) : { ...heading, minHeight: headHeight };
     const name = object?.metadata.name ?? machine;
     return box(frameOf(holder), [head, ...items], {
-      id: `${this.id}-${index}`,
+      id,
       key: object?.metadata.uid ?? (machine && `machine/${machine}`),
       names: name === undefined ? [] : [name],
       tone: this.stateOf(holder)?.tone,

@@ -73,9 +73,8 @@ function fieldName(path: string): string {
   const keys = [...path.matchAll(/\[["']?([^\]]*?)["']?\]|[^.[]+/g)]
     .map(([plain, bracketed]) => bracketed ?? plain)
     .filter((key) => !/^(\d+|\*)$/.test(key));
-  return keys
-    .slice(keys.length > 2 && !/^(resources|status)$/.test(keys.at(-3) ?? '') ? -1 : -2)
-    .join('.');
+  const isVague = /^(name|key|value|kind|type|path|cpu|memory|storage)$/.test(keys.at(-1) ?? '');
+  return keys.slice(isVague || keys.length === 2 ? -2 : -1).join('.');
 }
 
 function captionsOf({ value }: Cell, length: number): Phrase[] {
@@ -101,6 +100,7 @@ export function valueOf(cell: Cell, length: number): Item {
     ...(moment && ({ tone: 'accent', addedIn: moment, badge: moment } as const)),
     ...(value.field && !value.file && { field: { path: value.field } }),
   };
+  if (holder.outline && cell.text === undefined && !moment) return text('caption', '—');
   const absence = cell.isStopped && !holder.outline ? 'notRunning' : 'none';
   const now = cell.text
     ? text('focus', drawnText(cell, length), part)
@@ -119,7 +119,9 @@ export const barOf = ({ share }: Cell, width: number): Item | undefined =>
 /** Returns the lines that name a holder. */
 export function headingOf(holder: Holder, length: number): Group[] {
   const { object, machine, outline, container, cluster } = holder;
-  const name = object ? shortName(object, length) : shorten(machine ?? outline?.name ?? '', length);
+  const name = object
+    ? shortName(object, length)
+    : shorten(machine ?? outline?.name ?? outline?.labels?.join(',') ?? '', length);
   const line = (caption: Phrase, named: string): Group =>
     row([text('caption', caption), named !== '' && text('name', named)]);
   const own =

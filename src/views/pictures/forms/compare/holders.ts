@@ -4,8 +4,9 @@ import type { Pod } from '../../../../api/types.gen.ts';
 import type { LookUp } from '../../../../lesson/goals/scope.ts';
 import { fillTarget, podsOfTarget, resolveTarget } from '../../../../lesson/progress/targets.ts';
 import type { ComparedValue } from '../../../../lesson/subject/forms/compare.ts';
+import type { ObjectTarget } from '../../../../lesson/subject/target.ts';
 import { clusterNamesOf } from '../../../../world/definition.ts';
-import type { Comparison, Outline } from '../../form.ts';
+import type { Comparison } from '../../form.ts';
 
 export interface Holder extends Pick<ComparedValue, 'container' | 'in'> {
   /** Values with the same id share a card. */
@@ -13,7 +14,7 @@ export interface Holder extends Pick<ComparedValue, 'container' | 'in'> {
   readonly object?: ApiObject | undefined;
   readonly machine?: string | undefined;
   /** Set while the target names nothing. */
-  readonly outline?: Outline | undefined;
+  readonly outline?: ObjectTarget | undefined;
   /** Set in a world with several clusters. */
   readonly cluster?: string | undefined;
 }

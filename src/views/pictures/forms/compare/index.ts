@@ -16,6 +16,12 @@ const choices: readonly Options[] = [
   { direction: 'down', columns: 1, length: 14 },
 ];
 
+/** Lists of bars are high, so they are tried side by side first. */
+const barChoices: readonly Options[] = [
+  { direction: 'across', columns: 2, length: 24 },
+  { direction: 'across', columns: 2, length: 16 },
+];
+
 /** Returns a moment for each column in which a value changed. */
 function momentsOf(cells: readonly Cell[]): Moment[] {
   const moments = cells.flatMap((cell) => {
@@ -36,8 +42,12 @@ export const compare: Form = {
     const all = readings.map((each) => cellsOf(each, context));
     const open = all.filter((cells) => cells.some(({ isHidden }) => !isHidden));
     const rows = open.length > 0 ? open : all;
+    const hasBars =
+      context.fields.has('bars') && rows.flat().every((cell) => drawnText(cell, 40).length <= 16);
     return {
-      arrangements: choices.map((options) => arrange(rows, context, options)),
+      arrangements: [...(hasBars ? barChoices : []), ...choices].map((options) =>
+        arrange(rows, context, options),
+      ),
       moments: momentsOf(rows.flat()),
     };
   },

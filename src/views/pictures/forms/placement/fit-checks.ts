@@ -1,11 +1,11 @@
 /** Draws a Pod's rules, and how one node meets each of them. */
-import type { Node, Pod, PodAffinityTerm, Taint } from '../../../../api/types.gen.ts';
+import type { Deployment, Node, Pod, PodAffinityTerm, Taint } from '../../../../api/types.gen.ts';
 import {
   hardEffects,
   matchesRequiredAffinity,
   untoleratedTaint,
 } from '../../../../k8s/client/index.ts';
-import { column, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { changedValue, column, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
@@ -21,8 +21,9 @@ import {
   type Resource,
   roomOn,
 } from './fit-facts.ts';
-import type { Density } from './folding.ts';
+import { type Density, isNamed } from './folding.ts';
 import type { NodeFacts } from './node-facts.ts';
+import type { PlacedPod } from './pod-facts.ts';
 
 export interface Check {
   readonly item: Item;
@@ -93,6 +94,18 @@ export function ruleItems(pod: Pod, facts: FitFacts, density: Density): Group[] 
     ),
     ...line('priority', say('priority'), [text('name', String(priority))]),
   ];
+}
+
+/** Returns the `maxUnavailable` of the Pod's Deployment, which decides whether an old Pod may make room. */
+export function strategyItems({ owner }: PlacedPod, { context }: FitFacts): Group[] {
+  const object = context.observer.objects.get(owner?.uid ?? '');
+  if (!context.fields.has('strategy') || object?.kind !== 'Deployment') return [];
+  const [now, before] = [object, context.changes.before(object)].map((version) =>
+    (version as Deployment | undefined)?.spec?.strategy?.rollingUpdate?.maxUnavailable?.toString(),
+  );
+  if (now === undefined) return [];
+  const value = changedValue(text('name', now), before, 'strategy');
+  return [row([text('caption', 'maxUnavailable'), value], { keepsSize: true })];
 }
 
 /** Returns a node's lines. Those about room and other Pods get a verdict only while the Pod waits. */
@@ -181,7 +194,9 @@ class NodeChecks {
 
   taints(): Check[] {
     const { pod, density, facts, fit } = this;
-    const hasOtherTaints = fit.nodes.some((each) => !each.isControlPlane && each.taints.length > 0);
+    const hasOtherTaints = fit.nodes.some(
+      (each) => each.taints.length > 0 && (!each.isControlPlane || isNamed(each, fit)),
+    );
     if (facts.taints.length === 0)
       return hasOtherTaints ? [check([text('caption', say('noTaint'))], pod && true)] : [];
     const refusing = untoleratedTaint(facts.taints, pod?.spec.tolerations, hardEffects);
@@ -209,7 +224,8 @@ class NodeChecks {
     return antiAffinityOf(waiting).map((term) => {
       const isTaken = hasRival(waiting, term, node, fit.context);
       const caption = text('caption', say(isTaken ? 'hasPodWith' : 'hasNoPodWith'));
-      return check([caption, text('pair', termText(term))], !isTaken);
+      const pair = text('pair', termText(term));
+      return check(this.density.detail === 'least' && isTaken ? [pair] : [caption, pair], !isTaken);
     });
   }
 

@@ -1,4 +1,5 @@
 /** A Pod's rules above the nodes, each of which meets them or not. */
+import { untoleratedTaint } from '../../../../k8s/client/index.ts';
 import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Link, Moment, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
@@ -12,7 +13,7 @@ import {
   shortName,
 } from '../../object-items.ts';
 import { momentAt } from '../../shown-moments.ts';
-import { type Check, checksOn, resourcesOf, ruleItems } from './fit-checks.ts';
+import { type Check, checksOn, resourcesOf, ruleItems, strategyItems } from './fit-checks.ts';
 import {
   type FitFacts,
   formatAmount,
@@ -100,7 +101,7 @@ function arrange(facts: FitFacts, density: Density): Arrangement {
     { gap: density.detail === 'least' ? 24 : 32 },
   );
   return {
-    root: column([layers, rest.some(Boolean) && row(rest, { gap: 10 })], { gap: 6 }),
+    root: column([layers, rest.some(Boolean) && row(rest, { gap: 10 })], { gap: 10 }),
     links: nodes.flatMap(([node, checks]) => linksTo(node, checks, facts)),
   };
 }
@@ -120,10 +121,10 @@ function rulesCard(focus: PlacedPod, facts: FitFacts, density: Density): Group {
     ],
     { keepsSize: true },
   );
-  const rules = ruleItems(pod, facts, density);
-  const isFlat = density.detail === 'full' && rules.length < 3;
+  const rules = [...ruleItems(pod, facts, density), ...strategyItems(focus, facts)];
+  const isFlat = density.detail === 'full' && rules.length < (isWaiting ? 2 : 3);
   const moment = isWaiting && createdAt ? 'stored' : undefined;
-  const columns = density.detail === 'least' && rules.length > 2 ? 2 : rules.length;
+  const columns = density.detail === 'least' ? 1 : Math.min(2, rules.length);
   return grid(
     isFlat ? rules.length + 1 : 1,
     isFlat
@@ -157,7 +158,9 @@ function linksTo(node: NodeFacts, checks: readonly Check[], facts: FitFacts): Li
   }
   if (checks.some(({ passes }) => passes === false))
     return [{ ...ends, style: 'dashed', tone: 'failed', isBroken: true }];
-  return [{ ...ends, style: 'possible' }];
+  // Room is not checked for a Pod that has a node.
+  const isChecked = focus.machine === '' || resourcesOf(facts).length === 0;
+  return isChecked ? [{ ...ends, style: 'possible' }] : [];
 }
 
 function nodeItem(
@@ -169,8 +172,12 @@ function nodeItem(
   const pods = podsOn(node.name, facts);
   const shown = shownPods(pods, facts, density.maxPods);
   const breaksRule = checks.some(({ passes }) => passes === false);
+  const meetsNewTaint = ({ pod }: PlacedPod): boolean =>
+    node.taintedAt !== undefined &&
+    facts.context.fields.has('taints') &&
+    untoleratedTaint(node.taints, pod.spec.tolerations, ['NoSchedule']) !== undefined;
   const chips = shown.map((each) =>
-    podChip(each, facts, density, breaksRule && each === facts.focus),
+    podChip(each, facts, density, each === facts.focus ? breaksRule : meetsNewTaint(each)),
   );
   const fault = faultText(node) ?? (!node.isReady && statusItem(node));
   return nodeBox(
@@ -209,7 +216,9 @@ function podChip(placed: PlacedPod, facts: FitFacts, density: Density, breaksRul
     if (isGone) return text('caption', common('deleted'), { tone: 'quiet' });
     if (tone !== 'ready')
       return word.text === 'ContainerCreating' ? { ...word, text: say('starting') } : word;
-    return breaksRule && text('title', say('keptRunning'), { tone: 'accent' });
+    return (
+      breaksRule && !context.hidesCauses && text('title', say('keptRunning'), { tone: 'accent' })
+    );
   };
   const details = [
     ...resourcesOf(facts).map((each) => text('value', formatAmount(requestOf(pod, each), each))),
@@ -219,14 +228,14 @@ function podChip(placed: PlacedPod, facts: FitFacts, density: Density, breaksRul
       : []),
   ];
   const state = note();
-  const name = text('name', shortName(pod, 16));
+  const name = text('name', shortName(pod, density.detail === 'least' && state ? 12 : 16));
   const moment = isReplacement && machine === '' ? 'replaced' : undefined;
   const parts = [density.detail === 'full' && text('caption', 'Pod'), name];
-  const isWide = density.detail === 'least' && details.length + Number(state !== false) > 1;
-  const rest = state && isWide && machine !== '' ? [state] : [...details, state];
+  const isLeast = density.detail === 'least';
+  const rest = isLeast && state ? [state] : [...details, state];
   return box(
     'pod',
-    isWide && machine !== '' ? [name, row(rest)] : [row([...parts, ...(isGone ? [state] : rest)])],
+    isLeast && details.length > 1 && !state ? [name, row(rest)] : [row([...parts, ...rest])],
     {
       ...partOf(pod, context),
       tone,

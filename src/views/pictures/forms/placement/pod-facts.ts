@@ -46,7 +46,8 @@ export function readPods(context: FormContext, changes: Changes): PlacedPod[] {
         (object): object is Pod =>
           object.kind === 'Pod' && !isSystemNamespace(object.metadata.namespace ?? ''),
       )
-    : subjectPods(context);
+    : // A Node owns its static Pods, which a subject does not mean.
+      subjectPods({ ...context, objects: objects.filter(({ kind }) => kind !== 'Node') });
   const histories = podHistories(changes);
   const pulls = changes
     .ofType('pull')
