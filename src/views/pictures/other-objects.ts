@@ -21,18 +21,24 @@ export interface OtherObject {
 /** Returns the objects to add to a drawing that has these keys: the failing ones first, then the newest. */
 export type OthersBeside = (drawn: ReadonlySet<string>) => OtherObject[];
 
+/** A line that only applies a manifest from the internet. The picture names its objects only if a Pod fails. */
+const installsAddOn = /^kubectl (apply|create) [^;&|\n]*-f https:\/\/\S+$/;
+
 export function otherObjects(
   progress: Progress,
   step: StepProgress,
   context: FormContext,
 ): OthersBeside {
-  const { objects, changeLog, cluster } = context.observer;
+  const { objects, changeLog, cluster, actions } = context.observer;
   const created = [...changeLog.createdByUser].filter(([, at]) => isInStep(at, progress));
   if (created.length === 0) return () => [];
   const expected = new Set(
     namedTargetsOf(progress.lesson)
       .flatMap((target) => step.scene.resolve(target))
       .map(({ uid }) => uid),
+  );
+  const addOns = new Set(
+    actions.since(0).flatMap(({ text, written }) => (installsAddOn.test(text) ? written : [])),
   );
   const pods = podsByOwner(cluster.of<Pod>('Pod').values(), objects);
   const candidates = created.toReversed().flatMap(([uid, at]) => {
@@ -60,6 +66,7 @@ export function otherObjects(
       const [failingPod] = failing;
       const isRepresented =
         isFolded ||
+        addOns.has(uid) ||
         isDrawn(object) ||
         ownerReferences.some((owner) => drawn.has(owner.uid)) ||
         (expected.has(uid) && own.some(isDrawn));
