@@ -2,6 +2,7 @@ import { compare } from './forms/compare.ts';
 import { exchange } from './forms/exchange.ts';
 import { files } from './forms/files.ts';
 import { labels } from './forms/labels.ts';
+import { dns, outside, policy, routes, traffic } from './forms/network.ts';
 import { objects } from './forms/objects.ts';
 import { overlay } from './forms/overlay.ts';
 import { permissions } from './forms/permissions.ts';
@@ -24,5 +25,10 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   replicas,
   service,
   files,
+  dns,
+  outside,
+  routes,
+  policy,
+  traffic,
   overlay,
 };

@@ -14,6 +14,11 @@ export type FormName =
   | 'replicas'
   | 'service'
   | 'files'
+  | 'dns'
+  | 'outside'
+  | 'routes'
+  | 'policy'
+  | 'traffic'
   | 'overlay';
 
 /** The words that a lesson may use with a form. */

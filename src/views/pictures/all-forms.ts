@@ -4,6 +4,11 @@ import { compare } from './forms/compare/index.ts';
 import { exchange } from './forms/exchange/index.ts';
 import { files } from './forms/files/index.ts';
 import { labels } from './forms/labels/index.ts';
+import { dns } from './forms/network/dns.ts';
+import { outside } from './forms/network/outside.ts';
+import { policy } from './forms/network/policy.ts';
+import { routes } from './forms/network/routes.ts';
+import { traffic } from './forms/network/traffic.ts';
 import { objects } from './forms/objects/index.ts';
 import { overlay } from './forms/overlay/index.ts';
 import { permissions } from './forms/permissions/index.ts';
@@ -19,6 +24,11 @@ export const forms: Readonly<Record<FormName, Form>> = {
   replicas,
   service,
   files,
+  dns,
+  outside,
+  routes,
+  policy,
+  traffic,
   labels,
   exchange,
   trust,

@@ -3,6 +3,7 @@ import { messages as compare } from './picture-compare.ts';
 import { messages as exchange } from './picture-exchange.ts';
 import { messages as files } from './picture-files.ts';
 import { messages as labels } from './picture-labels.ts';
+import { messages as network } from './picture-network.ts';
 import { messages as objects } from './picture-objects.ts';
 import { messages as overlay } from './picture-overlay.ts';
 import { messages as permissions } from './picture-permissions.ts';
@@ -25,5 +26,6 @@ export const messages = {
   replicas,
   service,
   files,
+  network,
   overlay,
 };

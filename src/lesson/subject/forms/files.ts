@@ -4,7 +4,7 @@ export const files: FormKeys = {
   fields: [
     ...['files', 'lines', 'kinds', 'size', 'mode', 'mounts', 'image'],
     ...['static-pods', 'all-static-pods', 'mirror-pods'],
-    ...['containerd', 'kubelet', 'firewalld', 'enabled', 'packages', 'images', 'errors'],
+    ...['containerd', 'kubelet', 'firewalld', 'haproxy', 'enabled', 'packages', 'images', 'errors'],
     ...['swap', 'forwarding', 'br_netfilter', 'selinux', 'ports', 'apparmor', 'hostname'],
     ...['at-boot', 'required', 'kubeadm', 'phases', 'node', 'address'],
   ],

@@ -44,6 +44,7 @@ const readPaths: Readonly<Record<string, RegExp>> = {
   containerd: /^\/etc\/containerd\b/,
   kubelet:
     /^\/(var\/lib\/kubelet\/(config|kubeadm-flags|pki)|etc\/(default|sysconfig)\/kubelet|etc\/kubernetes\/kubelet\.conf)/,
+  haproxy: /^\/etc\/haproxy\b/,
   swap: /^\/etc\/fstab$/,
   forwarding: /^\/etc\/sysctl\./,
   br_netfilter: /^\/etc\/modules/,
@@ -119,6 +120,7 @@ function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
     ...plan('images', () => imagesCard(sheet, machine)),
     ...withStaticPods(sheet, machine, service('kubelet')),
     ...service('firewalld'),
+    ...service('haproxy'),
     ...settingNames.flatMap((name) => plan(name, () => settingCard(sheet, machine, name))),
     ...plan('node', () => nodeCard(sheet, machine)),
     ...(pods.length > 0 ? [{ files: [], draw: podColumn }] : []),

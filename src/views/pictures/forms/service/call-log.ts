@@ -23,6 +23,10 @@ export interface ServiceTraffic {
   readonly tallies: ReadonlyMap<string, Tally>;
   readonly latest: ServiceCall | undefined;
   readonly ping: ServiceCall | undefined;
+  /** When the last visitor's request ended. */
+  readonly lastEndedAt: Ms | undefined;
+  /** When the first and the last failed request of visitors were sent. */
+  readonly failedBetween: readonly [Ms, Ms] | undefined;
 }
 
 interface Entry {
@@ -32,6 +36,8 @@ interface Entry {
   open: TracedCall[];
   latest?: ServiceCall | undefined;
   ping?: TracedCall;
+  lastEndedAt?: Ms;
+  failedBetween?: readonly [Ms, Ms];
 }
 
 /** Beyond this many open calls, the oldest counts as it stands. */
@@ -94,6 +100,11 @@ export class ServiceCallLog {
         outcome: visitorOutcome(call),
         receiver: call.pod?.uid,
       });
+      entry.lastEndedAt = request.endedAt;
+      if (visitorOutcome(call) !== 'answered') {
+        const [first = request.sentAt, last = first] = entry.failedBetween ?? [];
+        entry.failedBetween = [Math.min(first, request.sentAt), Math.max(last, request.sentAt)];
+      }
       if (request.endedAt >= (entry.latest?.at ?? 0) + visitorShownMs)
         entry.latest = describeVisitor(call, request, this.cluster, this.machines);
     }
@@ -111,7 +122,13 @@ export class ServiceCallLog {
       if (call.at >= (latest?.at ?? 0)) latest = call;
     }
     const ping = entry?.ping && describeTraced(entry.ping, now);
-    return { tallies, latest, ping: ping && ping.at >= since ? ping : undefined };
+    return {
+      tallies,
+      latest,
+      ping: ping && ping.at >= since ? ping : undefined,
+      lastEndedAt: entry?.lastEndedAt,
+      failedBetween: entry?.failedBetween,
+    };
   }
 
   private entryOf(uid: string): Entry {
