@@ -21,6 +21,7 @@ names:
   address: 'pods.filter(p, p.metadata.name.startsWith("web-"))[0].status.podIP'
 steps:
   - id: look-up-a-name
+    subject: {show: dns, of: [pod/client, svc/web]}
     diagram: {show: request-path, of: pod/client}
     goals:
       - id: full-name
@@ -30,6 +31,7 @@ steps:
       - {id: on-the-laptop, when: 'typed.exists(t, t.matches("^(nslookup|dig|host) "))'}
     wait: 5s
   - id: another-namespace
+    subject: {show: dns, of: [pod/client, svc/login -n accounts], laterFields: [search]}
     diagram: {show: request-path, of: pod/client}
     predict:
       id: which-names-work
@@ -47,11 +49,13 @@ steps:
       - {id: try-all-three}
     wait: 5s
   - id: headless-service
+    subject: {show: dns, of: [pod/client, svc/web, svc/web-pods]}
     setup: {files: [web-pods.yaml]}
     open: web-pods.yaml
     diagram: {show: request-path, of: pod/client}
     goals:
       - id: is-headless
+        outline: svc/web-pods
         cel: 'svc["web-pods"].spec.clusterIP == "None" && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "web-pods" && size(e.endpoints) > 0)'
       - id: one-address
         needs: [is-headless]
@@ -61,6 +65,7 @@ steps:
       - {id: has-a-cluster-ip, when: 'svc["web-pods"].spec.clusterIP != "None"'}
     wait: 5s
   - id: your-turn
+    subject: {show: dns, of: [deploy/checkout, svc/payments -n finance, svc/cache], fields: [], laterFields: [services]}
     setup:
       files: [checkout.yaml]
       run:
@@ -85,6 +90,7 @@ steps:
           && podsOf(deploy["checkout"]).exists(p, p.metadata.name == r.from)
           && texts.exists(w, w.matches("(?i)(^|[^\\w.-])" + r.host.split(":")[0] + "[.]?(:8000\\b|:[$]|$)")))))
       - id: cache-is-headless
+        outline: svc/cache
         cel: >-
           svc["cache"].spec.clusterIP == "None" && (size(svc["cache"].spec.ports) == 0 || svc["cache"].spec.ports.exists(p, p.port == 6379))
           && svc["cache"].spec.selector == {"app": "cache"} && isReady(deploy["cache"])

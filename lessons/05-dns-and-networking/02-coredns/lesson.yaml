@@ -15,9 +15,9 @@ names:
   server: 'allDeployments.filter(d, d.metadata.name == "coredns")'
   settings: 'allConfigmaps.filter(c, c.metadata.name == "coredns")'
   corefile: 'settings.data["Corefile"]'
-pane: nodes
 steps:
   - id: find-the-server
+    subject: {show: dns, of: [pod/client, deploy/coredns -n kube-system], fields: [], laterFields: [server]}
     reveal: [coredns]
     goals:
       - id: service-name
@@ -26,6 +26,7 @@ steps:
       - {id: compare-the-addresses}
     wait: 1s
   - id: log-the-queries
+    subject: {show: dns, of: [pod/client, cm/coredns -n kube-system], fields: [corefile], laterFields: [search], numbers: []}
     reveal: [coredns]
     open: coredns.yaml
     diagram: {show: config, of: '{settings}'}
@@ -39,7 +40,7 @@ steps:
       - {id: read-the-log}
     wait: 10s
   - id: add-a-name
-    pane: diagram
+    subject: {show: dns, of: [pod/client, cm/coredns -n kube-system], fields: [corefile], numbers: []}
     setup:
       files: [test-wiki.yaml]
       run: ['kubectl apply -f test-wiki.yaml', 'rm test-wiki.yaml']
@@ -54,6 +55,7 @@ steps:
       - {id: no-fallthrough, when: 'corefile.contains("hosts") && !corefile.matches("hosts[^}]*fallthrough")'}
     wait: 20s
   - id: make-a-typo
+    subject: {show: dns, of: [pod/client, deploy/coredns -n kube-system, cm/coredns -n kube-system], fields: [corefile], numbers: []}
     reveal: [coredns]
     setup:
       files: [typo.yaml]
@@ -68,7 +70,7 @@ steps:
         dns-works: 'corefile.contains("froward") && server.status.readyReplicas > 0'
       answer: dns-works
     camera:
-      - {cue: time-passes, when: 'corefile.contains("froward")', view: all, speed: 10}
+      - {cue: time-passes, when: 'corefile.contains("froward")', speed: 10}
     goals:
       - id: typo-has-arrived
         cel: 'containers.exists(c, c.name == "coredns" && c.files["/etc/coredns/Corefile"].contains("froward"))'
@@ -77,6 +79,7 @@ steps:
       - {id: only-wait}
     wait: 130s
   - id: your-turn
+    subject: {show: dns, of: [pod/client, deploy/coredns -n kube-system, cm/coredns -n kube-system], fields: [], laterFields: [corefile], numbers: []}
     reveal: [coredns]
     setup:
       files: [{path: coredns.yaml, from: broken.yaml}, test-all.yaml]
@@ -106,13 +109,12 @@ solutions:
   restart:
     find-the-server: &find ['kubectl get services -n kube-system', {answer: service-name, type: kube-dns}]
     log-the-queries:
-      - "sed -i 's/^        errors/&\\n        log/' coredns.yaml; kubectl apply -f coredns.yaml; kubectl rollout restart -n kube-system deployment/coredns"
-      - {wait: 8s}
+      - "sed -i 's/^        errors/&\\n        log/' coredns.yaml; kubectl apply -f coredns.yaml; kubectl rollout restart -n kube-system deployment/coredns; sleep 8; kubectl exec client -- nslookup example.com"
       - {answer: names-asked, type: 4}
     add-a-name: &hosts
       - {write: coredns.yaml, from: solutions/hosts.yaml}
-      - 'kubectl apply -f coredns.yaml; kubectl rollout restart -n kube-system deployment/coredns'
-    make-a-typo: &typo ['kubectl apply -f typo.yaml']
+      - 'kubectl apply -f coredns.yaml; kubectl rollout restart -n kube-system deployment/coredns; sleep 8; kubectl exec client -- nslookup wiki.corp.example'
+    make-a-typo: &typo ['kubectl apply -f typo.yaml; sleep 100; kubectl exec client -- nslookup example.com']
     your-turn:
       - 'kubectl logs -n kube-system -l k8s-app=kube-dns'
       - {write: coredns.yaml, from: solutions/repaired.yaml}

@@ -19,6 +19,7 @@ names:
   empty: 'nodes.filter(n, n.metadata.name.startsWith("worker") && pods.all(p, p.spec.nodeName != n.metadata.name))'
 steps:
   - id: ask-for-a-load-balancer
+    subject: {show: outside, of: [svc/web, deploy/web], fields: [], laterFields: [external]}
     open: service.yaml
     predict:
       id: which-address
@@ -31,11 +32,13 @@ steps:
       answer: none
     goals:
       - id: service-exists
+        outline: svc/web
         cel: 'svc["web"].spec.type == "LoadBalancer" && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "web" && size(e.endpoints) > 0)'
     hints:
       - {id: apply-the-file}
     wait: 5s
   - id: use-the-node-port
+    subject: {show: outside, of: [svc/web, deploy/web], fields: [], laterFields: [sender]}
     diagram: {show: request-path, of: svc/web}
     goals:
       - id: through-worker-2
@@ -47,6 +50,7 @@ steps:
       - {id: port-80, when: 'typed.exists(t, t.matches("^curl .*(worker-[12]|192[.]168[.]56[.]1[12])(:80)?/?( |$)"))'}
     wait: 3s
   - id: keep-the-address
+    subject: {show: outside, of: [svc/web, deploy/web], fields: [policy, sender], numbers: []}
     open: service.yaml
     diagram: {show: request-path, of: svc/web}
     predict:
@@ -66,7 +70,7 @@ steps:
       - {id: internal-policy, when: 'svc["web"].spec.internalTrafficPolicy == "Local" && svc["web"].spec.externalTrafficPolicy != "Local"'}
     wait: 3s
   - id: your-turn
-    pane: nodes
+    subject: {show: outside, of: [svc/shop, deploy/shop], fields: [sender], laterFields: [policy]}
     setup:
       files: [shop.yaml]
       run:
@@ -78,6 +82,7 @@ steps:
     diagram: {show: request-path}
     goals:
       - id: service-is-right
+        outline: svc/shop
         cel: 'svc["shop"].spec.type == "LoadBalancer" && svc["shop"].spec.ports.exists(p, p.port == 80 && p.nodePort == 30090)'
       - id: worker-1-answers
         cel: 'requests.exists(r, r.service == "shop" && r.host.matches("^(worker-1|192[.]168[.]56[.]11)") && r.body.contains("RemoteAddr: 192.168.56.2:"))'
@@ -93,6 +98,7 @@ steps:
         when: 'svc["shop"].spec.externalTrafficPolicy == "Local" && requests.exists(r, r.service == "shop" && r.status == 0) && ["worker-1", "worker-2"].exists(n, pods.all(p, p.spec.nodeName != n))'
     wait: 3s
   - id: assign-an-address
+    subject: {show: outside, of: [svc/site, deploy/site], fields: [external, pools]}
     edition: 2
     setup:
       files: [pool.yaml, site.yaml]
@@ -117,6 +123,7 @@ steps:
       - {id: external-ips, when: 'size(svc["site"].spec.externalIPs) > 0'}
     wait: 3s
   - id: lose-a-node
+    subject: {show: outside, of: [svc/site, deploy/site], fields: [external, pools]}
     diagnosis: on-request
     edition: 2
     setup:
@@ -132,6 +139,7 @@ steps:
       - {id: other-node, when: '!machines["worker-1"].isOn'}
     wait: 3s
   - id: new-addresses
+    subject: {show: outside, of: [svc/site, deploy/site], fields: [external], laterFields: [pools]}
     edition: 2
     setup:
       run:

@@ -24,6 +24,7 @@ names:
   blog: 'allIngresses.filter(i, i.metadata.name == "blog")'
 steps:
   - id: install-a-controller
+    subject: {show: routes, of: [svc/shop, svc/api], fields: [ports]}
     reveal: [ingress-nginx-controller]
     goals:
       - id: controller-is-ready
@@ -31,9 +32,10 @@ steps:
     hints:
       - {id: it-takes-a-while}
     camera:
-      - {cue: controller-starts, when: 'entry != null', view: all, speed: 5}
+      - {cue: controller-starts, when: 'entry != null', speed: 5}
     wait: 45s
   - id: first-rule
+    subject: {show: routes, of: svc/shop, fields: [], laterFields: [class, status]}
     open: shop.yaml
     reveal: [ingress-nginx-controller]
     diagram: {show: request-path}
@@ -53,6 +55,7 @@ steps:
       - {id: apply-then-request}
     wait: 5s
   - id: class-and-path
+    subject: {show: routes, of: [svc/shop, svc/api], fields: [class, status], laterFields: [received]}
     open: shop.yaml
     diagram: {show: request-path}
     predict:
@@ -71,6 +74,7 @@ steps:
         when: 'ingresses.exists(i, i.spec.rules.exists(r, r.http.paths.exists(p, p.path == "/api" && p.pathType == "Exact")))'
     wait: 5s
   - id: add-https
+    subject: {show: routes, of: [svc/shop, svc/api], fields: [tls, status]}
     diagram: {show: request-path}
     setup:
       run:
@@ -85,7 +89,7 @@ steps:
       - {id: where-tls-goes}
     wait: 5s
   - id: your-turn
-    pane: application
+    subject: {show: routes, of: [svc/blog -n blog, svc/comments -n blog], fields: [tls, status]}
     setup:
       run:
         - 'openssl req -x509 -newkey rsa:2048 -nodes -keyout blog.key -out blog.crt -subj /CN=blog.example.com -addext subjectAltName=DNS:blog.example.com'

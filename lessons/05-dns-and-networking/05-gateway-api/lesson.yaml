@@ -17,11 +17,10 @@ setup:
     - 'kubectl expose deployment api --port=80 --target-port=5678'
     - 'echo 192.168.56.11 shop.example.com blog.example.com forms.example.com | sudo tee -a /etc/hosts'
   until: 'size(deployments) == 2 && deployments.all(d, d.status.readyReplicas == 1)'
-pane: application
 steps:
   - id: install
+    subject: {show: routes, of: [svc/shop, svc/api], fields: [class]}
     reveal: [nginx-gateway]
-    pane: nodes
     goals:
       - id: class-is-accepted
         cel: 'custom["GatewayClass"].exists(c, c.status.conditions.exists(s, s.type == "Accepted" && s.status == "True")) && size(custom["NginxProxy"]) > 0'
@@ -31,6 +30,7 @@ steps:
         when: 'allPods.exists(p, p.metadata.namespace == "nginx-gateway" && p.status.containerStatuses.exists(c, c.ready || c.restartCount > 0)) && (size(custom["GatewayClass"]) == 0 || size(custom["NginxProxy"]) == 0)'
     wait: 15s
   - id: first-route
+    subject: {show: routes, of: [svc/shop, svc/api], fields: [status]}
     setup:
       files: [gateway.yaml, shop.yaml]
       run:
@@ -47,9 +47,10 @@ steps:
     hints:
       - {id: copy-the-rule}
     camera:
-      - {cue: proxy-starts, when: '"web-nginx" in deploy', view: all, speed: 3}
+      - {cue: proxy-starts, when: '"web-nginx" in deploy', speed: 3}
     wait: 3s
   - id: another-namespace
+    subject: {show: routes, of: svc/blog -n blog, fields: [], laterFields: [status]}
     diagnosis: on-request
     setup:
       files: [blog.yaml]
@@ -74,6 +75,7 @@ steps:
       - {id: apply-then-request}
     wait: 3s
   - id: allow-the-route
+    subject: {show: routes, of: svc/blog -n blog, fields: [status, allowed], numbers: []}
     open: gateway.yaml
     diagram: {show: request-path}
     goals:
@@ -87,6 +89,7 @@ steps:
         when: 'custom["Gateway"].exists(g, g.spec.listeners.exists(l, l.allowedRoutes.namespaces.from == "Selector")) && custom["HTTPRoute"].exists(r, r.metadata.namespace == "default" && r.status.parents.exists(p, p.conditions.exists(c, c.type == "Accepted" && c.status == "False")))'
     wait: 3s
   - id: split-traffic
+    subject: {show: routes, of: [svc/shop, svc/shop-v2], fields: [status, count]}
     setup:
       run:
         - 'kubectl create deployment shop-v2 --image=hashicorp/http-echo -- /http-echo -text="The new shop"'
@@ -104,6 +107,7 @@ steps:
         when: 'custom["HTTPRoute"].exists(r, r.spec.rules.exists(u, size(u.backendRefs) == 1 && u.backendRefs[0].name == "shop-v2"))'
     wait: 3s
   - id: your-turn
+    subject: {show: routes, of: svc/forms -n tools, fields: [status, grants]}
     setup:
       run:
         - 'kubectl create namespace tools'

@@ -21,6 +21,7 @@ names:
   reaching: 'allPods.filter(p, "test" in p.metadata.labels && p.status.containerStatuses.exists(c, c.ready)).size()'
 steps:
   - id: deny-everything
+    subject: {show: policy, of: [deploy/api, pod/frontend, netpol/deny-all], laterFields: [enforcer]}
     open: deny-all.yaml
     predict:
       id: does-it-block
@@ -36,6 +37,7 @@ steps:
       - {id: both-commands}
     wait: 5s
   - id: enforce-it
+    subject: {show: policy, of: [deploy/api, pod/frontend, netpol/deny-all], fields: [enforcer]}
     diagram: {show: request-path, of: pod/frontend}
     goals:
       - id: request-blocked
@@ -44,6 +46,7 @@ steps:
       - {id: wait-then-repeat}
     wait: 10s
   - id: allow-the-frontend
+    subject: {show: policy, of: [deploy/api, pod/frontend, pod/guest, networkpolicies], laterFields: [port, verdict]}
     diagnosis: on-request
     setup: {files: [allow-frontend.yaml]}
     open: allow-frontend.yaml
@@ -59,6 +62,7 @@ steps:
         when: 'networkpolicies.exists(n, n.spec.ingress.exists(i, size(i.ports) > 0 && i.ports.all(p, string(p.port) == "80"))) && requests.exists(r, r.from == "frontend" && r.status == 0)'
     wait: 5s
   - id: limit-egress
+    subject: {show: policy, of: [deploy/api, pod/frontend, netpol/frontend-egress], laterFields: [dns]}
     setup: {files: [egress.yaml]}
     open: egress.yaml
     predict:
@@ -78,6 +82,7 @@ steps:
       - {id: all-three-commands}
     wait: 5s
   - id: allow-dns
+    subject: {show: policy, of: [deploy/api, pod/frontend, netpol/frontend-egress], fields: [dns]}
     open: egress.yaml
     diagram: {show: request-path, of: pod/frontend}
     goals:
@@ -90,6 +95,7 @@ steps:
       - {id: policy-deleted, when: 'networkpolicies.all(n, !("Egress" in n.spec.policyTypes))'}
     wait: 5s
   - id: your-turn
+    subject: {show: policy, of: [deploy/orders -n shop, pods -n shop -l test=orders, pods -n finance, networkpolicies -n shop], fields: [verdict]}
     setup:
       files: [test-pods.yaml]
       run:

@@ -22,11 +22,13 @@ setup:
   until: 'allDeployments.all(d, d.status.readyReplicas == d.spec.replicas) && po["client"].status.phase == "Running"'
 steps:
   - id: call-by-name
+    subject: {show: dns, of: [pod/client, svc/shop]}
     diagram: {show: request-path, of: pod/client}
     goals:
       - {id: shop-answers, cel: 'requests.exists(r, r.from == "client" && r.service == "shop" && r.status == 200)'}
     wait: 5s
   - id: another-namespace
+    subject: {show: dns, of: [pod/client, svc/api -n backend], laterFields: [search]}
     diagram: {show: request-path, of: pod/client}
     predict:
       id: which-name
@@ -40,21 +42,25 @@ steps:
       - {id: api-answers, cel: 'requests.exists(r, r.host == "api.backend" && r.status == 200)'}
     wait: 5s
   - id: from-outside
+    subject: {show: routes, of: [svc/shop, svc/api -n backend]}
     diagram: {show: request-path}
     goals:
       - {id: controller-answers, cel: 'requests.exists(r, r.from == "laptop" && r.status == 404)'}
     wait: 5s
   - id: add-an-ingress
+    subject: {show: routes, of: [svc/shop, svc/api -n backend]}
     diagram: {show: request-path}
     goals:
       - {id: shop-is-public, cel: 'requests.exists(r, r.ingress == "shop" && r.body.contains("Welcome to the shop"))'}
     wait: 5s
   - id: add-a-path
+    subject: {show: routes, of: [svc/shop, svc/api -n backend]}
     diagram: {show: request-path}
     goals:
       - {id: api-is-public, cel: 'requests.exists(r, r.ingress == "api" && r.body.contains("Hello from the API"))'}
     wait: 5s
   - id: stop-the-api
+    subject: {show: routes, of: [svc/shop, svc/api -n backend]}
     diagram: {show: request-path}
     predict:
       id: what-visitors-get

@@ -13,9 +13,9 @@ setup:
   # Without a probe, the Pods are ready before they listen.
   run: ['kubectl expose deployment web --port=80 --target-port=8080', {wait: 15s}, {visitors: svc/web, rate: 10}]
   until: 'visitors.secondsWithoutFailure >= 3'
-pane: application
 steps:
   - id: plain-rollout
+    subject: {show: traffic, of: svc/web, fields: [image, readiness], numbers: []}
     predict:
       id: what-visitors-get
       done: 'containerOf(deploy["web"]).image == "kubarium/shop:1.1"'
@@ -32,6 +32,7 @@ steps:
       - {id: watch-the-chart}
     wait: 25s
   - id: wait-until-ready
+    subject: {show: traffic, of: svc/web, fields: [image, readiness], numbers: []}
     open: web.yaml
     predict:
       id: how-many-now
@@ -54,6 +55,7 @@ steps:
       - {id: wrong-port, when: 'portOf(deploy["web"], containerOf(deploy["web"]).readinessProbe.httpGet.port) != 8080'}
     wait: 30s
   - id: wait-before-stopping
+    subject: {show: traffic, of: svc/web, fields: [pre-stop], numbers: []}
     open: web.yaml
     predict:
       id: does-it-help
@@ -71,6 +73,7 @@ steps:
       - {id: where-it-goes}
     wait: 30s
   - id: release-again
+    subject: {show: traffic, of: svc/web, fields: [image, readiness, pre-stop], numbers: []}
     open: web.yaml
     goals:
       - id: released
@@ -91,6 +94,7 @@ steps:
       answer: after-30
     wait: 35s
   - id: your-turn
+    subject: {show: traffic, of: svc/checkout, fields: [image], laterFields: [readiness, grace], numbers: []}
     setup:
       apply: [checkout.yaml]
       run:

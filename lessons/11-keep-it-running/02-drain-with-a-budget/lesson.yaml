@@ -21,6 +21,7 @@ setup:
   visitors: {to: svc/web, rate: 5}
 steps:
   - id: plain-drain
+    subject: {show: traffic, of: [svc/web, machine/worker-1, machine/worker-2], fields: [node], numbers: []}
     predict:
       id: what-a-drain-does
       done: 'pods.exists(p, has(p.metadata.deletionTimestamp))'
@@ -40,6 +41,7 @@ steps:
       - {id: watch-the-pods}
     wait: 30s
   - id: with-a-budget
+    subject: {show: traffic, of: [svc/web, pdb, machine/worker-1, machine/worker-2], fields: [node, budget], numbers: []}
     setup:
       run:
         - 'kubectl uncordon worker-2'
@@ -67,6 +69,7 @@ steps:
       answer: waits
     wait: 30s
   - id: delete-the-pods
+    subject: {show: traffic, of: [svc/web, pdb], fields: [budget], numbers: []}
     setup: {run: ['kubectl uncordon worker-2']}
     predict:
       id: does-it-protect
@@ -87,6 +90,7 @@ steps:
       - {id: by-label}
     wait: 30s
   - id: your-turn
+    subject: {show: traffic, of: [svc/checkout, pdb, machine/worker-1, machine/worker-2], fields: [node], laterFields: [budget], numbers: []}
     setup:
       files: [checkout.yaml]
       run:

@@ -22,6 +22,7 @@ setup:
   visitors: {to: svc/web, rate: 4}
 steps:
   - id: all-on-one-node
+    subject: {show: traffic, of: [svc/web, pdb, machine/worker-1, machine/worker-2], fields: [node, budget], numbers: []}
     diagnosis: on-request
     predict:
       id: after-a-minute
@@ -40,9 +41,10 @@ steps:
     hints:
       - {id: let-it-run}
     camera:
-      - &waiting {cue: waiting, when: *is-off, view: all, speed: 4}
+      - &waiting {cue: waiting, when: *is-off, speed: 4}
     wait: 65s
   - id: spread-the-pods
+    subject: {show: traffic, of: [svc/web, deploy/web, machine/worker-1, machine/worker-2], fields: [node, spread], numbers: []}
     setup:
       run: [{do: power-on, machine: worker-2}]
       until: 'nodes.all(n, isReady(n)) && no["worker-2"].spec.taints == [] && isReady(deploy["web"])'
@@ -66,6 +68,7 @@ steps:
           !has(c.nodeTaintsPolicy) || c.nodeTaintsPolicy != "Honor"))
     wait: 30s
   - id: fail-again
+    subject: {show: traffic, of: [svc/web, machine/worker-1, machine/worker-2], fields: [node, times], numbers: []}
     diagnosis: on-request
     predict:
       id: first-half-minute
@@ -91,6 +94,7 @@ steps:
       answer: retry
     wait: 75s
   - id: your-turn
+    subject: {show: traffic, of: [svc/checkout, svc/stock, machine/worker-1, machine/worker-2], fields: [node], laterFields: [dependencies, times], numbers: []}
     setup:
       files: [checkout.yaml, stock.yaml]
       run:

@@ -16,9 +16,9 @@ setup:
     - {wait: 15s}
     - {visitors: svc/web, rate: 4, paths: [/, /products, /about, /cart]}
   until: 'visitors.secondsWithoutFailure >= 3'
-pane: application
 steps:
   - id: stop-the-cart
+    subject: {show: traffic, of: [svc/web, svc/cart], fields: [liveness, restarts, dependencies], numbers: []}
     diagnosis: on-request
     open: web.yaml
     predict:
@@ -36,9 +36,10 @@ steps:
     hints:
       - {id: watch-restarts}
     camera:
-      - &waiting {cue: waiting, when: *cart-is-down, view: all, speed: 3}
+      - &waiting {cue: waiting, when: *cart-is-down, speed: 3}
     wait: 45s
   - id: check-only-yourself
+    subject: {show: traffic, of: [svc/web, svc/cart], fields: [liveness, restarts, dependencies], numbers: []}
     setup:
       run:
         - 'kubectl scale deployment cart --replicas=1'
@@ -65,6 +66,7 @@ steps:
       answer: no-endpoints
     wait: 40s
   - id: a-real-hang
+    subject: {show: probes, of: deploy/web}
     setup:
       run:
         - 'kubectl scale deployment cart --replicas=1'
@@ -78,9 +80,9 @@ steps:
         cel: 'isReady(deploy["web"]) && podsOf(deploy["web"]).all(p, isReady(p)) && visitors.secondsWithoutFailure >= 5'
     hints:
       - {id: let-it-heal}
-    diagram: {show: probes, of: deploy/web}
     wait: 30s
   - id: your-turn
+    subject: {show: traffic, of: svc/search, fields: [restarts], laterFields: [liveness], numbers: []}
     setup:
       apply: [search.yaml]
       run:
@@ -109,7 +111,7 @@ steps:
       - {id: how-long}
       - {id: only-the-port, when: 'has(containerOf(deploy["search"]).livenessProbe.tcpSocket)'}
     camera:
-      - {cue: testing, when: 'deploy["search"].metadata.generation > start.deploy["search"].metadata.generation', view: all, speed: 3}
+      - {cue: testing, when: 'deploy["search"].metadata.generation > start.deploy["search"].metadata.generation', speed: 3}
     wait: 70s
 solutions:
   health-path:

@@ -14,9 +14,9 @@ setup:
     - 'kubectl create service nodeport web --tcp=80:8080 --node-port=30080'
     - 'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml'
   until: 'isReady(deploy["web"]) && isReady(allDeployments.byName("kube-system", "metrics-server"))'
-pane: application
 steps:
   - id: measure-one-pod
+    subject: {show: traffic, of: svc/web, fields: [cpu], laterFields: [load-test], numbers: []}
     goals:
       - {id: tested, history: {used: [hey]}}
       - id: capacity
@@ -29,6 +29,7 @@ steps:
       answer: longer-wait
     wait: 5s
   - id: first-sale
+    subject: {show: traffic, of: [svc/web, hpa/web], fields: [rate, autoscaler, times], numbers: []}
     setup:
       files: [hpa.yaml]
       run:
@@ -55,10 +56,11 @@ steps:
     hints:
       - {id: watch-the-autoscaler}
     camera:
-      - &rush {cue: rush, when: 'visitors.rate == 20', view: all, speed: 3}
+      - &rush {cue: rush, when: 'visitors.rate == 20', speed: 3}
     diagram: {show: autoscaler, of: hpa/web}
     wait: 150s
   - id: scale-ahead
+    subject: {show: traffic, of: [svc/web, hpa/web], fields: [rate, autoscaler], numbers: []}
     setup:
       run:
         - {visitors: svc/web, rate: 2}
@@ -87,7 +89,7 @@ steps:
     camera: [*rush]
     wait: 25s
   - id: your-turn
-    pane: nodes
+    subject: {show: traffic, of: [svc/checkout, hpa/checkout], fields: [rate, autoscaler, cpu], numbers: []}
     setup:
       apply: [checkout.yaml]
       run:
