@@ -16,6 +16,12 @@ names:
   firstIsReady: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
 steps:
   - id: stop-the-runtime
+    subject:
+      show: files
+      of: [pods -l app=web]
+      files: ['worker-1:/var/lib/kubelet/config.yaml#containerRuntimeEndpoint']
+      fields: [lines, containerd, kubelet, node]
+      numbers: []
     diagnosis: on-request
     predict:
       id: without-containerd
@@ -33,6 +39,12 @@ steps:
       - {id: wrong-service, when: 'machines["worker-1"].units["kubelet"] == "inactive"'}
     wait: 45s
   - id: remove-the-plugin
+    subject:
+      show: files
+      of: [pods -l app=web]
+      files: ['worker-1:/etc/cni/net.d/10-flannel.conflist#flannel', 'worker-1:/opt/cni/bin/flannel']
+      fields: [lines, node, address]
+      numbers: []
     diagnosis: on-request
     setup:
       run: ['ssh worker-1 systemctl start containerd kubelet']
@@ -55,6 +67,12 @@ steps:
       - {id: remove-then-scale}
     wait: 20s
   - id: reinstall-the-plugin
+    subject:
+      show: files
+      of: [pods -l app=web, pods -n kube-flannel]
+      files: ['worker-1:/opt/cni/bin/flannel']
+      fields: [address]
+      numbers: []
     reveal: [kube-flannel]
     goals:
       - {id: program-is-back, cel: '"/opt/cni/bin/flannel" in machines["worker-1"].files'}
@@ -64,6 +82,7 @@ steps:
       - {id: deleted-a-web-pod, when: 'typed.exists(t, t.matches("delete.*web|rollout restart.*web")) && !("/opt/cni/bin/flannel" in machines["worker-1"].files)'}
     wait: 30s
   - id: storage-driver
+    subject: {of: [pvc/data, sc/cloud-disk], fields: [status.phase, spec.storageClassName], laterFields: [.provisioner]}
     setup:
       apply: [storage.yaml]
       run: [{wait: 2s}]
@@ -77,6 +96,13 @@ steps:
       answer: {runtime-down: cri, no-address: cni, no-disk: csi}
     wait: 5s
   - id: your-turn
+    subject:
+      show: files
+      of: [machine/worker-1, machine/worker-2, pods -l app=shop]
+      files: ['worker-1:/var/lib/kubelet/config.yaml#containerRuntimeEndpoint', 'worker-2:/etc/cni/net.d/*.conflist']
+      fields: [node]
+      laterFields: [files, lines]
+      numbers: []
     setup:
       files:
         - path: /etc/cni/net.d/10-calico.conflist

@@ -20,7 +20,7 @@ names:
   manifest: 'machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"]'
 steps:
   - id: scale-up
-    subject: nodes
+    subject: {show: replicas, of: deploy/web, fields: [replicaset, deployment], laterFields: [controller]}
     diagnosis: on-request
     predict:
       id: result
@@ -37,6 +37,13 @@ steps:
       - {id: run-both}
     wait: 5s
   - id: controller-manager
+    subject:
+      show: files
+      of: [deploy/web]
+      files: ['control-plane:/etc/kubernetes/manifests/kube-controller-manager.yaml#--kubeconfig']
+      fields: [static-pods]
+      laterFields: [lines]
+      numbers: []
     diagnosis: on-request
     goals:
       - {id: three-ready, cel: 'deploy["web"].status.readyReplicas == 3 && "kube-controller-manager" in host.daemons'}
@@ -48,6 +55,13 @@ steps:
       - {id: mirror-pod, when: 'typed.exists(t, t.matches("kubectl.*(edit|delete) .*kube-controller-manager"))'}
     wait: 40s
   - id: pending-pod
+    subject:
+      show: files
+      of: [machine/control-plane, deploy/web]
+      files: ['control-plane:/etc/kubernetes/manifests/kube-scheduler.yaml#leader-elect']
+      fields: [all-static-pods]
+      laterFields: [files, lines]
+      numbers: []
     diagnosis: on-request
     setup:
       run:
@@ -61,6 +75,13 @@ steps:
       - {id: count-the-spaces}
     wait: 40s
   - id: node-not-ready
+    subject:
+      show: files
+      of: [machine/worker-1]
+      files: ['worker-1:/etc/kubernetes/kubelet.conf#server']
+      fields: [kubelet, node]
+      laterFields: [files, lines]
+      numbers: []
     diagnosis: on-request
     setup:
       run:
@@ -77,6 +98,13 @@ steps:
           && typed[size(typed) - 1].matches("get no") && !typed.exists(t, t.matches("start|reboot"))
     wait: 15s
   - id: your-turn
+    subject:
+      show: files
+      of: [machine/control-plane, machine/worker-1, machine/worker-2]
+      files: ['control-plane:/etc/kubernetes/manifests/kube-apiserver.yaml#--client-ca-file', 'worker-2:/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf#bin/kubelet']
+      fields: [node]
+      laterFields: [files, lines, static-pods]
+      numbers: []
     setup:
       run:
         - 'ssh worker-2 "sed -i s,=/usr/bin/kubelet,=/usr/local/bin/kubelet, /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload; systemctl restart kubelet"; sleep 56'

@@ -25,6 +25,11 @@ names:
   drained: '{"nodes": nodes.filter(n, n.spec.unschedulable && podsOf(deploy["web"]).all(p, p.spec.nodeName != n.metadata.name)).map(n, n.metadata.name)}'
 steps:
   - id: upgrade-kubeadm
+    subject:
+      show: files
+      files: ['control-plane:/etc/apt/sources.list.d/kubernetes.list#deb']
+      fields: [lines, packages]
+      numbers: []
     reveal: [kubelet]
     goals:
       - {id: new-kubeadm, cel: 'packages.matches("Package: kubeadm\n(.+\n)*Version: 1.37.4")'}
@@ -34,6 +39,7 @@ steps:
       - {id: still-held, when: 'typed.exists(t, t.matches("install.* kubeadm")) && !typed.exists(t, t.matches("unhold|change-held"))'}
     wait: 5s
   - id: upgrade-the-control-plane
+    subject: {show: placement, of: [nodes], fields: [version], numbers: []}
     reveal: [kubelet]
     predict:
       id: node-versions
@@ -52,6 +58,7 @@ steps:
       - {id: takes-a-minute}
     wait: 5s
   - id: upgrade-the-kubelet
+    subject: {show: placement, of: [nodes], fields: [version], numbers: []}
     reveal: [kubelet]
     goals:
       - id: drained
@@ -62,8 +69,9 @@ steps:
       - {id: still-cordoned, when: 'no["control-plane"].spec.unschedulable && upgraded > 0 && size(typed) > 0 && typed[size(typed) - 1].contains("get no")'}
     wait: 10s
   - id: disruption-budget
+    subject: {show: placement, of: [deploy/web, pdb/web], fields: [budget], numbers: []}
     goals:
-      - {id: has-budget, cel: 'pdb["web"].status.expectedPods == 4 && pdb["web"].status.desiredHealthy == 3'}
+      - {id: has-budget, outline: pdb/web, cel: 'pdb["web"].status.expectedPods == 4 && pdb["web"].status.desiredHealthy == 3'}
       - {id: worker-1-drained, cel: 'no["worker-1"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-1")'}
       - {id: three-stay-ready, always: 'deploy["web"].status.readyReplicas >= 3'}
     hints:
@@ -71,6 +79,7 @@ steps:
       - {id: too-few-were-ready, when: 'deploy["web"].status.readyReplicas < 3'}
     wait: 10s
   - id: your-turn
+    subject: {show: placement, of: [nodes, deploy/web], fields: [version], numbers: []}
     reveal: [kubelet]
     setup:
       run:

@@ -19,6 +19,12 @@ names:
   serving: '"kube-apiserver" in machines["control-plane"].daemons'
 steps:
   - id: save-a-snapshot
+    subject:
+      show: files
+      of: [deploy/shop]
+      files: ['control-plane:/var/lib/etcd', 'control-plane:/backup/first.db']
+      fields: [size, all-static-pods]
+      numbers: []
     goals:
       - {id: saved, cel: '"/backup/first.db" in machines["control-plane"].files'}
     hints:
@@ -31,6 +37,12 @@ steps:
       answer: [deployments, passwords]
     wait: 5s
   - id: restore-the-snapshot
+    subject:
+      show: files
+      of: [deployments]
+      files: ['control-plane:/backup/first.db', 'control-plane:/var/lib/etcd-first', 'control-plane:/etc/kubernetes/manifests/etcd.yaml#path: /var/lib/etcd']
+      fields: [lines, static-pods]
+      numbers: []
     setup:
       run:
         - 'kubectl delete deployment shop; kubectl create deployment blog --image=nginx:1.30; sleep 10'
@@ -48,6 +60,12 @@ steps:
       - {id: new-directory}
     wait: 5s
   - id: switch-etcd
+    subject:
+      show: files
+      of: [deploy/shop, deploy/blog]
+      files: ['control-plane:/etc/kubernetes/manifests/etcd.yaml#path: /var/lib/etcd']
+      fields: [lines, static-pods]
+      numbers: []
     diagnosis: on-request
     predict:
       id: what-about-blog
@@ -66,6 +84,13 @@ steps:
       - {id: only-the-flag, when: 'manifest.contains("--data-dir=/var/lib/etcd-first") && !manifest.contains("mountPath: /var/lib/etcd-first")'}
     wait: 90s
   - id: your-turn
+    subject:
+      show: files
+      of: [deployments]
+      files: ['control-plane:/backup/*.db', 'control-plane:/etc/kubernetes/manifests/etcd.yaml#path: /var/lib/etcd']
+      fields: [static-pods]
+      laterFields: [lines]
+      numbers: []
     setup:
       run:
         - >-

@@ -21,6 +21,11 @@ names:
   balancing: 'machines["load-balancer"].units["haproxy"] == "active"'
 steps:
   - id: first-node
+    subject:
+      show: files
+      files: ['control-plane-1:/etc/kubernetes/admin.conf#server', 'load-balancer:/etc/haproxy/haproxy.cfg#bind#^server']
+      fields: [lines, haproxy]
+      numbers: []
     goals:
       - id: has-endpoint
         cel: >-
@@ -32,6 +37,11 @@ steps:
       - {id: no-endpoint, when: 'first.kubeadm.outcome == "done" && typed.exists(t, t.contains("kubeadm init") && !t.matches(" phase |--config|--dry-run")) && !typed.exists(t, t.contains("control-plane-endpoint"))'}
     wait: 5s
   - id: second-node
+    subject:
+      show: files
+      files: ['control-plane-1:/etc/kubernetes/pki/ca.key', 'control-plane-2:/etc/kubernetes/pki/ca.key']
+      fields: [kinds, all-static-pods, node]
+      numbers: []
     setup:
       run:
         - 'mkdir -p ~/.kube && scp control-plane-1:/etc/kubernetes/admin.conf ~/.kube/config'
@@ -48,6 +58,13 @@ steps:
       answer: none-may-fail
     wait: 5s
   - id: stop-the-load-balancer
+    subject:
+      show: files
+      of: [machine/worker-1, machine/load-balancer, machine/control-plane-1]
+      files: ['worker-1:/etc/kubernetes/kubelet.conf#server', 'control-plane-1:/etc/kubernetes/kubelet.conf#server']
+      fields: [haproxy, node]
+      laterFields: [files, lines]
+      numbers: []
     diagnosis: on-request
     setup:
       run:
@@ -70,9 +87,14 @@ steps:
     hints:
       - {id: wait-a-minute}
     camera:
-      - {cue: waiting, when: '!balancing', follow: machine/worker-1, view: all, speed: 5}
+      - {cue: waiting, when: '!balancing', speed: 5}
     wait: 10s
   - id: your-turn
+    subject:
+      show: files
+      files: ['control-plane-1:/etc/kubernetes/manifests/etcd.yaml', 'control-plane-2:/etc/kubernetes/manifests/etcd.yaml', 'control-plane-3:/etc/kubernetes/manifests/etcd.yaml']
+      fields: [static-pods, node]
+      numbers: []
     setup:
       run:
         - 'ssh load-balancer systemctl start haproxy; sleep 10'

@@ -21,6 +21,11 @@ names:
   shop2: 'clusters["member2"].deployments.filter(d, d.metadata.name == "shop")'
 steps:
   - id: switch-contexts
+    subject:
+      show: compare
+      of: [svc/kubernetes --cluster member1, svc/kubernetes --cluster member2]
+      rows:
+        - [spec.clusterIP, {field: spec.clusterIP, later: true}]
     goals:
       - id: service-address
         answer: {type: text, cel: 'answer.trim() == clusters["member2"].svc["kubernetes"].spec.clusterIP'}
@@ -28,6 +33,11 @@ steps:
       - {id: name-the-context}
     wait: 5s
   - id: create-the-original
+    subject:
+      show: compare
+      of: [deploy/web, deploy/web --cluster member1, deploy/web --cluster member2]
+      rows:
+        - [spec.replicas, spec.replicas, spec.replicas]
     goals:
       - {id: web-stored, cel: 'deploy["web"].spec.replicas == 3'}
       - {id: members-empty, cel: '!["member1", "member2"].exists(m, clusters[m].deployments.exists(d, d.metadata.name == "web" && !("karmada.io/managed" in d.metadata.labels)))'}
@@ -36,6 +46,12 @@ steps:
       - {id: wrong-context, when: '!("web" in deploy) && ("web" in clusters["member1"].deploy || "web" in clusters["member2"].deploy)'}
     wait: 5s
   - id: spread-it
+    subject:
+      show: compare
+      of: [deploy/web, deploy/web --cluster member1, deploy/web --cluster member2]
+      rows:
+        - [spec.replicas, spec.replicas, spec.replicas]
+      fields: [old]
     open: policy.yaml
     goals:
       - {id: four-in-member1, cel: 'deploy["web"].spec.replicas == 6 && web1.status.readyReplicas == 4'}
@@ -45,6 +61,11 @@ steps:
       - {id: scaled-a-copy, when: 'deploy["web"].spec.replicas == 3 && typed.exists(t, t.contains("scale")) && (web1.metadata.generation > 2 || web2.metadata.generation > 2) && typed.exists(t, t.matches("context[= ]+member"))'}
     wait: 20s
   - id: override-a-copy
+    subject:
+      show: compare
+      of: [deploy/web, deploy/web --cluster member1, deploy/web --cluster member2]
+      rows:
+        - [image, image, image]
     setup: {files: [override.yaml]}
     open: override.yaml
     goals:
@@ -56,6 +77,7 @@ steps:
       - {id: changed-everywhere, when: 'web1.spec.template.spec.containers[0].image == "nginx:1.31"'}
     wait: 20s
   - id: lose-karmada
+    subject: nodes
     diagnosis: on-request
     predict:
       id: what-happens
@@ -73,6 +95,13 @@ steps:
       - {id: power-off-first}
     wait: 20s
   - id: your-turn
+    subject:
+      show: compare
+      of: [deploy/shop, deploy/shop --cluster member1, deploy/shop --cluster member2]
+      rows:
+        - [spec.replicas, spec.replicas, spec.replicas]
+        - [image, image, image]
+      fields: []
     setup:
       run:
         - {do: power-on, machine: karmada}
@@ -157,6 +186,8 @@ solutions:
       - "sed 's/web/shop/; s/apps.v1/v1/; s/Deployment/Service/; 4s/shop/shop-service/' policy.yaml | kubectl apply -f -"
       - &divide "sed 's/web/shop/; s/weight: 1/weight: 3/; s/weight: 2/weight: 1/' policy.yaml | kubectl apply -f -"
       - "sed 's/web/shop/; s/member2/member1/' override.yaml | kubectl apply -f -"
+waive:
+  G19 subject create-the-original: The picture shows that the members have no copy yet.
 rejects:
   wrong-context:
     create-the-original:
