@@ -72,6 +72,9 @@ export class ChangeLog {
   take(entry: TraceEntry, previous: ApiObject | undefined): void {
     const record = keptTypes.has(entry.record.type) ? recordOf(entry) : undefined;
     if (record === undefined || (record.type === 'write' && isHeartbeat(record.object))) return;
+    // kubeadm's objects are parts of the cluster, although the user's command created them.
+    if (record.type === 'kubeadm' && record.event === 'object')
+      this.createdByUser.delete(record.uid);
     if (record.type === 'kubeadm' && isDetail(record)) return;
     const change = { at: entry.at, record, previous };
     this.changes.add(change);

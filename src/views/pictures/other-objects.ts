@@ -46,7 +46,6 @@ export function otherObjects(
     const isFolded = at <= step.begunAt && expected.has(uid);
     if (
       object === undefined ||
-      isByKubeadm(object) ||
       isReleaseSecret(object) ||
       (isFolded && !context.objects.includes(object))
     )
@@ -78,10 +77,6 @@ export function otherObjects(
     );
   };
 }
-
-/** kubeadm's objects are parts of the cluster, although the learner's command created them. */
-const isByKubeadm = ({ metadata }: ApiObject): boolean =>
-  metadata.managedFields?.some(({ manager }) => manager === 'kubeadm') === true;
 
 /** Whether a time is in a step, and not in a setup. */
 function isInStep(at: Ms, { view: { steps } }: Progress): boolean {

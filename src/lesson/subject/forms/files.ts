@@ -6,7 +6,7 @@ export const files: FormKeys = {
     ...['static-pods', 'all-static-pods', 'mirror-pods'],
     ...['containerd', 'kubelet', 'firewalld', 'haproxy', 'enabled', 'packages', 'images', 'errors'],
     ...['swap', 'forwarding', 'br_netfilter', 'selinux', 'ports', 'apparmor', 'hostname'],
-    ...['at-boot', 'required', 'kubeadm', 'phases', 'node', 'address'],
+    ...['at-boot', 'required', 'kubeadm', 'phases', 'node', 'taints', 'address'],
   ],
   defaultFields: ['lines', 'mounts', 'static-pods'],
   paths: [],

@@ -16,6 +16,7 @@ export interface FilesWords {
   copy: [];
   certificate: [];
   privateKey: [];
+  keyPair: [];
   lineCount: [count: number];
   readOnly: [];
   writable: [];
@@ -50,6 +51,8 @@ export interface FilesWords {
   staticPod: [];
   mirrorPod: [];
   noAddress: [];
+  noNode: [];
+  taint: [];
   notRegistered: [];
   notRun: [];
   done: [];

@@ -51,8 +51,14 @@ function readSurroundings(files: Files): Pick<StaticManifests, 'otherFiles' | 'e
   };
 }
 
+export const hostnameOf = ({ files, name }: Machine): string =>
+  (files.read('/etc/hostname') ?? name).trim().toLowerCase();
+
 /** Returns undefined if the kubelet's configuration or the manifests cannot be read. */
-export function readManifests(machine: Machine): StaticManifests | undefined {
+export function readManifests(
+  machine: Machine,
+  nodeName = hostnameOf(machine),
+): StaticManifests | undefined {
   const { files } = machine;
   const config = files.read('/var/lib/kubelet/config.yaml');
   if (config === undefined) return undefined;
@@ -63,7 +69,6 @@ export function readManifests(machine: Machine): StaticManifests | undefined {
     };
     if (!directory)
       return { directory: '', pods: [], problems: new Map(), ...readSurroundings(files) };
-    const nodeName = (files.read('/etc/hostname') ?? machine.name).trim().toLowerCase();
     const values = new Map(
       Object.entries(featureGates ?? {}).map(([name, isOn]) => [`featureGates.${name}`, isOn]),
     );

@@ -8,7 +8,7 @@ import { heading, partOf, podState } from '../../object-items.ts';
 import { changeOf, filesIn } from '../../read-files.ts';
 import { fileId } from './file-items.ts';
 import type { Place } from './places.ts';
-import { apiServerBox, mirrorOf, objectCard, staticPodId } from './pod-items.ts';
+import { apiServerBox, mirrorCard, mirrorOf, objectCard, staticPodId } from './pod-items.ts';
 import { drawnStaticPods, isMachine, type Row, rowsOf } from './rows.ts';
 import { line, type Sheet } from './sheet.ts';
 
@@ -105,7 +105,7 @@ function storedObjects(sheet: Sheet, places: readonly Place[]): Group[] {
       (pod) => {
         const mirror = mirrorOf(pod, context);
         if (mirror === undefined) return [];
-        const card = objectCard(sheet, mirror, true);
+        const card = mirrorCard(sheet, mirror);
         sheet.links.push({
           from: staticPodId(machine, pod),
           to: card.id ?? '',
@@ -116,23 +116,24 @@ function storedObjects(sheet: Sheet, places: readonly Place[]): Group[] {
       },
     ),
   );
+  // A Pod on a machine that is not drawn is left out.
   const others = context.objects.filter(
     (object) =>
-      object.kind !== 'Pod' ||
-      !(
-        places.some(({ pod }) => pod === object) ||
-        machines.some(({ machine }) => machine === context.observer.machineOf(object as Pod))
-      ),
+      !(object as Pod).spec?.nodeName ||
+      (machines.length === 0 && !places.some(({ pod }) => pod === object)),
   );
   const cards = [
     ...mirrors,
     ...others.slice(0, density.maxEntries).map((each) => objectCard(sheet, each)),
   ];
-  return cards.length > 0 ? [apiServerBox(cards)] : [];
+  const areWaiting =
+    mirrors.length === 0 &&
+    others.every((each) => each.kind === 'Pod' && !(each as Pod).spec.nodeName);
+  return cards.length > 0 ? [apiServerBox(say(areWaiting ? 'noNode' : 'apiServer'), cards)] : [];
 }
 
 /** Links each new file to one with the same text in the place next to it. */
-function copiesIn(places: readonly Place[]): Link[] {
+export function copiesIn(places: readonly Place[]): Link[] {
   const filesOf = (place: Place | undefined) =>
     place?.files.flatMap(({ reading }) => filesIn(reading).map((file) => ({ place, file }))) ?? [];
   return places.flatMap((place, index) =>

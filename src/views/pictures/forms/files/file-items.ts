@@ -4,7 +4,7 @@ import type { Group, Item, Part } from '../../../../lib/picture/picture.ts';
 import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { changeOf, type FileReading, filesIn } from '../../read-files.ts';
-import { chooseLines, contentOf, excerpt, type Line } from './lines.ts';
+import { chooseLines, contentOf, excerpt, type Line, shortPath } from './lines.ts';
 import type { NamedFile, Place } from './places.ts';
 import { card, line, type Sheet } from './sheet.ts';
 import { isSecretVolume } from './volume-items.ts';
@@ -12,9 +12,6 @@ import { isSecretVolume } from './volume-items.ts';
 export const fileId = (place: Place, path: string): string => `${place.id}:${path}`;
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 export const hasChanged = (reading: FileReading): boolean => filesIn(reading).some(changeOf);
-
-const shortPath = (path: string, length: number): string =>
-  path.length <= length ? path : `…${path.slice(1 - length).replace(/^[^/]+(?=\/.)/, '')}`;
 
 /** @param isList whether a folder's files are one below the other, so that an arrow can leave each. */
 export function fileItem(sheet: Sheet, place: Place, file: NamedFile, isList: boolean): Group {
@@ -79,15 +76,21 @@ function fileCard(sheet: Sheet, place: Place, file: NamedFile, isNamed: boolean)
     sheet.has('kinds') && content && content !== 'binary' && text('caption', say(content)),
     now && sheet.has('size') && text('caption', sizeOf(now.text, now.bytes)),
     now && sheet.has('mode') && text('value', `${modeOf(now.mode)} ${now.owner || 'root'}`),
-    word && text('caption', word, { tone: 'accent', addedIn: change }),
+    !!word && text('caption', word, { tone: 'accent', addedIn: change }),
   ];
   const title = text('value', name, { removedIn: now ? undefined : change });
-  return card([line([title, ...details]), ...lineItems(sheet, lines, keys)], {
-    ...part,
-    tone: change && (now ? 'accent' : 'quiet'),
-    badge: mark.badge,
-    addedIn: change === 'created' ? change : undefined,
-  });
+  return card(
+    [
+      line([title, ...details], sheet.density.isLeast && { columns: 1, gap: 0 }),
+      ...lineItems(sheet, lines, keys),
+    ],
+    {
+      ...part,
+      tone: change && (now ? 'accent' : 'quiet'),
+      badge: mark.badge,
+      addedIn: change === 'created' ? change : undefined,
+    },
+  );
 }
 
 const sizeOf = (content: string, bytes: number) =>

@@ -27,9 +27,10 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
     .filter(({ record }) => record.machine === machine && record.command === command);
   const last = events.findLast(({ record }) => record.event !== 'end')?.record;
   const wait = outcome !== 'done' && last?.event === 'wait' ? last.for : undefined;
-  const mark = last
-    ? sheet.mark('kubeadm', events.at(-1)?.at ?? 0, say('kubeadmRan', command))
-    : {};
+  const mark =
+    events.length > 0
+      ? sheet.mark('kubeadm', events.at(-1)?.at ?? 0, say('kubeadmRan', command))
+      : {};
   // A phase with one part, such as `etcd local`, is traced only under that part's name.
   const finished = done.flatMap((phase) =>
     outcome === 'done' || !phase.includes('/') ? phase.split('/', 1) : [],
@@ -38,8 +39,8 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
   const isPartial = outcome === 'done' && command === 'init' && !done.includes('show-join-command');
   const isNew = (phase: string): boolean =>
     events.some(({ record }) => record.event === 'done' && record.phase === phase);
-  const { isNarrow, maxEntries } = sheet.density;
-  const isTrusted = events.some(({ record }) => record.event === 'trust');
+  const { isNarrow, isLeast, maxEntries } = sheet.density;
+  const isTrusted = !isLeast && events.some(({ record }) => record.event === 'trust');
   return card(
     [
       line(
@@ -50,7 +51,7 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
             tone: isPartial ? 'quiet' : outcome && tones[outcome],
           }),
         ],
-        { columns: isNarrow ? 1 : 2 },
+        { columns: isNarrow && outcome === 'interrupted' ? 1 : 2 },
       ),
       phases.length > 0 &&
         grid(
@@ -67,7 +68,10 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
           tone: isUnverified ? 'failed' : 'ready',
         }),
       wait && text('caption', say(`wait-${wait}`), { tone: 'warning' }),
-      ...errorLines(sheet, outcome === 'failed' && problem ? firstErrorIn(problem) : undefined),
+      ...errorLines(
+        sheet,
+        events.length > 0 && outcome === 'failed' && problem ? firstErrorIn(problem) : undefined,
+      ),
     ],
     part,
   );

@@ -12,9 +12,12 @@ const maxShortFile = 2;
 const hidden = '•••';
 
 /** Returns what a file holds, if its lines must not be drawn or would say nothing. */
-export function contentOf(text: string): 'privateKey' | 'certificate' | 'binary' | undefined {
-  if (text.includes('PRIVATE KEY-----')) return 'privateKey';
-  if (text.includes('-----BEGIN CERTIFICATE-----')) return 'certificate';
+export function contentOf(
+  text: string,
+): 'privateKey' | 'certificate' | 'keyPair' | 'binary' | undefined {
+  const hasCertificate = text.includes('-----BEGIN CERTIFICATE-----');
+  if (text.includes('PRIVATE KEY-----')) return hasCertificate ? 'keyPair' : 'privateKey';
+  if (hasCertificate) return 'certificate';
   return /[^\P{C}\t\r\n]/u.test(text) || text.startsWith('-----BEGIN') ? 'binary' : undefined;
 }
 
@@ -46,6 +49,8 @@ function linesOf(text = ''): string[] {
 const hasKey = (line: string, key: string): boolean =>
   key.startsWith('^') ? line.startsWith(key.slice(1)) : line.includes(key);
 
+const keyOf = (line: string): string | undefined => line.split(/[:=]/, 1)[0];
+
 /** Merges two versions. A removed line comes before the line that replaced it. */
 function compareLines(before: readonly string[], now: readonly string[]): Line[] {
   const rest = [...before];
@@ -53,7 +58,12 @@ function compareLines(before: readonly string[], now: readonly string[]): Line[]
   const remove = (count: number): void =>
     void lines.push(...rest.splice(0, count).map((text) => ({ text, change: 'removed' as const })));
   for (const [index, text] of now.entries()) {
-    if (rest[0] !== undefined && !now.includes(rest[0], index)) remove(1);
+    const later = now.slice(index);
+    const replacementOf = (old: string) =>
+      later.find((each) => each === old) ??
+      later.find((each) => keyOf(each) === keyOf(old) && !before.includes(each));
+    while (rest[0] !== undefined && replacementOf(rest[0]) === undefined) remove(1);
+    if (rest[0] !== undefined && rest[0] !== text && replacementOf(rest[0]) === text) remove(1);
     const place = rest.indexOf(text);
     if (place >= 0) rest.splice(place, 1);
     lines.push({ text, change: place < 0 ? 'added' : undefined });
@@ -121,11 +131,17 @@ export function excerpt(line: string, length: number, focus = 0): string {
   return `…${excerpt(line.slice(start), length - 1)}`;
 }
 
+export const shortPath = (path: string, length: number): string =>
+  path.length <= length ? path : `…${path.slice(1 - length).replace(/^[^/]+(?=\/.)/, '')}`;
+
 /** Returns the end of a chain of errors, where Go puts the cause. */
 export function causeOf(error: string): string {
   const parts = withoutTokens(error).split(/: (?:rpc error: code = \w+ desc = )?/);
   const start = parts.findLastIndex((_, index) => parts.slice(index).join(': ').length > 32);
-  return parts.slice(Math.max(0, start)).join(': ');
+  return parts
+    .slice(Math.max(0, start))
+    .join(': ')
+    .replace(/\. [A-Z].*/, '');
 }
 
 /** Breaks a message into lines. */

@@ -31,7 +31,6 @@ export async function placesOf(context: FormContext): Promise<Place[]> {
     places.set(id, place);
     return place;
   };
-  for (const machine of machines) placeOf(machine);
   const found = await readFiles(context);
   for (const { machine, pod, container, target, home, files: readings } of found) {
     const { path, keys } = target;
@@ -44,6 +43,7 @@ export async function placesOf(context: FormContext): Promise<Place[]> {
   }
   for (const pod of files.flatMap((target) => podsOfFile(target, context)))
     if (!found.some((each) => each.pod === pod)) placeOf(observer.machineOf(pod), pod);
+  for (const machine of machines) placeOf(machine);
   await Promise.all(
     [...places.values()].map(async (place) => {
       if (place.pod || place.machine === 'laptop') return;

@@ -1,7 +1,8 @@
 /** Draws static Pods, and the objects that the API server has. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Node, Pod } from '../../../../api/types.gen.ts';
-import { box, text } from '../../../../lib/picture/items.ts';
+import { box, type Items, text } from '../../../../lib/picture/items.ts';
+import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item } from '../../../../lib/picture/picture.ts';
 import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
@@ -9,6 +10,7 @@ import type { FormContext } from '../../form.ts';
 import { heading, isDeleted, partOf, podState, shorten } from '../../object-items.ts';
 import { runtimeUidOf } from '../../pod-history.ts';
 import { type FileReading, filesIn } from '../../read-files.ts';
+import { shortPath } from './lines.ts';
 import { card, line, type Sheet } from './sheet.ts';
 import { errorLines, type Machine, stateTones } from './system-items.ts';
 import type { StaticPodReading } from './system-reader.ts';
@@ -25,9 +27,9 @@ export function staticPodsOf({ system, files }: Machine): StaticPod[] {
     const { path, now, before, modifiedAt } = file;
     const [, name] = /^metadata:[^]*?\bname: *([\w.-]+)/m.exec(before?.text ?? '') ?? [];
     if (now || name === undefined || !path.startsWith(defaultFolder)) return [];
-    const fullName = `${name}-${system.settings.now.hostname}`;
+    const fullName = `${name}-${system.nodeName}`;
     const state = system.runningPods.includes(fullName) ? 'running' : 'stopped';
-    const pod = { file: path, name: fullName, uid: '', startedAt: modifiedAt, error: undefined };
+    const pod = { file: path, name: fullName, startedAt: modifiedAt, error: undefined };
     return [{ ...pod, state, paths: [], isRemoved: true }];
   };
   return [
@@ -40,7 +42,7 @@ export const staticPodId = ({ id }: Machine, { file }: StaticPod): string => `${
 
 export function staticPodBox(sheet: Sheet, machine: Machine, pod: StaticPod): Group {
   const { state, startedAt = -1, isRemoved, error } = pod;
-  const name = pod.name.replace(`-${machine.system.settings.now.hostname}`, '');
+  const name = pod.name.replace(`-${machine.system.nodeName}`, '');
   const isRecent = startedAt >= sheet.context.changes.start;
   const moment = isRemoved ? state === 'stopped' && 'stopped' : state === 'running' && 'started';
   const mark =
@@ -78,7 +80,7 @@ export const mirrorOf = (pod: StaticPod, { observer }: FormContext): Pod | undef
 
 export const nodeOf = ({ system }: Machine, { observer }: FormContext): Node | undefined =>
   [...observer.cluster.of<Node>('Node').values()].find(
-    ({ metadata }) => system.hasCluster && metadata.name === system.settings.now.hostname,
+    ({ metadata }) => system.hasCluster && metadata.name === system.nodeName,
   );
 
 function nodeStatus(sheet: Sheet, node: Node): Item {
@@ -101,43 +103,79 @@ function nodeStatus(sheet: Sheet, node: Node): Item {
   });
 }
 
-export function objectCard(sheet: Sheet, object: ApiObject, isMirror = false): Group {
+export function objectCard(sheet: Sheet, object: ApiObject): Group {
   const { context, density } = sheet;
-  const { kind, metadata } = object;
   const isGone = isDeleted(object, context);
-  const isNew = context.changes.hasCreated(metadata.uid);
-  const state = kind === 'Pod' ? podState(object as Pod, context) : undefined;
+  const isNew = context.changes.hasCreated(object.metadata.uid);
+  const state = object.kind === 'Pod' ? podState(object as Pod, context) : undefined;
   const title = heading(object, Math.min(density.lineLength - 2, 38));
-  const address = sheet.has('address') && state && !isGone && ((object as Pod).status?.podIP ?? '');
-  const word = (): Item | false => {
-    if (isGone) return text('caption', sayCommon('deleted'), { tone: 'accent' });
-    if (kind === 'Node') return nodeStatus(sheet, object as Node);
-    return isMirror
-      ? false
-      : (state?.word ?? (isNew && text('caption', sayCommon('added'), { tone: 'accent' })));
-  };
+  const items = density.isLeast ? title.items.slice(1) : title.items;
   return card(
     [
-      isMirror
-        ? line([text('caption', say('mirrorPod')), ...title.items.slice(1)])
-        : { ...title, align: 'start', removedIn: isGone ? 'removed' : undefined },
-      word(),
-      address !== false &&
-        address !== undefined &&
-        text('value', address || say('noAddress'), { tone: address ? 'network' : 'quiet' }),
-    ],
+      line(items, { removedIn: isGone ? 'removed' : undefined }),
+      line(
+        isGone
+          ? [text('caption', sayCommon('deleted'), { tone: 'accent' })]
+          : detailsOf(sheet, object),
+      ),
+      ...(object.kind === 'Node' && sheet.has('taints') ? taintLines(sheet, object as Node) : []),
+    ].filter(({ items: own }) => own.length > 0),
     {
       ...partOf(object, context),
-      columns: density.isNarrow && state && !isMirror ? 1 : 3,
-      ...(state && { frame: isMirror ? 'virtual' : 'pod', padding: [12, 4] }),
-      tone: isGone
-        ? 'quiet'
-        : isMirror
-          ? undefined
-          : (state?.tone ?? (isNew ? 'accent' : undefined)),
+      ...(state && { frame: 'pod', padding: [12, 4] }),
+      columns: density.isNarrow || (object.kind === 'Node' && sheet.has('taints')) ? 1 : 2,
+      tone: isGone ? 'quiet' : (state?.tone ?? (isNew ? 'accent' : undefined)),
     },
   );
 }
+
+function detailsOf(sheet: Sheet, object: ApiObject): Items {
+  const { context, density } = sheet;
+  if (object.kind === 'Node') return [nodeStatus(sheet, object as Node)];
+  if (object.kind !== 'Pod')
+    return [
+      context.changes.hasCreated(object.metadata.uid) &&
+        text('caption', sayCommon('added'), { tone: 'accent' }),
+    ];
+  const address = (object as Pod).status?.podIP;
+  return [
+    podState(object as Pod, context).word,
+    sheet.has('address') &&
+      !density.isLeast &&
+      text('value', address ?? say('noAddress'), { tone: address ? 'network' : 'quiet' }),
+  ];
+}
+
+function taintLines({ context, density }: Sheet, node: Node): Group[] {
+  const [before, now] = [context.changes.before(node), node].map((version) =>
+    (version?.spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`),
+  );
+  return [...new Set([...(before ?? []), ...(now ?? [])])].map((taint) =>
+    line([
+      text('caption', say('taint'), { tone: 'warning' }),
+      text(
+        'value',
+        shortPath(taint, density.lineLength),
+        now?.includes(taint) ? { tone: 'warning' } : { removedIn: 'node' },
+      ),
+    ]),
+  );
+}
+
+export const mirrorCard = ({ context, density }: Sheet, pod: Pod): Group =>
+  card(
+    [
+      line([
+        text('caption', say('mirrorPod')),
+        text('name', shorten(pod.metadata.name, Math.min(density.lineLength - 2, 38))),
+      ]),
+    ],
+    {
+      ...partOf(pod, context),
+      frame: 'virtual',
+      padding: [12, 4],
+    },
+  );
 
 /** A machine's Node, or an outline if it has not joined. */
 export function nodeCard(sheet: Sheet, machine: Machine): Group {
@@ -151,8 +189,8 @@ export function nodeCard(sheet: Sheet, machine: Machine): Group {
       });
 }
 
-export const apiServerBox = (cards: readonly Group[]): Group =>
-  box('area', [text('title', say('apiServer')), ...cards], {
+export const apiServerBox = (title: Phrase, cards: readonly Group[]): Group =>
+  box('area', [text('title', title), ...cards], {
     id: 'api-server',
     padding: [10, 6],
     gap: 4,

@@ -91,7 +91,8 @@ function isOnlyReader({ file }: StaticPod, path: string, { system }: Machine): b
 }
 
 function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
-  const { objects, observer } = sheet.context;
+  const { objects, observer, machines } = sheet.context;
+  const isChosen = machines.length === 0 || machines.includes(machine.machine);
   const linksOf = ({ reading }: NamedFile, { id = '' }: Group): Link[] => [
     arrow(fileId(machine, reading.path), id, reading),
   ];
@@ -102,7 +103,7 @@ function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
         ? isKubeadmConfig(reading.path, observer)
         : readPaths[field]?.test(reading.path),
     );
-    return sheet.has(field) ? [{ files, draw, linksOf }] : [];
+    return isChosen && sheet.has(field) ? [{ files, draw, linksOf }] : [];
   };
   const service = (name: string) => plan(name, () => serviceCard(sheet, machine, name));
   const pods = objects.filter(

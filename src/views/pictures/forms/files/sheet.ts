@@ -14,8 +14,9 @@ export interface Density {
   readonly maxRows: number;
   /** Whether a card has its details below its name. */
   readonly isNarrow: boolean;
-  /** Leaves out the mirror Pods, and the word for a running static Pod. */
+  /** Leaves out the mirror Pods, and the words that a colour also says. */
   readonly isLeast?: true;
+  readonly hidesOldValues?: true;
 }
 
 export class Sheet {
@@ -43,7 +44,7 @@ export class Sheet {
   /** Draws a value. If it has changed, the old one stays beside it, struck out. */
   value(now: Phrase, before: Phrase | undefined, part: Part): Item {
     const value = text('name', now, part);
-    if (before === undefined) return value;
+    if (before === undefined || this.density.hidesOldValues) return value;
     const { addedIn } = part;
     return row([
       text('value', before, { removedIn: addedIn }),

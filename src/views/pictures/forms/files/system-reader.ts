@@ -14,7 +14,7 @@ import {
 } from '../../../../shell/commands/machine/firewalld.ts';
 import { installedPackages } from '../../../../shell/commands/packages/machine/database.ts';
 import { readHealth } from '../../../diagnosis/cluster/health-reader.ts';
-import { readManifests } from '../../../diagnosis/cluster/manifest-reader.ts';
+import { hostnameOf, readManifests } from '../../../diagnosis/cluster/manifest-reader.ts';
 
 export interface SystemQuery {
   readonly type: 'system';
@@ -36,7 +36,7 @@ export type SettingName = (typeof settingNames)[number];
 export type ServiceState = 'running' | 'stopped' | 'crashing' | 'failed';
 
 /** A switch is `on` or `off`. A list has commas. */
-type Settings = Readonly<Partial<Record<SettingName, string>>>;
+type Settings = Readonly<Partial<Record<SettingName, string | undefined>>>;
 /** By name. A version has no packaging suffix. */
 type Packages = Readonly<Record<string, { readonly version: string; readonly isHeld: boolean }>>;
 
@@ -52,7 +52,6 @@ export interface ServiceReading {
 export interface StaticPodReading {
   readonly file: string;
   readonly name: string;
-  readonly uid: string;
   readonly state: ServiceState | 'starting';
   readonly startedAt: Ms | undefined;
   readonly error: string | undefined;
@@ -64,6 +63,7 @@ export interface SystemReading {
   readonly isOn: boolean;
   /** Whether its kubelet has been given a cluster. */
   readonly hasCluster: boolean;
+  readonly nodeName: string;
   readonly bootedAt: Ms | undefined;
   readonly services: readonly ServiceReading[];
   readonly settings: Readonly<Record<'now' | 'before' | 'atBoot', Settings>>;
@@ -88,6 +88,7 @@ export function readSystem(machine: Machine, { since }: SystemQuery): SystemRead
   return {
     isOn,
     hasCluster: files.stat('/var/lib/kubelet/config.yaml') !== undefined,
+    nodeName: nodeNameOf(machine),
     bootedAt: bootTime && bootTime - epoch,
     services: services.map((service) => ({
       name: service.unit.name,
@@ -160,7 +161,7 @@ function settingsAtBoot(files: Files): Settings {
 }
 
 const portsOf = (zones: Zones | undefined): string | undefined =>
-  zones && (zoneOf(zones, 'eth0')?.items.port ?? []).toSorted().join(', ');
+  zones && (zoneOf(zones, 'eth0')?.items.port ?? []).join(', ').replaceAll('/tcp', '');
 
 const packagesIn = (files: Files): Packages =>
   Object.fromEntries(
@@ -170,23 +171,29 @@ const packagesIn = (files: Files): Packages =>
     ]),
   );
 
+const nodeNameOf = (machine: Machine): string =>
+  /--hostname-override=([\w.-]+)/.exec(
+    machine.files.read('/var/lib/kubelet/kubeadm-flags.env') ?? '',
+  )?.[1] ?? hostnameOf(machine);
+
 const staticPodsOf = (machine: Machine, epoch: number): StaticPodReading[] =>
-  (readManifests(machine)?.pods ?? []).map(({ file, pod, isRunning, attemptedAt, error }) => {
-    const { name, uid } = pod.metadata;
-    const words = pod.spec.containers.flatMap(({ command = [], args = [] }) => [
-      ...command,
-      ...args,
-    ]);
-    return {
-      file,
-      name,
-      uid,
-      state: isRunning ? 'running' : attemptedAt === undefined ? 'starting' : 'crashing',
-      startedAt: attemptedAt && attemptedAt - epoch,
-      error,
-      paths: [
-        ...words.flatMap((word) => /=(\/\S+)$/.exec(word)?.[1] ?? []),
-        ...(pod.spec.volumes ?? []).flatMap(({ hostPath }) => hostPath?.path ?? []),
-      ],
-    };
-  });
+  (readManifests(machine, nodeNameOf(machine))?.pods ?? []).map(
+    ({ file, pod, isRunning, attemptedAt, error }) => {
+      const { name } = pod.metadata;
+      const words = pod.spec.containers.flatMap(({ command = [], args = [] }) => [
+        ...command,
+        ...args,
+      ]);
+      return {
+        file,
+        name,
+        state: isRunning ? 'running' : attemptedAt === undefined ? 'starting' : 'crashing',
+        startedAt: attemptedAt && attemptedAt - epoch,
+        error,
+        paths: [
+          ...words.flatMap((word) => /=(\/\S+)$/.exec(word)?.[1] ?? []),
+          ...(pod.spec.volumes ?? []).flatMap(({ hostPath }) => hostPath?.path ?? []),
+        ],
+      };
+    },
+  );
