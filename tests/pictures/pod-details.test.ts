@@ -64,9 +64,9 @@ test('an ephemeral container sees the processes of its target', async () => {
   expect(await after(commands, 'Pod/api', 'processes ports')).toMatchInlineSnapshot(`
     "Pod api
       container api, image whoami, Running
-        sees only its own, PID 1  /whoami
+        its own processes, PID 1  /whoami
       ephemeral container debugger, image busybox, Completed, exit code 0
-        sees shared processes, PID 1  /whoami, ps
+        shared processes, PID 1  /whoami, ps
       listens on port 80
     container api → listens on port 80
     ephemeral container debugger → listens on port 80

@@ -43,7 +43,7 @@ export interface RequestReport<User, Attributes> {
   /** Undefined if authentication failed. */
   readonly progress: RequestProgress | undefined;
   /** The query of a request for a container's log. */
-  readonly logOptions?: Readonly<Record<string, string | undefined>> | undefined;
+  readonly logOptions?: Readonly<Record<string, string | readonly string[]>> | undefined;
   readonly isDryRun: boolean;
   readonly warnings: readonly string[];
   readonly status: number;

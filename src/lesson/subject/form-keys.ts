@@ -2,6 +2,7 @@ import { compare } from './forms/compare.ts';
 import { exchange } from './forms/exchange.ts';
 import { files } from './forms/files.ts';
 import { labels } from './forms/labels.ts';
+import { machines } from './forms/machines.ts';
 import { dns, outside, policy, routes, traffic } from './forms/network.ts';
 import { objects } from './forms/objects.ts';
 import { overlay } from './forms/overlay.ts';
@@ -17,6 +18,7 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   objects,
   placement,
   pod,
+  machines,
   labels,
   exchange,
   trust,

@@ -6,6 +6,7 @@ export type FormName =
   | 'objects'
   | 'placement'
   | 'pod'
+  | 'machines'
   | 'labels'
   | 'exchange'
   | 'trust'

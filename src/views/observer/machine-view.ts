@@ -11,6 +11,7 @@ import type {
   RaftView,
 } from '../views.ts';
 import { inventoryView, type SystemFacts } from './setup/inventory-view.ts';
+import type { ContainerRunFacts } from './standalone-containers.ts';
 
 /** The observed state of a machine, apart from its Node. */
 export interface MachineFacts {
@@ -24,6 +25,8 @@ export interface MachineFacts {
   kubeadm?: KubeadmRun | undefined;
   raft?: RaftView | undefined;
   containers?: MachineView['containers'];
+  /** The last run of each of those containers, also after it has ended. */
+  containerRuns?: ContainerRunFacts[];
   context?: CurrentContext | undefined;
 }
 

@@ -4,6 +4,7 @@ import { compare } from './forms/compare/index.ts';
 import { exchange } from './forms/exchange/index.ts';
 import { files } from './forms/files/index.ts';
 import { labels } from './forms/labels/index.ts';
+import { machines } from './forms/machines/index.ts';
 import { dns } from './forms/network/dns.ts';
 import { outside } from './forms/network/outside.ts';
 import { policy } from './forms/network/policy.ts';
@@ -36,5 +37,6 @@ export const forms: Readonly<Record<FormName, Form>> = {
   compare,
   overlay,
   placement,
+  machines,
   objects,
 };

@@ -30,7 +30,15 @@ export function otherObjects(
   context: FormContext,
 ): OthersBeside {
   const { objects, changeLog, cluster, actions } = context.observer;
-  const created = [...changeLog.createdByUser].filter(([, at]) => isInStep(at, progress));
+  // What `minikube start` creates is part of the cluster.
+  const installed = new Set(
+    actions
+      .since(0)
+      .flatMap(({ text, written }) => (/\bminikube +start\b/.test(text) ? written : [])),
+  );
+  const created = [...changeLog.createdByUser].filter(
+    ([uid, at]) => isInStep(at, progress) && !installed.has(uid),
+  );
   if (created.length === 0) return () => [];
   const expected = new Set(
     namedTargetsOf(progress.lesson)

@@ -47,6 +47,7 @@ import {
   type SystemReading,
 } from '../pictures/forms/files/system-reader.ts';
 import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
+import { type FirewallRule, readFirewall } from '../pictures/forms/machines/firewall-reader.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
@@ -74,6 +75,7 @@ export type MachineQuery =
     }
   | { readonly type: 'directory'; readonly path: string; readonly hasText: boolean }
   | { readonly type: 'layers' }
+  | { readonly type: 'firewall' }
   | { readonly type: 'users-files'; readonly maxLength: number }
   | { readonly type: 'image-availability'; readonly reference: ImageReference }
   | { readonly type: 'built-images'; readonly engine: EngineName }
@@ -107,6 +109,7 @@ export interface MachineDetails extends ShellDetails {
   readonly usersFiles?: readonly UsersFile[];
   readonly contents?: PodContents;
   readonly layers?: MachineData;
+  readonly firewall?: readonly FirewallRule[];
   readonly network?: NetworkSettings | undefined;
   readonly ruleEndpoints?: readonly string[] | undefined;
   readonly chart?: ChartReading;
@@ -151,6 +154,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, usersFiles: machine.usersFiles.list(request.maxLength) };
     case 'layers':
       return { ...noDetails, layers: readLayers(machine) };
+    case 'firewall':
+      return { ...noDetails, firewall: readFirewall(machine) };
     case 'chart':
       return { ...noDetails, chart: readChart(machine.site, request.scope, request.instance) };
     case 'network':

@@ -3,6 +3,7 @@ import { messages as compare } from './picture-compare.ts';
 import { messages as exchange } from './picture-exchange.ts';
 import { messages as files } from './picture-files.ts';
 import { messages as labels } from './picture-labels.ts';
+import { messages as machines } from './picture-machines.ts';
 import { messages as network } from './picture-network.ts';
 import { messages as objects } from './picture-objects.ts';
 import { messages as overlay } from './picture-overlay.ts';
@@ -19,6 +20,7 @@ export const messages = {
   objects,
   placement,
   pod,
+  machines,
   labels,
   exchange,
   trust,

@@ -36,6 +36,8 @@ export const valueWords = [
   'work',
   'mean-time',
   'slowest-time',
+  'peak-calls',
+  'all-heard',
 ] as const;
 
 /** The words that say where a value is. */
@@ -48,6 +50,7 @@ export const placeWords = [
   'vm',
   'registry',
   'visitors',
+  'borgmaster',
   'before',
   'now',
 ] as const;

@@ -17,6 +17,7 @@ export const exchange: FormKeys = {
     'earlier',
     'lookups',
     'calls',
+    'namespace',
   ],
   defaultFields: ['objects', 'reason', 'admission', 'controllers', 'lookups', 'calls'],
   paths: ['api', 'request', 'stop'],

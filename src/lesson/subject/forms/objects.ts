@@ -8,6 +8,7 @@ export const objects: FormKeys = {
     'selector',
     'ports',
     'address',
+    'external-ip',
     'node',
     'env',
     'mounts',

@@ -11,6 +11,7 @@ export const pod: FormKeys = {
     'events',
     'log',
     'phase',
+    'ready',
     'ports',
     'command',
     'resources',

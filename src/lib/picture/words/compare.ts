@@ -37,6 +37,9 @@ export interface CompareWords {
   work: [];
   'mean-time': [];
   'slowest-time': [];
+  'peak-calls': [];
+  'all-heard': [];
+  borgmaster: [];
   git: [];
   etcd: [];
   'api-server': [];

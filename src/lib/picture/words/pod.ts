@@ -53,6 +53,9 @@ export interface PodWords {
   logRead: [];
   ephemeralContainer: [];
   none: [];
+  runs: [];
+  exists: [];
+  missing: [];
   imageCommand: [];
   request: [resource: string];
   limit: [resource: string];

@@ -24,7 +24,7 @@ import { explainOomKill } from './resources.ts';
 import { limitFinding } from './limits.ts';
 import { exceptionIn } from './exception.ts';
 
-const errorWords =
+export const errorWords =
   /error|fatal|emerg|panic|fail|denied|not found|no such|invalid|unknown|cannot|can't|must |refused/i;
 /** Banners and last words, which say that a program fails but not why. */
 const uninformative = /^\W*\*\*\*|still could not|aborting|exiting/i;

@@ -26,6 +26,8 @@ export class ClusterSetupTracker {
       return trackContainer(entry, this.machines.get(String(entry.record['machine'])));
     const record = recordOf(entry);
     if (record === undefined) return none;
+    if (record.type === 'power' && !record.isOn)
+      for (const run of this.machines.get(record.machine)?.containerRuns ?? []) run.endedAt ??= at;
     if (record.type === 'unit') {
       this.machines.get(record.machine)?.system.units.set(record.unit, { ...record, at });
     }

@@ -6,8 +6,8 @@ import { admission } from './admission.ts';
 import { apiCalls } from './api-calls.ts';
 import { arrangeCalls } from './arrange.ts';
 import { manager, scheduler } from './components.ts';
-import { apiServer, type Call, mergeCalls, type Party, podParty, userParty } from './messages.ts';
-import { networkCalls } from './network-calls.ts';
+import { apiServer, type Call, mergeCalls, type Party, userParty } from './messages.ts';
+import { callParty, networkCalls } from './network-calls.ts';
 import { stopCalls, stopParties } from './stop-calls.ts';
 
 function apiParties({ fields }: FormContext): Party[] {
@@ -24,8 +24,8 @@ function apiParties({ fields }: FormContext): Party[] {
 function exchangeOf(context: FormContext): readonly [Call[], Party[]] {
   if (context.path === 'stop') return [stopCalls(context), stopParties(context)];
   if (context.path !== 'request') return [apiCalls(context), apiParties(context)];
-  const pods = subjectPods(context).slice(0, 3);
-  return [networkCalls(context), pods.map((pod) => podParty(pod, 'user'))];
+  const pods = subjectPods(context).slice(0, context.fields.has('namespace') ? 2 : 3);
+  return [networkCalls(context), pods.map((pod) => callParty(pod, 'user', context))];
 }
 
 export const exchange: Form = {

@@ -17,14 +17,21 @@ import { shorten } from '../../object-items.ts';
 import { type Call, caption, type Party, podParty, userParty, value } from './messages.ts';
 import { topicOf } from './topic.ts';
 
-function receiverOf({ arrival, start }: Exchange, { observer }: FormContext): Party {
+export function callParty(pod: Pod, role: Party['role'], { fields }: FormContext): Party {
+  const party = podParty(pod, role);
+  const namespace = text('title', `Namespace ${pod.metadata.namespace ?? ''}`);
+  return fields.has('namespace') ? { ...party, lines: [namespace, ...party.lines] } : party;
+}
+
+function receiverOf({ arrival, start }: Exchange, context: FormContext): Party {
+  const { observer } = context;
   const ip = ipOf(start.dst);
   const pod =
     arrival?.pod ??
     [...observer.cluster.of<Pod>('Pod').values()].find(
       ({ status, spec }) => status?.podIP === ip && !spec.hostNetwork,
     );
-  if (pod !== undefined) return podParty(pod, 'helper');
+  if (pod !== undefined) return callParty(pod, 'helper', context);
   const name = arrival?.hop.machine ?? ip;
   return { id: `address/${name}`, role: 'helper', frame: 'machine', lines: [text('name', name)] };
 }
@@ -101,7 +108,7 @@ export function networkCalls(context: FormContext): Call[] {
     .flatMap((request) =>
       callsOf(
         request,
-        request.pod ? podParty(request.pod, 'user') : userParty(request.program),
+        request.pod ? callParty(request.pod, 'user', context) : userParty(request.program),
         context,
       ),
     );

@@ -1,7 +1,7 @@
 /** Reads the fields of an object or a manifest as short lines. A manifest may have any value anywhere. */
 import { isObject } from '../../../../lib/json.ts';
 import { itemLines, type TextAt } from './item-lines.ts';
-import { pathsOf } from './named-fields.ts';
+import { externalIp, pathsOf } from './named-fields.ts';
 
 type Keys = readonly (string | number)[];
 
@@ -27,6 +27,7 @@ export function readFields(
   fields: Iterable<string>,
 ): FieldValue[] {
   const found = pathsOf(String(object.kind), fields).flatMap((path) => {
+    if (path === externalIp) return externalIpOf(object);
     const keys = path.matchAll(/\[["']?([^\]]*?)["']?\]|[^.[]+/g);
     return follow(
       object,
@@ -39,6 +40,14 @@ export function readFields(
       ? { ...field, type: 'secret' }
       : field,
   );
+}
+
+/** Returns what kubectl prints for a LoadBalancer Service, also while it has no address. */
+function externalIpOf(object: unknown): FieldValue[] {
+  if (textsOf(object)('spec', 'type') !== 'LoadBalancer') return [];
+  const keys = ['status', 'loadBalancer', 'ingress', 'ip'];
+  const value = textsOf(object)(...keys) || '<pending>';
+  return [{ id: externalIp, keys, label: 'EXTERNAL-IP', value, type: 'text' }];
 }
 
 /** In a list, a key is an index, an item's name or type, or else a field of every item. */

@@ -3,6 +3,9 @@
 const podSpecs = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec'];
 const inPodSpec = (path: string): string[] => podSpecs.map((spec) => `${spec}.${path}`);
 
+/** Stands for itself, since it has a value also where the object has none. */
+export const externalIp = 'external-ip';
+
 const namedFields: Readonly<Record<string, readonly string[]>> = {
   image: inPodSpec('containers.image'),
   labels: ['metadata.labels'],
@@ -14,6 +17,7 @@ const namedFields: Readonly<Record<string, readonly string[]>> = {
     ...inPodSpec('containers.ports.containerPort'),
   ],
   address: ['status.podIP', 'spec.clusterIP', 'status.loadBalancer.ingress.ip'],
+  [externalIp]: [externalIp],
   node: ['spec.nodeName'],
   env: [...inPodSpec('containers.env'), ...inPodSpec('containers.envFrom')],
   mounts: inPodSpec('containers.volumeMounts'),

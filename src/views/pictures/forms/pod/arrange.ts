@@ -5,24 +5,38 @@ import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.t
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, partOf, shorten } from '../../object-items.ts';
+import { heading, isDeleted, partOf, podBox, shorten } from '../../object-items.ts';
+import { subjectPods } from '../../pod-history.ts';
 import type { PodFacts } from './facts.ts';
 import { Inside, type InsideOptions } from './inside.ts';
 import { type Source, sourceCard } from './sources.ts';
 
-/** Places several Pods side by side, without the kubelet. */
+/** Places several Pods side by side, without the kubelet, below those that they replaced. */
 export function arrangeSeveral(
   pods: readonly PodFacts[],
+  hidden: number,
   context: FormContext,
   options: InsideOptions,
 ): Arrangement {
   const insides = pods.map(
     (facts) => new Inside(facts, context, { ...options, hasKubelet: false, hasOldBoxes: false }),
   );
+  const replaced = subjectPods(context)
+    .filter((pod) => pod.metadata.deletionTimestamp ?? isDeleted(pod, context))
+    .slice(-pods.length)
+    .map((pod) => podBox(pod, context, [], { removedIn: 'deleted', padding: [8, 4] }));
+  const boxes = row(
+    insides.map((inside) => ({ ...inside.box, grows: true })),
+    { gap: options.isTight ? 6 : 14 },
+  );
   return {
-    root: row(
-      insides.map((inside) => ({ ...inside.box, grows: true })),
-      { gap: options.isTight ? 6 : 14 },
+    root: column(
+      [
+        replaced.length > 0 && !options.isBare && row(replaced),
+        boxes,
+        hidden > 0 && text('caption', common('more', hidden)),
+      ],
+      { gap: 12 },
     ),
     links: insides.flatMap(({ links }) => links),
   };
@@ -51,7 +65,8 @@ export function arrange(
   const target = only && !second && !hasRecord ? only.id : podId;
   const kubelet = hasKubelet && kubeletCard(facts, context);
   const links = [...inside.links, ...(kubelet ? kubeletLinks(facts, target, context) : [])];
-  const isLost = facts.isGone && !facts.pod.metadata.ownerReferences?.length;
+  const isLost =
+    facts.isGone && !context.fields.has('volumes') && !facts.pod.metadata.ownerReferences?.length;
   const pod = column(
     [
       { ...inside.box, grows: true },
@@ -70,7 +85,7 @@ export function arrange(
       gap: [56, 28],
     },
   );
-  const top = row([actors, pod], { gap: isTight ? 74 : 110 });
+  const top = row([actors.items.length > 0 && actors, pod], { gap: isTight ? 74 : 110 });
   for (const { type, exists } of sources) {
     if (!exists || (type === 'events' && !kubelet)) continue;
     const [from, word] =

@@ -4,7 +4,7 @@ import type { Ms } from '../../../../kernel/index.ts';
 import { box, row, text } from '../../../../lib/picture/items.ts';
 import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
-import { decisiveLine } from '../../../diagnosis/workloads/crashes.ts';
+import { decisiveLine, errorWords } from '../../../diagnosis/workloads/crashes.ts';
 import type { FormContext } from '../../form.ts';
 import type { RunReading } from './contents-reader.ts';
 import type { ContainerFacts, PodFacts } from './facts.ts';
@@ -28,7 +28,7 @@ export function logRequestsOf(
       return [];
     return {
       at,
-      container: options['container'] ?? pod.spec.containers[0]?.name,
+      container: options['container']?.toString() ?? pod.spec.containers[0]?.name,
       isPrevious: options['previous'] === 'true',
       tailLines: Number(options['tailLines'] ?? Infinity),
     };
@@ -59,7 +59,9 @@ export function logCards(
       [
         text('title', say(isPrevious ? 'previousLog' : 'log')),
         text('caption', state, { tone: request && 'accent' }),
-        ...wrap(line, length).map((part) => text('value', clip(part, length))),
+        ...wrap(errorWords.test(line) ? line : '', length).map((part) =>
+          text('value', clip(part, length), { tone: 'failed' }),
+        ),
       ],
       {
         id: `${container.id}/${isPrevious ? 'previous' : 'log'}`,

@@ -9,6 +9,8 @@ export interface ContentsQuery {
   readonly uid: string;
   /** The images whose stop signal is wanted. The containers may be gone. */
   readonly images: readonly string[];
+  /** The files to look for in each container. */
+  readonly paths: readonly string[];
 }
 
 export interface ProcessReading {
@@ -28,6 +30,8 @@ export interface RunReading {
   readonly memoryBytes: number;
   /** The names in each mounted directory, by mount path. */
   readonly mounts: Readonly<Record<string, readonly string[]>>;
+  /** Those of the query's paths that exist. */
+  readonly paths: readonly string[];
   readonly logLength: number;
   readonly lastLines: readonly string[];
 }
@@ -41,7 +45,7 @@ export interface PodContents {
 
 const maxLogLines = 60;
 
-export function readContents(machine: Machine, { uid, images }: ContentsQuery): PodContents {
+export function readContents(machine: Machine, { uid, images, paths }: ContentsQuery): PodContents {
   const runtime = machine.isOn ? runtimeOf(machine) : undefined;
   const containers = [...(runtime?.containers.values() ?? [])].filter(
     ({ sandbox }) => sandbox.config.uid === uid,
@@ -53,11 +57,15 @@ export function readContents(machine: Machine, { uid, images }: ContentsQuery): 
     ),
     runs: containers
       .toSorted((a, b) => a.config.attempt - b.config.attempt)
-      .map((container) => readRun(container, machine)),
+      .map((container) => readRun(container, machine, paths)),
   };
 }
 
-function readRun(container: Container, { processes }: Machine): RunReading {
+function readRun(
+  container: Container,
+  { processes }: Machine,
+  paths: readonly string[],
+): RunReading {
   const { id, config, image, files, log, memory } = container;
   const command =
     config.command.length > 0
@@ -82,6 +90,7 @@ function readRun(container: Container, { processes }: Machine): RunReading {
         (mount.files.list(mount.from) ?? []).filter((name) => !name.startsWith('..')),
       ]),
     ),
+    paths: paths.filter((path) => files.stat(path) !== undefined),
     logLength: log.lines.length,
     lastLines: log.lines.slice(-maxLogLines).map(({ text }) => text),
   };

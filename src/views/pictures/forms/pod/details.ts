@@ -10,8 +10,8 @@ import type { FormContext } from '../../form.ts';
 import { type ContainerFacts, containerIn, type PodFacts, statusIn } from './facts.ts';
 import { clip } from './sources.ts';
 
-/** A label, and its value if it is set. */
-type Setting = readonly [label: Phrase, value: Phrase | undefined];
+/** A label, and its value if it is set. An unknown value is not compared. */
+type Setting = readonly [label: Phrase, value: Phrase | undefined, isUnknown?: boolean];
 type SettingsReader = (container: Container, pod: Pod) => readonly Setting[];
 
 const maxProcesses = 3;
@@ -34,7 +34,7 @@ const settingsByField: Readonly<Record<string, SettingsReader>> = {
     const uid =
       statusIn(pod, name)?.user?.linux?.uid ?? own.runAsUser ?? pod.spec.securityContext?.runAsUser;
     return [
-      [say('user'), uid === 0 ? '0 (root)' : uid?.toString()],
+      [say('user'), uid === 0 ? '0 (root)' : uid?.toString(), uid === undefined],
       [say('rootFiles'), say(own.readOnlyRootFilesystem ? 'readOnly' : 'writable')],
       ['capabilities.drop', own.capabilities?.drop?.join(' ')],
       ['capabilities.add', own.capabilities?.add?.join(' ')],
@@ -66,6 +66,7 @@ export class Details {
         !!run?.distribution &&
         text('title', clip(run.distribution.replace(/ \(.*| LTS|GNU\/Linux /g, ''), this.length)),
       cells.length > 0 && grid(2, cells, { align: 'start', keepsSize: true, gap: [10, 1] }),
+      ...this.files(),
       fields.has('memory') && this.memory(),
       fields.has('processes') && this.processes(),
     ];
@@ -80,8 +81,9 @@ export class Details {
     const cells = Object.entries(settingsByField).flatMap(([field, read]) => {
       if (!this.context.fields.has(field)) return [];
       const before = old && read(old, replaced);
-      return read(spec, pod).flatMap(([label, now], index) => {
-        const was = before ? before[index]?.[1] : now;
+      return read(spec, pod).flatMap(([label, now, isUnknown], index) => {
+        const [, oldValue, wasUnknown] = before?.[index] ?? [];
+        const was = before && !isUnknown && !wasUnknown ? oldValue : now;
         if (JSON.stringify(was) === JSON.stringify(now))
           return now === undefined ? [] : [text('caption', label), text('value', value(now))];
         const added = { tone: 'accent', addedIn: 'changed' } as const;
@@ -95,8 +97,12 @@ export class Details {
         ];
       });
     });
-    return this.context.fields.has('command') && run && !spec.command && !spec.args
-      ? [text('caption', say('imageCommand')), text('value', value(run.command)), ...cells]
+    return this.context.fields.has('command') && run && !spec.command
+      ? [
+          ...cells,
+          text('caption', say(spec.args ? 'runs' : 'imageCommand')),
+          text('value', value(run.command)),
+        ]
       : cells;
   }
 
@@ -113,6 +119,27 @@ export class Details {
         ? text('value', say('passes'), { tone: 'ready' })
         : text('value', say(last ? 'fails' : 'notProbed'), { tone: last ? 'failed' : 'quiet' });
       return [text('caption', `${type}Probe`), result];
+    });
+  }
+
+  /** Says whether each of the subject's files exists. */
+  private files(): Item[] {
+    const { run, status } = this.container;
+    if (run === undefined || status !== 'Running') return [];
+    return (this.context.files ?? []).map(({ path }) => {
+      const exists = run.paths.includes(path);
+      const tone = exists ? 'ready' : 'failed';
+      const name = clip(path.slice(path.lastIndexOf('/') + 1), this.length);
+      return box(
+        'area',
+        [text('name', name), text('title', say(exists ? 'exists' : 'missing'), { tone })],
+        {
+          names: [path],
+          tone,
+          padding: [8, 4],
+          gap: 0,
+        },
+      );
     });
   }
 

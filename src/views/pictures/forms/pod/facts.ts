@@ -108,15 +108,22 @@ export async function readPods(context: FormContext): Promise<PodFacts[]> {
   const ranked = all.toSorted((a, b) =>
     fields.has('termination') ? deletedAt(b) - deletedAt(a) : rankOf(b) - rankOf(a),
   );
-  const live = all.filter((pod) => !pod.metadata.deletionTimestamp && !isDeleted(pod, context));
+  const live = all.filter(
+    (pod) =>
+      !pod.metadata.deletionTimestamp &&
+      !isDeleted(pod, context) &&
+      context.machines.every((name) => name === observer.machineOf(pod)),
+  );
   const pods = fields.has('pods') && live.length > 0 ? live.slice(0, maxPods) : ranked.slice(0, 1);
+  const paths = (context.files ?? []).map(({ path }) => path);
   const facts: PodFacts[] = [];
   for (const pod of pods) {
     const images = pod.spec.containers.map(({ image = '' }) => image);
-    const query = { type: 'pod-contents', uid: runtimeUidOf(pod), images } as const;
-    const details = runtimeFields.some((field) => fields.has(field))
-      ? await world.queryMachine(observer.machineOf(pod), query)
-      : undefined;
+    const query = { type: 'pod-contents', uid: runtimeUidOf(pod), images, paths } as const;
+    const details =
+      paths.length > 0 || runtimeFields.some((field) => fields.has(field))
+        ? await world.queryMachine(observer.machineOf(pod), query)
+        : undefined;
     const prefix = pods.length > 1 ? `${pod.metadata.uid}/` : '';
     const history = historyOfPod(pod, histories);
     facts.push(factsOf(pod, history, context, { prefix, contents: details?.contents }));

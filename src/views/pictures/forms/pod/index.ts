@@ -53,7 +53,7 @@ export const pod: Form = {
     const arranged = (shown: readonly PodFacts[], options: InsideOptions): Arrangement =>
       onNode(
         pods.length > 1
-          ? arrangeSeveral(shown, context, options)
+          ? arrangeSeveral(shown, pods.length - shown.length, context, options)
           : arrange(facts, sources, context, options),
         shown,
         context,

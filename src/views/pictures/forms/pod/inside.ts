@@ -53,14 +53,16 @@ export class Inside {
     const { facts, context, containers, padding } = this;
     const hidden = facts.containers.length - containers.length;
     const cards = containers.flatMap((each) => [this.container(each), this.oldContainer(each)]);
+    const title = [
+      heading(facts.pod),
+      this.note(),
+      hidden > 0 && text('caption', common('more', hidden)),
+    ];
     const volumes = this.volumeCards(false);
     const pod = box(
       'pod',
       [
-        row(
-          [heading(facts.pod), this.note(), hidden > 0 && text('caption', common('more', hidden))],
-          { gap: 12 },
-        ),
+        grid(this.options.isBare && facts.prefix ? 1 : title.length, title, { gap: [12, 0] }),
         column(
           [
             row(cards, this.targetLinks.length > 0 ? { gap: padding ? 24 : 84 } : {}),
@@ -143,6 +145,7 @@ export class Inside {
         badge: context.fields.has('record') ? undefined : 'deleted',
       };
     if (facts.isNodeOff) return text('caption', say('nodeIsOff'), { tone: 'failed' });
+    if (context.fields.has('ready') && tone === 'ready') return text('title', '✓ Ready', { tone });
     if (context.fields.has('phase'))
       return row([
         text('caption', 'phase'),
@@ -226,6 +229,7 @@ export class Inside {
     const moment = momentOfContainer(container, facts);
     const { isNodeOff, stoppedAt } = this.facts;
     const isNew = this.hasOldBox(container);
+    const isAdded = isNew || (moment.id === 'debugged' && moment.at !== undefined);
     const isStopped = this.facts.isStopped || isNodeOff;
     const tone = isStopped ? 'quiet' : tones[look];
     const state = isStopped ? say('stopped') : look === 'running' ? common('notReady') : status;
@@ -242,7 +246,7 @@ export class Inside {
     return box(
       'card',
       [
-        row([isNew && text('title', common('added'), { tone: 'accent' }), this.title(container)]),
+        row([isAdded && text('title', common('added'), { tone: 'accent' }), this.title(container)]),
         (!isBare || earlier !== undefined) &&
           row([
             text('caption', say('image')),
@@ -284,7 +288,7 @@ export class Inside {
         id: container.id,
         gap: this.options.isTight ? 0 : 3,
         names: [name, 'container', ...term],
-        tone: isNew ? 'accent' : tone,
+        tone: isAdded ? 'accent' : tone,
         addedIn: isNew ? 'restarted' : undefined,
         removedIn: this.removedIn,
         badge: moment.at === undefined || isNew || facts.killedPause ? undefined : moment.id,

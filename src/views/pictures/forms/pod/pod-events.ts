@@ -44,7 +44,7 @@ export function drawEvents({ objects, observer, fields }: FormContext): Drawing 
       isGone && text('title', common('deleted'), { tone: 'failed' }),
       isGone && text('caption', say('noLog')),
     ],
-    { id: 'pod', names: [about.name ?? ''], keepsSize: true, padding: [10, 12] },
+    { id: 'pod', names: [about.name ?? ''], padding: [10, 12] },
   );
   const card = (event: PodEvent, length: number): Group => {
     const tone = event.type === 'Warning' ? 'warning' : undefined;

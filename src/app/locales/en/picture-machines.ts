@@ -1,0 +1,30 @@
+import type { Wording } from '../../../lib/picture/phrase.ts';
+import type { MachinesWords } from '../../../lib/picture/words/machines.ts';
+
+export const messages: Wording<MachinesWords> = {
+  title: 'Machines',
+  vm: 'VM',
+  system: 'operating system',
+  ownKernel: 'its own kernel',
+  hypervisor: 'hypervisor',
+  hardware: 'on physical hardware',
+  yours: 'IaaS: your job',
+  providers: 'IaaS: the provider’s job',
+  off: 'power off',
+  onAgain: 'was off',
+  running: 'running',
+  stopped: 'stopped',
+  startedAgain: 'started again',
+  after: (seconds) => `after ${seconds} s`,
+  replacedAfter: (seconds) => `replaced after ${seconds} s`,
+  afterBoot: 'back after the boot',
+  noDocker: 'Docker is not installed',
+  manager: 'Swarm manager',
+  worker: 'Swarm worker',
+  pods: 'Kubernetes Pods',
+  apiServer: 'API server',
+  port: (port) => `port ${port}`,
+  calls: 'calls out',
+  reports: 'reports, watch',
+  logs: 'logs, exec',
+};

@@ -1,0 +1,30 @@
+import type { Wording } from '../../../lib/picture/phrase.ts';
+import type { MachinesWords } from '../../../lib/picture/words/machines.ts';
+
+export const messages: Wording<MachinesWords> = {
+  title: '机器',
+  vm: '虚拟机',
+  system: '操作系统',
+  ownKernel: '自己的内核',
+  hypervisor: '虚拟机管理程序',
+  hardware: '运行在物理硬件上',
+  yours: 'IaaS：由你负责',
+  providers: 'IaaS：由云厂商负责',
+  off: '已断电',
+  onAgain: '曾断电',
+  running: '运行中',
+  stopped: '已停止',
+  startedAgain: '已重新启动',
+  after: (seconds) => `${seconds} 秒后`,
+  replacedAfter: (seconds) => `${seconds} 秒后补上`,
+  afterBoot: '开机后才恢复',
+  noDocker: '没有安装 Docker',
+  manager: 'Swarm 管理节点',
+  worker: 'Swarm 工作节点',
+  pods: 'Kubernetes Pod',
+  apiServer: 'API 服务器',
+  port: (port) => `端口 ${port}`,
+  calls: '发起连接',
+  reports: '上报、监视',
+  logs: 'logs、exec',
+};

@@ -1,0 +1,20 @@
+import type { FormKeys } from '../subject.ts';
+
+export const machines: FormKeys = {
+  fields: [
+    'status',
+    'system',
+    'kernel',
+    'hypervisor',
+    'provider',
+    'daemons',
+    'docker',
+    'ports',
+    'reports',
+    'log-calls',
+    'firewall',
+  ],
+  defaultFields: ['status', 'daemons'],
+  paths: [],
+  moments: [],
+};
