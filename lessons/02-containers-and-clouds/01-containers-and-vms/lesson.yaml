@@ -15,12 +15,18 @@ names:
   versions: 'files["kernels.txt"].trim().split("\n").filter(l, l.matches("^[0-9]+[.]")).size()'
 steps:
   - id: look-at-a-vm
+    subject:
+      show: machines
+      of: [machine/control-plane, machine/worker-1, machine/worker-2]
+      fields: [system, hypervisor]
+      laterFields: [kernel]
     goals:
       - {id: kernel-version, answer: {type: text, cel: 'answer.matches("(?i)^(kernel: *)?(linux +)?6[.]8([.]0(-60(-generic)?)?)?$")'}}
     hints:
       - {id: the-kernel-line}
     wait: 5s
   - id: count-the-kernels
+    subject: {show: pod, of: [pod/ubuntu, pod/alpine, pod/centos], fields: [pods, node, distribution], laterFields: [kernel]}
     predict:
       id: how-many-kernels
       done: 'versions >= 3'
@@ -34,6 +40,7 @@ steps:
       - {id: run-the-loop}
     wait: 5s
   - id: find-the-process
+    subject: {show: pod, of: pod/alpine, fields: [processes, node, restarts], numbers: [exited, restarted]}
     diagram: {show: machine, of: machine/worker-1}
     goals:
       - id: alpine-restarted
@@ -45,14 +52,16 @@ steps:
         when: '["ubuntu", "centos"].exists(n, po[n].status.containerStatuses[0].restartCount > start.po[n].status.containerStatuses[0].restartCount)'
     wait: 15s
   - id: limit-memory
+    subject: {show: pod, of: pod/hungry, fields: [command, resources, memory], numbers: []}
     setup: {files: [hungry.yaml]}
     goals:
-      - {id: has-ended, cel: 'po["hungry"].status.phase == "Failed"'}
+      - {id: has-ended, cel: 'po["hungry"].status.phase == "Failed"', outline: pod/hungry}
       - {id: which-status, answer: {type: text, cel: 'answer.matches("(?i)^OOMKilled$")'}, needs: [has-ended]}
     hints:
       - {id: list-the-pods}
     wait: 15s
   - id: keep-it-running
+    subject: {show: pod, of: pod/toolbox, fields: [restarts], laterFields: [command, resources], numbers: []}
     setup:
       apply: [toolbox.yaml]
       until: 'po["toolbox"].status.containerStatuses.exists(c, c.restartCount > 0)'

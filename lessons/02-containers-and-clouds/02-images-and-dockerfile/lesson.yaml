@@ -21,13 +21,14 @@ names:
   site: 'deployments.filter(d, d.metadata.name == "site")'
 steps:
   - id: build-an-image
+    subject: {show: image-layers}
     goals:
       - {id: site-built, cel: 'builds.exists(b, "learner/site:v1" in b.names)'}
     hints:
       - {id: name-the-directory}
-    diagram: {show: image-layers}
     wait: 5s
   - id: delete-a-file
+    subject: {show: image-layers}
     setup: {run: ['docker build -q -t hello:v1 hello']}
     open: hello/Dockerfile
     predict:
@@ -42,17 +43,17 @@ steps:
       - {id: file-deleted, cel: 'builds.exists(b, "hello:v2" in b.names && b.instructions.exists(i, i.startsWith("RUN rm")))'}
     hints:
       - {id: save-and-build}
-    diagram: {show: image-layers}
     wait: 5s
   - id: pass-an-argument
-    diagram: {show: image-layers}
+    subject: none
     goals:
       - {id: what-it-prints, answer: {type: text, cel: 'answer.matches("(?i)^ *hello,? *jane *$")'}}
     hints:
       - {id: after-the-image}
     wait: 5s
   - id: run-it-in-the-cluster
-    subject: nodes
+    subject: {show: pod, of: deploy/site, fields: [kubelet], numbers: []}
+    diagram: {show: image-layers, of: deploy/site}
     predict:
       id: does-it-start
       done: 'size(pods) > 0'
@@ -63,18 +64,19 @@ steps:
         no-image: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason.contains("Image")))'
       answer: no-image
     goals:
-      - {id: site-created, cel: 'site.spec.template.spec.containers[0].image.endsWith("learner/site:v1")', holdFor: 9s}
+      - {id: site-created, cel: 'site.spec.template.spec.containers[0].image.endsWith("learner/site:v1")', holdFor: 9s, outline: pod}
     hints:
       - {id: use-the-button}
     wait: 15s
   - id: push-it
+    subject: {show: image-layers, of: deploy/site}
     goals:
       - {id: site-runs, cel: 'site.status.readyReplicas > 0 && containers.exists(c, c.files["/usr/share/nginx/html/index.html"].contains("<h1>"))'}
     hints:
       - {id: retry-now}
-    diagram: {show: image-layers, of: deploy/site}
     wait: 40s
   - id: release-a-change
+    subject: {show: image-layers}
     open: site/index.html
     goals:
       - id: new-page
@@ -86,9 +88,9 @@ steps:
       - {id: same-tag, when: 'builds.size() > 0 && "learner/site:v1" in builds[0].names && !("learner/site:v2" in builds[0].names)'}
       - id: old-page
         when: 'site.spec.template.spec.containers[0].image.endsWith(":v2") && containers.exists(c, !(c.pod in start.po) && c.files["/usr/share/nginx/html/index.html"].contains("Monday")) && site.status.updatedReplicas == site.status.replicas'
-    diagram: {show: image-layers}
     wait: 15s
   - id: your-turn
+    subject: {show: pod, of: pod/price, fields: [command], numbers: []}
     setup: {files: [{path: price/price.sh, from: price.sh}]}
     open: price/Dockerfile
     goals:
@@ -98,6 +100,7 @@ steps:
           builds.exists(b, b.instructions.exists(i, i.matches("(?i)^(COPY|ADD) ")))
           && lines(files["price/Dockerfile"]).exists(l, l.matches("(?i)^(FROM|ARG) .*(alpine:|=.?)3[.]21([^0-9]|$)"))
       - id: pod-completed
+        outline: pod/price
         # A second attempt needs a new tag, because the node keeps the image that it pulled.
         cel: >-
           po["price"].status.phase == "Succeeded" && containerOf(po["price"]).args == ["dollars"] && containerOf(po["price"]).command == []

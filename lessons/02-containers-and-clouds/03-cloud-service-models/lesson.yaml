@@ -19,6 +19,7 @@ names:
   damaged: 'containers.filter(c, c.name == "nginx" && c.labels["app"] == "shop" && !("/usr/share/nginx/html/index.html" in c.files)).size()'
 steps:
   - id: repair-your-vm
+    subject: {show: machines, of: machine/worker-1, fields: [status, daemons, hypervisor, provider], numbers: []}
     diagram: {show: machine, of: machine/worker-1}
     goals:
       - {id: node-ready, cel: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'}
@@ -27,6 +28,7 @@ steps:
       - {id: on-the-laptop, when: 'typed.exists(t, t.matches("^(sudo )?systemctl")) && !typed.exists(t, t.matches("^ssh( +-[a-z]+)* +[^ ]+ *$")) && machines["worker-1"].units["kubelet"] != "active"'}
     wait: 15s
   - id: break-the-application
+    subject: {show: pod, of: deploy/shop, files: ['deploy/shop:/usr/share/nginx/html/index.html'], fields: [pods, ready], numbers: []}
     setup:
       apply: [shop.yaml]
       until: 'deploy["shop"].status.readyReplicas == 2'
@@ -45,7 +47,7 @@ steps:
       - {id: run-and-wait}
     wait: 25s
   - id: repair-the-application
-    subject: nodes
+    subject: {show: pod, of: deploy/shop, files: ['deploy/shop:/usr/share/nginx/html/index.html'], fields: [pods, ready], numbers: []}
     goals:
       - {id: all-have-the-page, cel: 'damaged == 0 && deploy["shop"].status.readyReplicas >= 2'}
     hints:
@@ -53,7 +55,7 @@ steps:
       - {id: more-replicas, when: 'deploy["shop"].spec.replicas > 2 && damaged > 0'}
     wait: 15s
   - id: choose-a-model
-    diagram: {show: machine, of: machine/worker-1}
+    subject: {show: machine, of: machine/worker-1}
     questions:
       - id: match-the-offers
         type: match
@@ -63,6 +65,12 @@ steps:
         options: [hardware, control-plane, image, manifests]
         answer: [image, manifests]
   - id: fix-both-layers
+    subject:
+      show: machines
+      of: [machine/worker-1, machine/worker-2, deploy/blog]
+      fields: [status, provider]
+      laterFields: [daemons]
+      numbers: []
     setup:
       apply: [blog.yaml]
       run: ['ssh worker-2 sudo systemctl stop containerd']

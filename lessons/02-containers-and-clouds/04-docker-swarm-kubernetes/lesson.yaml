@@ -23,19 +23,18 @@ names:
   shopTasks: 'dockerContainers.filter(c, c.name.startsWith("shop.") && "com.docker.swarm.task.id" in c.labels).size()'
   serving: 'pods.filter(p, p.metadata.name.startsWith("web-") && p.status.containerStatuses.exists(c, c.ready) && machines[p.spec.nodeName].isOn).size()'
   exposed: 'pods.filter(p, p.metadata.name.startsWith("web-") && p.spec.nodeName == "worker-2").size()'
-pane: nodes
 steps:
   - id: run-with-docker
+    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2], fields: [docker], numbers: []}
     open: start.sh
-    diagram: {show: machine, of: machine/worker-2}
     goals:
       - {id: three-containers, cel: 'plain == 3'}
     hints:
       - {id: run-the-script}
     wait: 5s
   - id: lose-a-machine
+    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2], fields: [docker], numbers: []}
     diagnosis: on-request
-    diagram: {show: machine, of: machine/worker-2}
     predict:
       id: does-restart-help
       done: '!machines["worker-2"].isOn'
@@ -52,6 +51,7 @@ steps:
       - {id: script-again, when: 'typed.exists(t, t.matches("^(sh |bash |\\./)start\\.sh"))'}
     wait: 25s
   - id: form-a-swarm
+    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2], fields: [docker], numbers: []}
     setup:
       run: ['for m in control-plane worker-1 worker-2; do ssh $m docker rm -f web; done']
       until: 'plain == 0'
@@ -65,7 +65,7 @@ steps:
       - {id: second-swarm, when: '["worker-1", "worker-2"].exists(m, "swarm-manager" in machines[m].daemons)'}
     wait: 5s
   - id: run-with-swarm
-    diagram: {show: machine, of: machine/worker-2}
+    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2], fields: [docker], numbers: []}
     goals:
       - {id: three-tasks, cel: 'tasks == 3'}
     hints:
@@ -74,6 +74,7 @@ steps:
         when: 'typed.exists(t, t.matches("^(ssh worker-. )?(sudo )?docker service")) && !typed.exists(t, t.matches("^ssh .*control-plane *$"))'
     wait: 10s
   - id: run-with-kubernetes
+    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2, deploy/web], fields: [docker], numbers: []}
     goals:
       - id: three-pods
         cel: 'deploy["web"].status.readyReplicas == 3 && deploy["web"].spec.template.spec.containers[0].image.endsWith("nginx:1.30")'
@@ -83,6 +84,7 @@ steps:
       - {id: pods-are-not-in-docker, when: 'typed.exists(t, t.matches("docker (container )?(ps|ls)"))'}
     wait: 15s
   - id: compare-recovery
+    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2, deploy/web], fields: [docker], numbers: []}
     diagnosis: on-request
     predict:
       id: who-recovers
@@ -103,15 +105,20 @@ steps:
     camera:
       - cue: kubernetes-waits
         when: 'no["worker-2"].status.conditions.exists(c, c.type == "Ready" && c.status == "Unknown")'
-        view: all
         speed: 10
-      - {cue: pods-replaced, when: 'pods.exists(p, has(p.metadata.deletionTimestamp))', view: all, speed: 1}
+      - {cue: pods-replaced, when: 'pods.exists(p, has(p.metadata.deletionTimestamp))', speed: 1}
     quiz:
       id: what-they-share
       options: [restart-policy, desired-state, moves-containers]
       answer: desired-state
     wait: 6m30s
   - id: move-the-shop
+    subject:
+      show: machines
+      of: [machine/control-plane, machine/worker-1, machine/worker-2, deploy/shop]
+      fields: [status]
+      laterFields: [docker]
+      numbers: []
     setup:
       run:
         - {do: power-on, machine: worker-2}

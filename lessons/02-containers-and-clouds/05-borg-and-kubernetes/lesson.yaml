@@ -17,6 +17,7 @@ names:
   firstIsReady: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
 steps:
   - id: ideas-from-borg
+    subject: {show: pod, of: [deploy/web, machine/worker-1], fields: [pods, node, ports], laterFields: [address]}
     goals:
       - {id: addresses, answer: {type: number, cel: 'answer == size(pods.filter(p, p.spec.nodeName == "worker-1"))'}}
     hints:
@@ -27,12 +28,19 @@ steps:
       answer: {cell: cluster, borgmaster: control-plane, borglet: kubelet}
     wait: 5s
   - id: who-connects
+    subject: {show: machines, of: [machine/worker-1, machine/control-plane], fields: [ports], laterFields: [reports]}
     goals:
       - {id: peer-port, answer: {type: number, cel: 'answer == 6443'}}
     hints:
       - {id: peer-column}
     wait: 5s
   - id: block-the-kubelet
+    subject:
+      show: machines
+      of: [machine/worker-1, machine/control-plane, deploy/web]
+      fields: [status, ports, firewall]
+      laterFields: [reports, log-calls]
+      numbers: []
     predict:
       id: blocked-node
       done: 'deploy["web"].spec.replicas > 4'
@@ -49,9 +57,14 @@ steps:
       - {id: block-then-scale}
       - {id: rule-first, when: 'deploy["web"].spec.replicas > 4 && !(typed.exists(t, t.contains("iptables")) && typed.exists(t, t.matches("worker-1|56[.]11")))'}
     camera:
-      - {cue: waiting, when: 'deploy["web"].spec.replicas == 6', follow: machine/worker-1, depth: pods, speed: 5}
+      - {cue: waiting, when: 'deploy["web"].spec.replicas == 6', speed: 5}
     wait: 75s
   - id: read-a-log
+    subject:
+      show: machines
+      of: [machine/worker-1, machine/control-plane]
+      fields: [status, ports, firewall, reports]
+      laterFields: [log-calls]
     setup:
       run:
         - 'ssh worker-1 "for i in 1 2 3; do iptables -D INPUT -p tcp --dport 10250 -j DROP; done; iptables -A INPUT -p tcp --dport 10250 -j DROP"'
@@ -61,6 +74,12 @@ steps:
       - {id: wait-for-the-error}
     wait: 5s
   - id: your-turn
+    subject:
+      show: machines
+      of: [machine/worker-1, machine/control-plane, machine/worker-2]
+      fields: [status, ports]
+      laterFields: [reports, log-calls]
+      numbers: []
     setup:
       apply: [report.yaml]
       run:

@@ -16,12 +16,21 @@ names:
   heard: 'string(fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.allHeardAt)'
 steps:
   - id: count-the-calls
+    subject: nodes
     goals:
       - {id: polls-per-second, answer: {type: number, cel: 'answer == int(machines["control-plane"].files["/etc/borg/polls-per-second"].trim())'}}
     hints:
       - {id: borgmaster-column}
     wait: 1s
   - id: power-cut
+    subject:
+      show: compare
+      of: machine/control-plane
+      fields: [bars, old]
+      numbers: []
+      rows:
+        - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.highest', in: borgmaster, as: peak-calls}
+          - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.highest', in: api-server, as: peak-calls}
     predict:
       id: whose-calls-rise
       done: 'size(fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])) > 0'
@@ -36,6 +45,16 @@ steps:
       - {id: last-line}
     wait: 1s
   - id: poll-slowly
+    subject:
+      show: compare
+      of: machine/control-plane
+      fields: [bars, old]
+      numbers: []
+      rows:
+        - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.highest', in: borgmaster, as: peak-calls}
+          - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.highest', in: api-server, as: peak-calls}
+        - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.allHeardAt', in: borgmaster, as: all-heard}
+          - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.allHeardAt', in: api-server, as: all-heard}
     goals:
       - {id: slow-restart, cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"]).exists(c, c.borgmaster.highest == 1)'}
       - {id: all-heard, answer: {type: number, cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"]).exists(c, c.borgmaster.highest == 1 && answer == c.borgmaster.allHeardAt)'}}
@@ -48,6 +67,16 @@ steps:
       answer: longer
     wait: 3s
   - id: your-turn
+    subject:
+      show: compare
+      of: machine/control-plane
+      fields: [bars, old]
+      numbers: []
+      rows:
+        - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.highest', in: borgmaster, as: peak-calls}
+          - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.highest', in: api-server, as: peak-calls}
+        - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.allHeardAt', in: borgmaster, as: all-heard}
+          - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.allHeardAt', in: api-server, as: all-heard}
     goals:
       - {id: pace-fits, cel: 'machines["control-plane"].files["/etc/borg/polls-per-second"].trim() in ["5", "6"]'}
       - {id: restart-is-counted, cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"]).exists(c, c.borgmaster.highest >= 5 && c.borgmaster.highest <= 6)'}

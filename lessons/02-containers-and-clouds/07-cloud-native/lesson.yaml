@@ -16,17 +16,18 @@ setup: {}
 names:
   served: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "shop").map(e, e.endpoints.filter(p, p.conditions.ready).size())'
   oldPod: 'po["shop-by-hand"]'
-pane: nodes
 steps:
   - id: many-projects
-    reveal: [coredns, kube-flannel]
+    subject:
+      of: [pod/kube-apiserver-control-plane -n kube-system, pod/etcd-control-plane -n kube-system, deploy/coredns -n kube-system, ds/kube-flannel-ds -n kube-flannel]
+      fields: [image]
     goals:
       - {id: etcd-version, answer: {type: text, cel: 'answer.trim().matches("^v?3[.][0-9]+") && allPods.exists(p, p.spec.containers[0].image.contains("/etcd:" + answer.trim().replace("v", "")))'}}
     hints:
       - {id: after-the-colon}
     wait: 2s
   - id: open-standards
-    pane: diagram
+    subject: {show: machines, of: [machine/worker-1, machine/worker-2, pod/web], fields: [daemons, docker]}
     diagram: {show: machine, of: machine/worker-1}
     predict:
       id: without-docker
@@ -42,6 +43,7 @@ steps:
       - {id: run-the-pod}
     wait: 10s
   - id: logs-metrics-traces
+    subject: none
     goals:
       - {id: pod-count, answer: {type: number, cel: 'answer == size(allPods)'}}
     hints:
@@ -52,6 +54,7 @@ steps:
       answer: {growing: metrics, crashed: logs, slow: traces}
     wait: 2s
   - id: the-community
+    subject: none
     questions:
       - id: who-decides
         options: [cncf, google, sig]
@@ -60,7 +63,7 @@ steps:
         type: order
         answer: [proposal, alpha, beta, stable]
   - id: your-turn
-    pane: application
+    subject: {of: [svc/shop, deploy/shop, pod/shop-by-hand], fields: [spec.replicas, pods], laterFields: [selector], numbers: []}
     setup:
       apply: [by-hand.yaml]
       run: ['kubectl delete pod web --ignore-not-found', 'rm by-hand.yaml']
@@ -72,6 +75,7 @@ steps:
           fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && d.spec.replicas == 3
           && podSpecOf(d).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green") && selects(svc["shop"].spec.selector, d.spec.template))
       - id: three-replicas
+        outline: deploy/shop
         cel: >-
           isReady(deploy["shop"], 3) && podSpecOf(deploy["shop"]).containers.exists(c, c.image == "gcr.io/kuar-demo/kuard-amd64:green")
           && selects(svc["shop"].spec.selector, deploy["shop"].spec.template) && served >= 3
