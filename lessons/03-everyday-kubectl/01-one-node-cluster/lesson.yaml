@@ -26,6 +26,7 @@ setup:
   until: 'files[".kube/config"].contains("current-context: minikube")'
 steps:
   - id: choose-a-context
+    subject: {show: files, files: ['.kube/config#current-context#server'], fields: [lines], numbers: []}
     diagnosis: on-request
     goals:
       - {id: context-chosen, cel: 'files[".kube/config"].contains("current-context: practice")'}
@@ -34,7 +35,13 @@ steps:
       - {id: minikube-is-missing, when: 'typed.exists(t, t.startsWith("minikube"))'}
     wait: 5s
   - id: run-three-replicas
-    subject: nodes
+    subject:
+      show: placement
+      of: [deploy/web, machine/control-plane]
+      path: fit
+      fields: []
+      laterFields: [taints, verdicts]
+      numbers: []
     diagnosis: on-request
     predict:
       id: how-many-run
@@ -47,11 +54,12 @@ steps:
       ordered: true
       answer: none
     goals:
-      - {id: web-exists, cel: 'deploy["web"].spec.replicas == 3 && size(pods) == 3', holdFor: 15s}
+      - {id: web-exists, cel: 'deploy["web"].spec.replicas == 3 && size(pods) == 3', holdFor: 15s, outline: deploy/web}
     hints:
       - {id: create-it}
     wait: 20s
   - id: remove-the-taint
+    subject: {of: [node/control-plane, deploy/web], fields: [spec.taints, pods, node], numbers: []}
     diagnosis: on-request
     goals:
       - {id: all-run, cel: 'deploy["web"].status.readyReplicas == 3'}
@@ -61,12 +69,14 @@ steps:
       - {id: fewer-replicas, when: 'deploy["web"].spec.replicas < 3'}
     wait: 20s
   - id: forward-a-port
+    subject: {show: exchange, of: deploy/web, fields: [objects]}
     goals:
       - {id: page-heading, answer: {type: text, cel: 'answer.matches("(?i)^welcome to nginx[!！]?$")'}}
     hints:
       - {id: keep-it-running}
     wait: 5s
   - id: repair-a-kubeconfig
+    subject: {show: files, files: ['team.yaml#current-context#server'], fields: [], laterFields: [lines], numbers: []}
     setup: {files: [team.yaml]}
     open: team.yaml
     goals:

@@ -15,6 +15,7 @@ world:
 setup: {}
 steps:
   - id: start-the-cluster
+    subject: nodes
     goals:
       - id: cluster-runs
         cel: 'files[".kube/config"].contains("current-context: minikube") && allPods.exists(p, p.metadata.name == "storage-provisioner")'
@@ -25,7 +26,7 @@ steps:
       - {id: find-the-server}
     wait: 10s
   - id: ask-for-a-load-balancer
-    pane: application
+    subject: {of: [svc/web, deploy/web], fields: [spec.type, pods], laterFields: [external-ip], numbers: []}
     predict:
       id: which-address
       done: '"web" in svc'
@@ -36,12 +37,12 @@ steps:
         none: 'size(svc["web"].status.loadBalancer.ingress) == 0'
       answer: none
     goals:
-      - {id: web-exposed, cel: 'svc["web"].spec.type == "LoadBalancer" && deploy["web"].status.readyReplicas > 0', holdFor: 10s}
+      - {id: web-exposed, cel: 'svc["web"].spec.type == "LoadBalancer" && deploy["web"].status.readyReplicas > 0', holdFor: 10s, outline: [svc/web, deploy/web]}
     hints:
       - {id: run-both}
     wait: 30s
   - id: open-the-service
-    pane: application
+    subject: {show: service, of: [svc/web, deploy/web], path: browser, fields: [ports], numbers: [sent, forwarded, answered]}
     goals:
       - {id: page-loaded, traffic: {to: svc/web, success: '>0'}}
     hints:
@@ -49,7 +50,7 @@ steps:
       - {id: not-on-the-laptop, when: 'typed.exists(t, t.contains("localhost")) && !typed.exists(t, t.contains("port-forward"))'}
     wait: 5s
   - id: run-the-tunnel
-    pane: application
+    subject: {of: [svc/web, deploy/web], fields: [spec.type, spec.clusterIP, external-ip, pods], numbers: []}
     goals:
       - {id: has-address, eventually: 'size(svc["web"].status.loadBalancer.ingress) > 0'}
       - id: reached-by-address
@@ -58,6 +59,7 @@ steps:
       - {id: copy-the-address}
     wait: 10s
   - id: stop-and-start
+    subject: {show: placement, of: [deploy/web, machine/minikube], fields: [restarts, containers, owners], numbers: []}
     predict:
       id: what-is-left
       done: '!machines["minikube"].isOn'
@@ -77,12 +79,15 @@ steps:
       - {id: deleted-instead, when: '!("web" in deploy)'}
     wait: 30s
   - id: a-clean-cluster
+    subject: {of: [node/minikube, svc/demo, deploy/demo], fields: [image, pods], laterFields: [spec.type], numbers: []}
     goals:
       - {id: new-cluster, cel: 'no["minikube"].metadata.uid != start.no["minikube"].metadata.uid'}
       - id: demo-runs
+        outline: deploy/demo
         cel: 'isReady(deploy["demo"], 1) && containerOf(deploy["demo"]).image == "httpd:2.4"'
       # For a ClusterIP Service, `minikube service` forwards a local port, so the request names no Service.
       - id: demo-answers
+        outline: svc/demo
         cel: >-
           selects(svc["demo"].spec.selector, deploy["demo"].spec.template) && svc["demo"].spec.ports.exists(p, portOf(deploy["demo"], p.targetPort) == 80)
           && requests.exists(r, r.from == "laptop" && r.status == 200

@@ -24,15 +24,15 @@ setup:
 names:
   address: 'allServices.filter(s, s.metadata.namespace == "shop")[0].spec.clusterIP'
   client: 'allPods.filter(p, p.metadata.namespace == "test" && p.spec.containers[0].args.exists(a, a.contains(address)))'
-pane: application
 steps:
   - id: find-a-pod
-    pane: nodes
+    subject: {of: [ns/default, deploy/web -n shop], fields: [namespace, pods]}
     goals:
       - {id: which-namespace, answer: {type: text, cel: 'answer == "finance"'}}
     hints:
       - {id: list-all}
   - id: create-a-namespace
+    subject: {of: [deploy/web -n shop, ns/test, deploy/web -n test], fields: [namespace, image], numbers: []}
     goals:
       - id: second-web
         assert: {kind: Deployment, metadata: {name: web, namespace: test}, spec: {template: {spec: {containers: [{image: 'nginx:1.31'}]}}}, status: {readyReplicas: 1}}
@@ -41,6 +41,7 @@ steps:
       - {id: created-in-default, when: '"web" in deploy'}
     wait: 20s
   - id: cross-namespaces
+    subject: {show: exchange, of: [pod/client -n test, deploy/web -n shop], path: request, fields: [calls, namespace]}
     predict:
       id: is-it-blocked
       done: 'client.status.phase in ["Succeeded", "Failed"]'
@@ -58,6 +59,7 @@ steps:
       answer: deleted
     wait: 20s
   - id: print-fields
+    subject: {of: pod/reports -n finance, fields: [nesting, spec.nodeName, status.podIP], laterFields: [spec.containers.image]}
     goals:
       - id: images-saved
         cel: '["httpd:2.4", "redis:7.4"].all(i, files["images.txt"].contains(i)) && files["images.txt"].matches("^([\\s,]*(docker.io/library/)?(httpd:2.4|redis:7.4))+[\\s,]*$")'
@@ -68,6 +70,7 @@ steps:
       - {id: other-images, when: 'files["images.txt"].contains("nginx")'}
     wait: 5s
   - id: move-the-blog
+    subject: {of: [ns/default, deploy/blog, svc/blog, ns/marketing, deploy/blog -n marketing, svc/blog -n marketing], fields: [namespace], numbers: []}
     setup:
       apply: [blog.yaml]
       run: ['kubectl config set-context --current --namespace=default']
@@ -75,6 +78,7 @@ steps:
     open: blog.yaml
     goals:
       - id: blog-runs
+        outline: [deploy/blog -n marketing, svc/blog -n marketing]
         cel: 'isReady(allDeployments.byName("marketing", "blog"), 2) && containerOf(allDeployments.byName("marketing", "blog")).image == "nginx:1.30"'
       - id: service-finds-it
         cel: 'allEndpointslices.exists(e, e.metadata.namespace == "marketing" && e.metadata.labels["kubernetes.io/service-name"] == "blog" && size(e.endpoints) > 0)'

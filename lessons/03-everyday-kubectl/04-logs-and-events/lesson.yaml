@@ -20,9 +20,9 @@ setup:
   until: '"web" in svc'
 names:
   starts: 'size(files["web.log"].split("Configuration complete")) - 1'
-pane: application
 steps:
   - id: log-of-a-deployment
+    subject: {show: pod, of: deploy/web, fields: [pods, container-logs], numbers: []}
     predict:
       id: whose-log
       done: 'starts > 0'
@@ -37,6 +37,7 @@ steps:
       - {id: run-the-command}
     wait: 5s
   - id: search-all-replicas
+    subject: {show: pod, of: deploy/web, fields: [pods, container-logs], laterFields: [log-lines], numbers: []}
     goals:
       - {id: missing-page, answer: {type: text, cel: 'answer.matches("^(GET )?/?prices[.]html( HTTP/1.1)?$")'}}
     hints:
@@ -45,6 +46,7 @@ steps:
         when: 'typed.exists(t, t.matches("logs.*grep") && t.contains("app=web")) && !typed.exists(t, t.contains("--tail"))'
     wait: 5s
   - id: previous-container
+    subject: {show: pod, of: pod/shipping, fields: [restarts, container-logs, log-lines], numbers: []}
     setup:
       apply: [shipping.yaml]
       run: ['rm shipping.yaml']
@@ -60,6 +62,7 @@ steps:
       - {id: current-container, when: 'files["crash.log"].contains("waiting for parcels")'}
     wait: 5s
   - id: read-events
+    subject: {show: pod, of: events, fields: [], laterFields: [events]}
     setup:
       run:
         - 'kubectl run backup --image=postgres:71'
@@ -72,6 +75,7 @@ steps:
       - {id: events-of-the-pod}
     wait: 5s
   - id: fix-the-empty-log
+    subject: {show: pod, of: deploy/billing -n finance, fields: [pods, container-logs], laterFields: [log-lines], numbers: []}
     setup:
       files: [billing.yaml]
       run: ['kubectl create namespace finance', 'kubectl apply -f billing.yaml']

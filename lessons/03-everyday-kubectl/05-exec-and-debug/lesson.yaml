@@ -14,6 +14,7 @@ setup:
   until: 'size(pods) == 2 && pods.all(p, p.status.phase == "Running")'
 steps:
   - id: open-a-shell
+    subject: {show: files, files: ['pod/web:/usr/share/nginx/html/index.html#closed#<h1>'], fields: [lines, mounts], numbers: []}
     goals:
       - id: page-changed
         cel: 'containers.exists(c, c.pod == "web" && c.files["/usr/share/nginx/html/index.html"].contains("closed"))'
@@ -26,7 +27,7 @@ steps:
       answer: original
     wait: 5s
   - id: add-a-container
-    subject: {of: pod/api, fields: [spec.containers.name, spec.ephemeralContainers.name, spec.ephemeralContainers.image]}
+    subject: {show: pod, of: pod/api, fields: [address], laterFields: [processes], numbers: []}
     predict:
       id: what-ps-shows
       done: 'files["ps.txt"].contains("PID")'
@@ -43,6 +44,7 @@ steps:
       - {id: second-command}
     wait: 10s
   - id: target-the-application
+    subject: {show: pod, of: pod/api, fields: [processes], numbers: []}
     goals:
       - id: targeted
         cel: 'po["api"].spec.ephemeralContainers.exists(c, c.targetContainerName == "server")'
@@ -54,8 +56,10 @@ steps:
         when: 'size(po["api"].spec.ephemeralContainers) > size(start.po["api"].spec.ephemeralContainers) && po["api"].spec.ephemeralContainers.all(c, c.targetContainerName == "")'
     wait: 10s
   - id: debug-a-node
+    subject: {show: pod, of: pods -l app.kubernetes.io/managed-by=kubectl-debug, fields: [volumes], numbers: []}
     goals:
       - id: debugged-the-node
+        outline: pod
         eventually: 'pods.exists(p, p.spec.nodeName == "worker-1" && p.metadata.name.startsWith("node-debugger"))'
       - {id: which-driver, answer: {type: text, cel: 'answer.matches("^(cgroupDriver: *)?systemd$")'}}
       - {id: cleaned-up, cel: 'pods.all(p, !p.metadata.name.startsWith("node-debugger"))', needs: [debugged-the-node]}
@@ -65,6 +69,7 @@ steps:
         when: 'now > 20 && pods.exists(p, p.metadata.name.startsWith("node-debugger") && p.status.phase in ["Succeeded", "Failed"])'
     wait: 25s
   - id: find-the-port
+    subject: {of: [svc/status, pod/monitor], fields: [image], laterFields: [ports, spec.ephemeralContainers.image], numbers: []}
     setup:
       apply: [status.yaml]
       run: ['kubectl run monitor -l app=status --image=hashicorp/http-echo:1.0 -- -text=healthy']

@@ -13,9 +13,9 @@ world:
 setup:
   apply: [web.yaml]
   until: 'isReady(deploy["web"], 1)'
-pane: application
 steps:
   - id: change-and-save
+    subject: none
     goals:
       - {id: three-in-the-file, cel: 'fromYaml(files["web.yaml"]).exists(d, d.spec.replicas == 3)'}
       - {id: three-pods, cel: 'isReady(deploy["web"], 3)'}
@@ -24,6 +24,7 @@ steps:
       - {id: typed-into-the-file, when: 'files["web.yaml"].contains(":wq")'}
     wait: 20s
   - id: delete-and-replace
+    subject: none
     setup: {files: [blog.yaml]}
     goals:
       - id: debug-is-gone
@@ -39,6 +40,7 @@ steps:
       - {id: only-one-line, when: 'files["blog.yaml"].contains("blog") && files["blog.yaml"].contains("draft")'}
     wait: 5s
   - id: set-the-indentation
+    subject: none
     goals:
       - id: settings-saved
         cel: >-
@@ -49,6 +51,7 @@ steps:
       - {id: spaces-around-equals, when: 'files[".vimrc"].contains("= ")'}
     wait: 5s
   - id: indent-a-block
+    subject: none
     setup: {files: [api.yaml]}
     goals:
       - {id: env-in-the-container, cel: 'fromYaml(files["api.yaml"]).exists(p, envOf(p)["MODE"] == "live")'}
@@ -57,6 +60,12 @@ steps:
       - {id: one-level-short, when: 'files["api.yaml"].contains("\n  env:")'}
     wait: 5s
   - id: edit-an-object
+    subject:
+      show: compare
+      numbers: []
+      of: [machine/laptop, deploy/web]
+      rows:
+        - [{file: web.yaml, field: spec.replicas}, spec.replicas]
     predict:
       id: what-the-file-says
       done: 'deploy["web"].spec.replicas == 4'
@@ -72,6 +81,7 @@ steps:
       - {id: the-one-under-spec}
     wait: 20s
   - id: repair-a-manifest
+    subject: none
     setup: {files: [shop.yaml]}
     goals:
       - {id: called-shop, cel: 'files["shop.yaml"].contains("shop") && !files["shop.yaml"].contains("store")'}
