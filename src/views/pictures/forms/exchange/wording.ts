@@ -41,7 +41,9 @@ export function changeOf(before: ApiObject, after: ApiObject): string | undefine
   if (path.includes('.annotations')) return path.includes('template') ? 'template' : 'annotations';
   const name = shorten(path.split('.').at(-1) ?? '');
   const [was, is] = [valueAt(old, path), valueAt(now, path)];
-  const short = (each: unknown): string => shortImage(String(each));
+  const differsInRegistry = was !== undefined && shortImage(String(was)) === shortImage(String(is));
+  const short = (each: unknown): string =>
+    differsInRegistry ? shorten(String(each), 32) : shortImage(String(each));
   if (is === undefined || path.includes('.env')) return name;
   if (typeof is !== 'object')
     return was === undefined ? `${name}: ${short(is)}` : `${name} ${short(was)} → ${short(is)}`;

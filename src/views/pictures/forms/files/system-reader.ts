@@ -1,6 +1,6 @@
 /** Reads a machine's services, packages, settings and static Pods. It runs in the machine's thread. */
 import { type Files, type Machine, normalizePath } from '../../../../host/index.ts';
-import { loadedProfiles } from '../../../../host/kernel-facts/apparmor.ts';
+import { loadedProfiles, runtimeProfile } from '../../../../host/kernel-facts/apparmor.ts';
 import { forwardingPath } from '../../../../host/kernel-facts/forwarding.ts';
 import * as kernel from '../../../../host/kernel-facts/index.ts';
 import { runtimeOf } from '../../../../host/runtime/index.ts';
@@ -141,7 +141,10 @@ function settingsIn(files: Files): Settings {
     forwarding: onOrOff(files.read(forwardingPath)?.trim() === '1'),
     br_netfilter: onOrOff(kernel.loadedModules(files).includes('br_netfilter')),
     selinux: enforces === undefined ? 'disabled' : enforces === '1' ? 'enforcing' : 'permissive',
-    apparmor: loadedProfiles(files).join(', '),
+    // Every node has the runtime's default profile.
+    apparmor: loadedProfiles(files)
+      .filter((name) => name !== runtimeProfile)
+      .join(', '),
     hostname: files.read('/etc/hostname')?.trim() ?? '',
   };
 }
