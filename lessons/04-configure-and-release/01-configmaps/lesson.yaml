@@ -11,18 +11,19 @@ world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   apply: [shop.yaml]
   until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'
-pane: application
 steps:
   - id: create-a-configmap
+    subject: {of: [deploy/shop, cm/shop], fields: [env, .data, pods], numbers: []}
+    diagram: {show: config, of: deploy/shop}
     goals:
       - id: variable-set
+        outline: cm/shop
         cel: 'cm["shop"].data["greeting"] == "hello" && containers.exists(c, c.name == "shop" && c.env["GREETING"] == "hello")'
     hints:
       - {id: wrong-key, when: '"shop" in cm && !("greeting" in cm["shop"].data)'}
     wait: 30s
   - id: mount-as-files
-    pane: diagram
-    diagram: {show: config, of: deploy/shop}
+    subject: {show: config, of: deploy/shop}
     open: shop.yaml
     goals:
       - id: file-mounted
@@ -33,7 +34,7 @@ steps:
         when: 'size(deploy["shop"].spec.template.spec.volumes) > 0 && deploy["shop"].spec.template.spec.containers[0].volumeMounts.all(m, cleanPath(m.mountPath) != "/etc/shop")'
     wait: 20s
   - id: change-the-value
-    pane: diagram
+    subject: {show: config, of: cm/shop}
     predict:
       id: what-follows
       done: 'cm["shop"].data["greeting"] == "bonjour"'
@@ -52,11 +53,16 @@ steps:
     hints:
       - {id: where-to-edit}
     camera:
-      - {cue: waiting, when: 'cm["shop"].data["greeting"] == "bonjour"', follow: deploy/shop, depth: pods, speed: 10}
-    diagram: {show: config, of: cm/shop}
+      - {cue: waiting, when: 'cm["shop"].data["greeting"] == "bonjour"', speed: 10}
     wait: 95s
   - id: update-the-variable
-    pane: diagram
+    subject:
+      show: compare
+      of: [cm/shop, deploy/shop]
+      rows:
+        - [data.greeting, {env: GREETING}]
+        - [{cel: 'podsOf(deploy["shop"])[0].metadata.name', label: Pod, of: deploy/shop}]
+      numbers: []
     goals:
       - id: variable-changed
         cel: 'containers.exists(c, c.name == "shop") && containers.filter(c, c.name == "shop").all(c, c.env["GREETING"] == "bonjour") && deploy["shop"].spec.template.spec.containers[0].env.all(e, e.value != "bonjour")'
@@ -66,6 +72,8 @@ steps:
     diagram: {show: config, of: cm/shop}
     wait: 20s
   - id: your-turn
+    subject: {of: [deploy/blog, cm/blog, cm/blog-page], fields: [env, mounts, .data], numbers: []}
+    diagram: {show: config, of: deploy/blog}
     setup:
       apply: [blog.yaml]
       files:
@@ -74,10 +82,12 @@ steps:
     open: blog.yaml
     goals:
       - id: language-set
+        outline: cm/blog
         cel: >-
           isReady(deploy["blog"]) && runningContainersOf(deploy["blog"]).exists(c, c.env["LANGUAGE"] == "fr"
           && envOf(deploy["blog"], c.name)["LANGUAGE"] == "fr" && envSourcesOf(deploy["blog"], c.name)["LANGUAGE"].startsWith("ConfigMap/blog/"))
       - id: page-mounted
+        outline: cm/blog-page
         # An init container may copy the page into an emptyDir.
         cel: >-
           runningContainersOf(deploy["blog"]).exists(c, c.files["/usr/share/nginx/html/index.html"].trim() == start.files["index.html"].trim()

@@ -12,23 +12,26 @@ setup:
   apply: [db.yaml]
   run: ['kubectl create secret generic mail --from-literal=user=postmaster --from-literal=password=maple-river-7']
   until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'
-pane: application
 steps:
   - id: create-a-secret
+    subject: {of: [deploy/db, secret/db], fields: [env, .data, pods], numbers: []}
+    diagram: {show: config, of: deploy/db}
     goals:
       - id: password-set
+        outline: secret/db
         cel: 'fromBase64(secrets.filter(s, s.metadata.name == "db")[0].data["password"]) == "tulip-42" && containers.exists(c, c.name == "db" && c.env["POSTGRES_PASSWORD"] == "tulip-42")'
     hints:
       - {id: wrong-key, when: 'secrets.exists(s, s.metadata.name == "db" && !("password" in s.data))'}
     wait: 30s
   - id: decode-a-value
+    subject: none
     goals:
       - {id: mail-password, answer: {type: text, cel: 'answer == "maple-river-7"'}}
     hints:
       - {id: two-keys}
     wait: 5s
   - id: look-into-etcd
-    pane: nodes
+    subject: {of: [secret/db, secret/mail], path: etcd, fields: [], laterFields: [stored]}
     setup: {files: [read-etcd.sh]}
     predict:
       id: stored-form
@@ -46,17 +49,29 @@ steps:
     quiz: {id: who-can-read, type: multi, options: [reader, pod-creator, thief], answer: [reader, pod-creator]}
     wait: 5s
   - id: repair-a-manifest
+    subject:
+      show: compare
+      of: [machine/laptop, secret/api, pod/client]
+      rows:
+        - [{file: /home/learner/client.yaml, field: stringData.token}, data.token, {file: /etc/api/token}]
+      fields: []
+      numbers: []
     diagnosis: on-request
     setup: {files: [client.yaml]}
     open: client.yaml
     goals:
       - id: token-mounted
+        outline: [pod/client, secret/api]
         cel: 'containers.exists(c, c.pod == "client" && c.files["/etc/api/token"] == "open-sesame")'
     hints:
       - {id: one-word}
       - {id: extra-newline, when: 'secrets.exists(s, s.metadata.name == "api" && fromBase64(s.data["token"]) == "open-sesame\n")'}
     wait: 20s
   - id: your-turn
+    subject:
+      of: [secret/mail, deploy/news -n marketing, secrets -n marketing]
+      fields: [namespace, env, mounts]
+      numbers: []
     setup:
       files:
         - news.yaml

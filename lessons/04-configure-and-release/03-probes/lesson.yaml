@@ -14,6 +14,7 @@ setup:
   until: 'deploy["web"].status.readyReplicas == 2'
 steps:
   - id: readiness
+    subject: {show: probes, of: deploy/web}
     predict:
       id: what-kubernetes-does
       done: 'pods.exists(p, p.metadata.name in start.po && !has(p.metadata.deletionTimestamp) && !p.status.containerStatuses[0].ready)'
@@ -29,9 +30,9 @@ steps:
         holdFor: 20s
     hints:
       - {id: watch-ready}
-    diagram: {show: probes, of: deploy/web}
     wait: 30s
   - id: liveness
+    subject: {show: probes, of: deploy/web}
     open: web.yaml
     goals:
       - id: both-probes
@@ -42,9 +43,9 @@ steps:
       - {id: copy-the-block}
       - {id: delete-again}
       - {id: readiness-removed, when: 'deploy["web"].spec.template.spec.containers.all(c, !has(c.readinessProbe))'}
-    diagram: {show: probes, of: deploy/web}
     wait: 20s
   - id: startup
+    subject: {show: probes, of: deploy/slow}
     setup:
       apply: [slow.yaml]
       run: ['kubectl delete deployment,service web --ignore-not-found']
@@ -62,10 +63,10 @@ steps:
       - id: too-short
         when: 'deploy["slow"].spec.template.spec.containers.exists(c, has(c.startupProbe) && c.startupProbe.initialDelaySeconds + c.startupProbe.periodSeconds * c.startupProbe.failureThreshold < 60)'
     camera:
-      - {cue: starting, when: 'pods.exists(p, has(p.spec.containers[0].startupProbe))', follow: deploy/slow, depth: pods, speed: 3}
-    diagram: {show: probes, of: deploy/slow}
+      - {cue: starting, when: 'pods.exists(p, has(p.spec.containers[0].startupProbe))', speed: 3}
     wait: 50s
   - id: your-turn
+    subject: {show: probes, of: deploy/api}
     setup:
       apply: [api.yaml]
       run: ['kubectl delete deployment slow --ignore-not-found']
@@ -103,7 +104,6 @@ steps:
         when: >-
           deploy["api"].spec.template.spec.containers.exists(c, [c.readinessProbe, c.livenessProbe, c.startupProbe].exists(p,
           has(p.httpGet) && !(string(p.httpGet.port) in ["8080"] + c.ports.map(n, n.name))))
-    diagram: {show: probes, of: deploy/api}
     wait: 45s
 solutions:
   as-taught:

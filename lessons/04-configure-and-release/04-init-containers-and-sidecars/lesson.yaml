@@ -11,14 +11,17 @@ world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [web.yaml]}
 steps:
   - id: prepare-a-page
+    subject: {show: pod, of: pod/web, fields: [volumes], numbers: [init-finished, started]}
     open: web.yaml
     goals:
       - id: page-served
+        outline: pod/web
         cel: 'po["web"].status.containerStatuses.exists(c, c.ready) && containers.exists(c, c.pod == "web" && c.files["/usr/share/nginx/html/index.html"].contains("UTC"))'
     hints:
       - {id: apply-first}
     wait: 30s
   - id: restart-the-container
+    subject: {show: pod, of: pod/web, fields: [restarts, volumes], numbers: []}
     predict:
       id: which-page
       done: 'po["web"].status.containerStatuses.exists(c, c.restartCount > 0 && c.ready)'
@@ -34,6 +37,7 @@ steps:
       - {id: pod-deleted, when: '!pods.exists(p, p.metadata.uid == start.po["web"].metadata.uid)'}
     wait: 20s
   - id: add-a-helper
+    subject: {show: pod, of: pod/report, fields: [phase, volumes], numbers: []}
     setup: {files: [report.yaml]}
     open: report.yaml
     predict:
@@ -47,12 +51,14 @@ steps:
       answer: keeps-running
     goals:
       - id: work-finished
+        outline: pod/report
         cel: 'po["report"].status.containerStatuses.exists(c, c.name == "report" && has(c.state.terminated))'
         holdFor: 5s
     hints:
       - {id: apply-unchanged}
     wait: 25s
   - id: make-it-a-sidecar
+    subject: {show: pod, of: pod/report, fields: [phase], numbers: [exited, sidecar-stopped]}
     open: report.yaml
     goals:
       - id: pod-completed
@@ -62,6 +68,7 @@ steps:
       - {id: stuck-in-init, when: 'po["report"].spec.initContainers.exists(c, c.name == "logs" && !has(c.restartPolicy))'}
     wait: 25s
   - id: your-turn
+    subject: {show: pod, of: deploy/shop, fields: [volumes], numbers: []}
     setup:
       apply: [prices.yaml, shop.yaml]
       run: ['kubectl delete pod web report --ignore-not-found']

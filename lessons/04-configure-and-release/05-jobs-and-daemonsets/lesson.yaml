@@ -9,9 +9,9 @@ teaches: [job, job.backoff-limit, cronjob, daemonset]
 curriculum: {CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
 world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [resize.yaml]}
-pane: application
 steps:
   - id: run-a-job
+    subject: {of: job/resize, fields: [spec.completions, spec.parallelism, status.succeeded, pods], numbers: []}
     open: resize.yaml
     goals:
       - {id: job-complete, assert: {kind: Job, metadata: {name: resize}, status: {succeeded: 4}}}
@@ -19,6 +19,10 @@ steps:
       - {id: apply-first}
     wait: 25s
   - id: a-job-fails
+    subject:
+      of: job/import
+      fields: [spec.backoffLimit, status.failed, 'status.conditions[Failed].reason', pods]
+      numbers: []
     setup: {files: [import.yaml], run: ['kubectl delete job resize --ignore-not-found']}
     open: import.yaml
     predict:
@@ -30,23 +34,24 @@ steps:
         three: 'jobs.exists(j, j.metadata.name == "import" && j.status.failed == 3)'
       answer: three
     goals:
-      - {id: job-failed, cel: 'jobs.exists(j, j.metadata.name == "import" && j.status.conditions.exists(c, c.type == "Failed"))'}
+      - {id: job-failed, outline: job/import, cel: 'jobs.exists(j, j.metadata.name == "import" && j.status.conditions.exists(c, c.type == "Failed"))'}
     hints:
       - {id: apply-import}
     camera:
-      - {cue: retrying, when: 'jobs.exists(j, j.status.failed > 0)', follow: job/import, depth: pods, speed: 3}
+      - {cue: retrying, when: 'jobs.exists(j, j.status.failed > 0)', speed: 3}
     wait: 50s
   - id: run-on-a-schedule
+    subject: {of: [cj/report, jobs], numbers: []}
     setup: {run: ['kubectl delete job import --ignore-not-found']}
     goals:
-      - {id: first-run, cel: 'jobs.exists(j, j.status.succeeded > 0 && j.metadata.ownerReferences.exists(o, o.name == "report"))'}
+      - {id: first-run, outline: job, cel: 'jobs.exists(j, j.status.succeeded > 0 && j.metadata.ownerReferences.exists(o, o.name == "report"))'}
       - {id: suspended, assert: {kind: CronJob, metadata: {name: report}, spec: {suspend: true}}}
     hints:
       - {id: where-suspend-is}
       - {id: suspended-early, when: 'cronjobs.exists(c, c.spec.suspend) && size(jobs) == 0'}
     wait: 10s
   - id: one-per-node
-    pane: nodes
+    subject: {show: placement, of: [ds/agent, node/control-plane], path: fit, fields: [], laterFields: [taints, verdicts], numbers: []}
     setup: {files: [agent.yaml], run: ['kubectl delete cronjobs --all']}
     open: agent.yaml
     predict:
@@ -58,12 +63,15 @@ steps:
         three: 'ds["agent"].status.desiredNumberScheduled == 3'
       answer: two
     goals:
-      - {id: agents-ready, cel: 'ds["agent"].status.numberReady > 0 && ds["agent"].status.numberReady == ds["agent"].status.desiredNumberScheduled'}
+      - {id: agents-ready, outline: ds/agent, cel: 'ds["agent"].status.numberReady > 0 && ds["agent"].status.numberReady == ds["agent"].status.desiredNumberScheduled'}
     hints:
       - {id: apply-agent}
     wait: 15s
   - id: your-turn
-    pane: nodes
+    subject:
+      of: [cj/backup, job/backup-test, deploy/monitor, ds/monitor]
+      fields: [spec.schedule, spec.concurrencyPolicy, pods]
+      numbers: []
     setup:
       apply: [monitor.yaml]
       run: ['kubectl delete daemonset agent --ignore-not-found']
@@ -71,11 +79,13 @@ steps:
     open: monitor.yaml
     goals:
       - id: backup-scheduled
+        outline: cj/backup
         cel: >-
           cron(cj["backup"].spec.schedule) == cron("30 2 * * *") && !cj["backup"].spec.suspend
           && cj["backup"].spec.concurrencyPolicy in ["Forbid", "Replace"] && cj["backup"].spec.jobTemplate.spec.backoffLimit == 1
           && containerOf(cj["backup"]).image == "busybox:1.36" && commandOf(cj["backup"]).join(" ").matches("(^|[\\s/])echo +\\W?saved\\W*$")
       - id: backup-tested
+        outline: job/backup-test
         # A Job that was written by hand must be a copy of the template.
         cel: >-
           jobs.exists(j, j.metadata.name == "backup-test" && j.status.succeeded > 0

@@ -12,9 +12,9 @@ setup:
   apply: [shop-v1.yaml]
   files: [shop-v2.yaml]
   until: 'deploy["shop-v1"].status.readyReplicas == 3'
-pane: application
 steps:
   - id: add-a-canary
+    subject: {show: service, of: [svc/shop, deploy/shop-v1, deploy/shop-v2], path: request, fields: [selector, count], numbers: []}
     open: shop-v2.yaml
     goals:
       - {id: both-answer, cel: '["v1", "v2"].all(v, requests.exists(r, r.service == "shop" && r.body.trim() == v))'}
@@ -23,6 +23,7 @@ steps:
     diagram: {show: request-path, of: svc/shop}
     wait: 10s
   - id: one-connection
+    subject: {show: service, of: [svc/shop, deploy/shop-v1, deploy/shop-v2], path: request, fields: [count], numbers: []}
     predict:
       id: how-they-split
       done: 'size(files["answers.txt"]) >= 60'
@@ -36,6 +37,7 @@ steps:
       - {id: run-both}
     wait: 5s
   - id: raise-the-share
+    subject: {of: [svc/shop, deploy/shop-v1, deploy/shop-v2], fields: [spec.replicas, pods], numbers: []}
     goals:
       - id: half-each
         cel: >-
@@ -48,6 +50,7 @@ steps:
       - {id: too-many, when: 'deploy["shop-v1"].spec.replicas + deploy["shop-v2"].spec.replicas > 4 && deploy["shop-v2"].status.readyReplicas > 1'}
     wait: 20s
   - id: switch-at-once
+    subject: {show: labels, of: svc/shop, fields: [], numbers: []}
     setup:
       apply: [shop-v1.yaml, shop-v2.yaml]
       run:
@@ -77,6 +80,7 @@ steps:
           && e.endpoints.all(p, !p.conditions.ready))
     wait: 20s
   - id: your-turn
+    subject: {of: [svc/blog, deploy/blog-v1, deploy/blog-v2], fields: [spec.replicas], laterFields: [selector], numbers: []}
     setup:
       apply: [blog.yaml]
       run: ['kubectl delete deployment/shop-v1 deployment/shop-v2 service/shop --ignore-not-found']
@@ -84,6 +88,7 @@ steps:
     open: blog.yaml
     goals:
       - id: canary-runs
+        outline: deploy/blog-v2
         cel: >-
           isReady(deploy["blog-v2"]) && containerOf(deploy["blog-v2"]).image == "gcr.io/google-samples/hello-app:2.0"
           && !selects(deploy["blog-v1"].spec.selector, deploy["blog-v2"].spec.template)

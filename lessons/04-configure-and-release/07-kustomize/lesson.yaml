@@ -19,12 +19,14 @@ setup:
     - {path: base/kustomization.yaml, from: base.yaml}
 names:
   settings: 'configmaps.filter(c, c.metadata.name.startsWith("settings"))'
+  changedSettings: 'configmaps.filter(c, c.data["GREETING"] == "bonjour")'
+  stagingSettings: 'allConfigmaps.filter(c, c.metadata.namespace == "staging" && c.data["GREETING"] == "test")'
   production: 'allDeployments.filter(d, d.metadata.namespace == "production")'
-pane: application
 steps:
   - id: apply-a-folder
+    subject: {of: [deploy/shop, '{settings}'], path: kustomize, fields: [env, .data], numbers: []}
     goals:
-      - {id: shop-runs, cel: 'deploy["shop"].status.readyReplicas > 0'}
+      - {id: shop-runs, outline: [deploy/shop, svc/shop], cel: 'deploy["shop"].status.readyReplicas > 0'}
       - id: generated-name
         answer: {type: text, cel: 'answer.trim().startsWith("settings") && configmaps.exists(c, c.metadata.name == answer.trim())'}
     hints:
@@ -32,6 +34,10 @@ steps:
       - {id: f-instead-of-k, when: '"shop" in deploy && configmaps.all(c, !c.metadata.name.startsWith("settings"))'}
     wait: 20s
   - id: change-a-setting
+    subject:
+      of: [deploy/shop, '{settings}', '{changedSettings}']
+      fields: [spec.template.spec.containers.envFrom.configMapRef.name, data.GREETING, pods]
+      numbers: []
     open: base/kustomization.yaml
     predict:
       id: what-the-pod-does
@@ -50,12 +56,18 @@ steps:
       - {id: apply-the-folder}
     wait: 10s
   - id: write-an-overlay
+    subject:
+      of: [deploy/shop, deploy/shop -n staging, '{stagingSettings}']
+      path: kustomize
+      fields: [image, .data]
+      numbers: []
     setup:
       files: [{path: staging/kustomization.yaml, from: staging.yaml}]
       run: ['kubectl create namespace staging']
     open: staging/kustomization.yaml
     goals:
       - id: staging-runs
+        outline: [deploy/shop -n staging, svc/shop -n staging]
         cel: 'containers.exists(c, c.namespace == "staging" && c.env["GREETING"] == "test" && "CURRENCY" in c.env) && allDeployments.exists(d, d.metadata.namespace == "staging" && d.spec.template.spec.containers[0].image == "nginx:1.31")'
       - id: base-unchanged
         cel: 'files["base/deployment.yaml"].contains("nginx:1.30") && !files["base/kustomization.yaml"].contains("=test")'
@@ -63,6 +75,11 @@ steps:
       - {id: render-first}
     wait: 20s
   - id: add-a-patch
+    subject:
+      of: [deploy/shop, deploy/shop -n staging]
+      path: kustomize
+      fields: [image, spec.template.spec.containers.env]
+      numbers: []
     setup: {files: [{path: staging/debug.yaml, from: debug.yaml}]}
     open: staging/kustomization.yaml
     goals:
@@ -72,6 +89,11 @@ steps:
       - {id: path-is-relative}
     wait: 10s
   - id: your-turn
+    subject:
+      of: [deploy/shop, deployments -n production, configmaps -n production]
+      path: kustomize
+      fields: [spec.replicas, image, data.CURRENCY]
+      numbers: []
     setup:
       files: *base
       run: ['kubectl create namespace production', 'mkdir -p production']
@@ -85,6 +107,7 @@ steps:
           && d.metadata.annotations.all(k, !k.endsWith("/last-applied-configuration") || fromYaml(d.metadata.annotations[k]).all(a,
           a.spec.replicas == d.spec.replicas && containerOf(a).image == containerOf(d).image && envOf(a) == envOf(d))))
       - id: three-pods
+        outline: deploy -n production
         cel: >-
           allDeployments.exists(d, d.metadata.namespace == "production" && (d.metadata.name == "shop" || d.spec.template.metadata.labels["app"] == "shop")
           && isReady(d, 3) && podSpecOf(d).containers.map(c, c.image) == ["nginx:1.31"])

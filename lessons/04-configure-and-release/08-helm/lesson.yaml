@@ -14,17 +14,18 @@ names:
   site: 'deployments.filter(d, d.metadata.name in ["web-podinfo", "web-nginx"])'
   greeting: '"web-nginx" in cm ? cm["web-nginx"].data["index.html"] : envOf(site)["PODINFO_UI_MESSAGE"]'
   shop: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "catalog-podinfo")'
-pane: application
 steps:
   - id: install-a-chart
+    subject: {of: ['secrets -l owner=helm', deploy/web-podinfo, svc/web-podinfo], fields: [pods], laterFields: [chart], numbers: []}
     goals:
-      - {id: podinfo-runs, cel: 'deploy["web-podinfo"].status.readyReplicas > 0'}
+      - {id: podinfo-runs, outline: [deploy/web-podinfo, svc/web-podinfo], cel: 'deploy["web-podinfo"].status.readyReplicas > 0'}
       - id: chart-version
         answer: {type: text, cel: 'deploy["web-podinfo"].metadata.labels["helm.sh/chart"] in [answer.trim(), "podinfo-" + answer.trim()]'}
     hints:
       - {id: two-versions}
     wait: 20s
   - id: set-values
+    subject: {of: ['secrets -l owner=helm', deploy/web-podinfo], fields: [revisions, values, spec.replicas], numbers: []}
     setup:
       files: [values.yaml]
       run: &repository ['helm repo add podinfo https://stefanprodan.github.io/podinfo --force-update']
@@ -38,6 +39,7 @@ steps:
       - {id: unknown-key, when: 'size(secrets) > size(start.secrets) && !files["values.yaml"].matches("(^|\\n)replicaCount")'}
     wait: 30s
   - id: set-one-value
+    subject: {of: ['secrets -l owner=helm', deploy/web-podinfo], fields: [revisions, values, spec.replicas], numbers: []}
     setup:
       run: *repository
     predict:
@@ -55,6 +57,7 @@ steps:
       - {id: run-the-upgrade}
     wait: 10s
   - id: roll-back
+    subject: {of: ['secrets -l owner=helm', deploy/web-podinfo], fields: [values, spec.replicas], laterFields: [revisions], numbers: []}
     goals:
       - id: rolled-back
         cel: 'greeting.contains("Welcome") && site.spec.replicas == 3 && site.status.readyReplicas == 3'
@@ -67,7 +70,11 @@ steps:
       - {id: too-far-back, when: '!("web-nginx" in cm) && !("PODINFO_UI_MESSAGE" in envOf(site))'}
     wait: 30s
   - id: your-turn
-    pane: nodes
+    subject:
+      of: ['secrets -n shop -l owner=helm', 'secrets -n playground -l owner=helm']
+      fields: [chart]
+      laterFields: [namespace, revisions, values]
+      numbers: []
     setup:
       run:
         - 'helm install demo oci://ghcr.io/stefanprodan/charts/podinfo -n playground --create-namespace'

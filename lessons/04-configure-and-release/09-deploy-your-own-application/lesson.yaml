@@ -17,11 +17,9 @@ setup:
     - {path: shop/api/main.go, from: main.go}
     - {path: shop/k8s/web.yaml, from: web.yaml}
     - {path: shop/k8s/api.yaml, from: api.yaml}
-pane: application
 steps:
   - id: build-the-project
-    pane: diagram
-    diagram: {show: image-layers}
+    subject: {show: image-layers}
     deny: [standin]
     goals:
       - {id: web-built, cel: 'builds.exists(b, "learner/web:v1" in b.names)'}
@@ -30,11 +28,13 @@ steps:
       - {id: build-and-push}
     wait: 5s
   - id: add-a-service
+    subject: {of: [svc/web, deploy/web, svc/api, deploy/api], fields: [image, pods], numbers: []}
     diagnosis: on-request
     deny: [standin]
     open: shop/k8s/api-service.yaml
     goals:
       - id: api-service
+        outline: svc/api
         cel: 'svc["api"].spec.selector == {"app": "api"} && svc["api"].spec.ports.exists(p, p.port == 8080 && string(p.targetPort) == "8080")'
       - {id: web-runs, cel: 'deploy["web"].status.readyReplicas > 0 && "api" in deploy', holdFor: 3s}
     hints:
@@ -45,6 +45,7 @@ steps:
         when: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "web" && c.state.waiting.reason.contains("Image")))'
     wait: 25s
   - id: use-a-stand-in
+    subject: {show: pod, of: deploy/api, fields: [kubelet, processes], numbers: []}
     diagnosis: on-request
     open: shop/api/main.go
     predict:
@@ -62,6 +63,7 @@ steps:
       - {id: exact-name}
     wait: 20s
   - id: pass-the-settings
+    subject: {of: [svc/api, deploy/api, cm/settings], fields: [env, .data], numbers: []}
     open: shop/k8s/api.yaml
     goals:
       - id: from-the-configmap
@@ -73,13 +75,14 @@ steps:
       - {id: env-from}
     wait: 10s
   - id: start-slowly
+    subject: {show: exchange, of: [deploy/api, svc/api], path: request, fields: [calls, objects, reason], beside: browser}
     goals:
       - {id: bad-gateway, cel: 'requests.exists(r, r.status == 502)'}
     hints:
       - {id: restart-again}
     wait: 10s
   - id: add-a-probe
-    pane: diagram
+    subject: {show: probes, of: deploy/api}
     open: shop/k8s/api.yaml
     goals:
       - id: has-a-probe
@@ -97,21 +100,24 @@ steps:
     camera:
       - cue: old-pod-serves
         when: 'deploy["api"].status.replicas > 1 && has(deploy["api"].spec.template.spec.containers[0].readinessProbe)'
-        follow: deploy/api
-        depth: pods
         speed: 3
-    diagram: {show: probes, of: deploy/api}
     wait: 40s
   - id: your-turn
-    pane: nodes
+    subject:
+      of: [svc/orders, deploy/orders]
+      fields: [pods]
+      laterFields: [spec.selector.app, env, spec.template.spec.containers.readinessProbe.httpGet.path]
+      numbers: []
     setup:
       files: [{path: shop/k8s/orders.yaml, from: orders.yaml}]
       run: ['standin learner/api:v1']
     open: shop/k8s/orders.yaml
     goals:
       - id: orders-runs
+        outline: deploy/orders
         cel: 'isReady(deploy["orders"]) && containerOf(deploy["orders"]).image == "jane/orders:2.1"'
       - id: orders-answers
+        outline: svc/orders
         cel: >-
           selects(svc["orders"].spec.selector, deploy["orders"].spec.template)
           && svc["orders"].spec.ports.exists(p, p.port == 3000 && portOf(deploy["orders"], p.targetPort) == 3000)

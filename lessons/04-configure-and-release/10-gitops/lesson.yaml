@@ -20,10 +20,9 @@ setup:
   until: 'size(allDeployments.filter(d, d.metadata.namespace == "flux-system" && d.status.readyReplicas == 1)) == 2'
 names:
   sync: 'custom["Kustomization"].filter(k, k.metadata.namespace == "default")'
-pane: application
 steps:
   - id: clone
-    pane: nodes
+    subject: {of: machine/laptop, path: git}
     goals:
       - {id: cloned, cel: 'files["shop/.git/HEAD"] != ""'}
       - id: sale-author
@@ -32,13 +31,15 @@ steps:
       - {id: read-the-log}
     wait: 5s
   - id: connect
+    subject: {of: ['{sync}', deploy/web, deploy/sale], path: git, fields: [status.lastAppliedRevision], numbers: []}
     open: sync.yaml
     goals:
-      - {id: synced, cel: 'sync.status.lastAppliedRevision != "" && deploy["web"].status.readyReplicas == 2'}
+      - {id: synced, outline: deploy/web, cel: 'sync.status.lastAppliedRevision != "" && deploy["web"].status.readyReplicas == 2'}
     hints:
       - {id: apply-the-file}
     wait: 25s
   - id: release
+    subject: {of: ['{sync}', deploy/web], path: git, fields: [status.lastAppliedRevision, image], numbers: []}
     open: shop/apps/web.yaml
     goals:
       - id: released
@@ -54,6 +55,7 @@ steps:
         when: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.31" && files["shop/.git/refs/remotes/origin/main"] == start.files["shop/.git/refs/remotes/origin/main"]'
     wait: 15s
   - id: undo
+    subject: {of: ['{sync}', deploy/web], path: git, fields: [status.lastAppliedRevision, image, actors], numbers: []}
     predict:
       id: does-it-last
       done: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.31"'
@@ -70,6 +72,7 @@ steps:
       - {id: watch-the-image}
     wait: 25s
   - id: revert
+    subject: {of: ['{sync}', deploy/web], path: git, fields: [status.lastAppliedRevision, image], numbers: []}
     goals:
       - id: reverted
         cel: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.27" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision != sync.status.lastAppliedRevision) && files["shop/apps/web.yaml"].contains("nginx:1.27")'
@@ -78,6 +81,7 @@ steps:
       - *not-pushed
     wait: 15s
   - id: your-turn
+    subject: {of: ['{sync}', deploy/web, deploy/sale], path: git, fields: [spec.replicas], laterFields: [spec.prune], numbers: []}
     goals:
       - id: three-pods
         # An annotation or a longer interval would let a change by hand last through `holdFor`.
