@@ -1,4 +1,5 @@
 /** Arranges a comparison's rows. Rows with the same holders share their cards. */
+import type { Pod } from '../../../../api/types.gen.ts';
 import { box, column, grid, type Items, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Frame, Group, Item } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/all-forms.ts';
@@ -173,16 +174,17 @@ class BlockDrawing {
 
   private stateOf({ object, in: place }: Holder) {
     return object?.kind === 'Pod' && place !== 'before'
-      ? podState(object, this.context)
+      ? podState(object as Pod, this.context)
       : undefined;
   }
 
   private heading(holder: Holder): Group {
     const { outline } = holder;
     const state = this.stateOf(holder);
+    const { length, direction } = this.options;
     return column(
       [
-        ...headingOf(holder, this.options.length),
+        ...headingOf(holder, length, direction === 'across' && length <= 14),
         state && state.tone !== 'ready' && state.word,
         outline && text('caption', say('notCreated')),
       ],

@@ -117,22 +117,26 @@ export const barOf = ({ share }: Cell, width: number): Item | undefined =>
   share === undefined ? undefined : { type: 'meter', share, width };
 
 /** Returns the lines that name a holder. */
-export function headingOf(holder: Holder, length: number): Group[] {
+export function headingOf(holder: Holder, length: number, isNarrow: boolean): Group[] {
   const { object, machine, outline, container, cluster } = holder;
   const name = object
-    ? shortName(object, length)
+    ? shortName(object, Math.max(length, 18))
     : shorten(machine ?? outline?.name ?? outline?.labels?.join(',') ?? '', length);
   const line = (caption: Phrase, named: string): Group =>
     row([text('caption', caption), named !== '' && text('name', named)]);
+  const kind = object?.kind ?? outline?.kind ?? say('machine');
+  const isSplit = isNarrow && typeof kind === 'string' && kind.length > 12 && name !== '';
   const own =
     machine === 'laptop'
-      ? line(say('laptop'), '')
-      : line(object?.kind ?? outline?.kind ?? say('machine'), name);
+      ? [line(say('laptop'), '')]
+      : isSplit
+        ? [line(kind, ''), row([text('name', name)])]
+        : [line(kind, name)];
   return [
     ...(holder.in ? [row([text('title', say(holder.in))])] : []),
     ...(cluster ? [row([text('title', say('ofCluster', cluster))])] : []),
     ...(container && machine ? [line(say('container'), container)] : []),
-    ...(machine && holder.in && /^(git|registry|visitors)$/.test(holder.in) ? [] : [own]),
+    ...(machine && holder.in && /^(git|registry|visitors)$/.test(holder.in) ? [] : own),
     ...(container && !machine ? [line(say('container'), container)] : []),
   ];
 }

@@ -1,6 +1,6 @@
 /** Reads each value of a comparison from the running world. */
 import type { ApiObject } from '../../../../api/object.ts';
-import type { Secret } from '../../../../api/types.gen.ts';
+import type { Pod, Secret } from '../../../../api/types.gen.ts';
 import { secretData } from '../../../../k8s/kubelet/environment.ts';
 import { yamlDocuments } from '../../../../lesson/goals/functions/text.ts';
 import type { ComparedValue } from '../../../../lesson/subject/forms/compare.ts';
@@ -61,8 +61,8 @@ async function find(
     const before = object && whole.observer.changeLog.since(since).before(object);
     return { ...fieldOf([object], field), atStart: fieldOf([before], field).text };
   }
-  const node = machine ?? (object as { spec?: { nodeName?: string } })?.spec?.nodeName ?? '';
-  const uid = object && runtimeUidOf(object);
+  const node = machine ?? (object as Partial<Pod> | undefined)?.spec?.nodeName ?? '';
+  const uid = object && runtimeUidOf(object as Pod);
   const isWanted = (name: string): boolean => (container ?? name) === name;
   if (usage !== undefined) {
     const details = node ? await whole.queryMachine(node, { type: 'usage' }) : undefined;
@@ -81,7 +81,7 @@ async function find(
       : snapshot && [{ files: snapshot.files, env: {} }];
   if (!places?.length) return { text: undefined, isStopped: true };
   const text = places
-    .flatMap((place) => Object.entries(file === undefined ? place.env : place.files))
+    .flatMap((place) => Object.entries<string>(file === undefined ? place.env : place.files))
     .find(([name]) => name === (file ?? env))?.[1];
   return field === undefined || text === undefined ? { text } : fieldOf(yamlDocuments(text), field);
 }

@@ -108,7 +108,7 @@ export function strategyItems({ owner }: PlacedPod, { context }: FitFacts): Grou
   return [row([text('caption', 'maxUnavailable'), value], { keepsSize: true })];
 }
 
-/** Returns a node's lines. Those about room and other Pods get a verdict only while the Pod waits. */
+/** Returns a node's lines. A line about room or other Pods has no verdict on the Pod's own node. */
 export function checksOn(node: NodeFacts, facts: FitFacts, density: Density): Check[] {
   const { context, focus } = facts;
   if (node.node === undefined) return [];
@@ -231,10 +231,11 @@ class NodeChecks {
 
   room(resource: Resource): Check[] {
     const { requested, allocatable } = roomOn(this.node, resource, this.fit.context);
-    const [free, wanted] = [
-      allocatable - requested,
-      this.waiting && requestOf(this.waiting, resource),
-    ];
+    const { pod, waiting, node, fit } = this;
+    // A workload's next Pod may never come, but a single Pod shows why it is not on this node.
+    const isElsewhere = !fit.focus?.owner && pod?.spec.nodeName !== node.metadata.name;
+    const candidate = isElsewhere ? pod : waiting;
+    const [free, wanted] = [allocatable - requested, candidate && requestOf(candidate, resource)];
     const [taken, all, left, needed] = [requested, allocatable, free, wanted ?? 0].map((amount) =>
       formatAmount(amount, resource),
     );

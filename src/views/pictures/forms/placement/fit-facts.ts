@@ -16,8 +16,6 @@ export type Resource = 'cpu' | 'memory';
 export interface FitFacts extends Facts {
   /** The Pod whose rules are checked: the subject's newest without a node, or else its newest. */
   readonly focus: PlacedPod | undefined;
-  /** The subject's Pods. `pods` has all of the user's. */
-  readonly own: ReadonlySet<Pod>;
   /** With the field `usage`: the millicores that each machine's containers use. */
   readonly usage: ReadonlyMap<string, number>;
 }
@@ -31,7 +29,11 @@ export interface LabelFacts {
 
 export async function readFit(facts: Facts): Promise<FitFacts> {
   const { context, nodes } = facts;
-  const living = facts.pods.filter(({ isGone, pod }) => !isGone && !pod.metadata.deletionTimestamp);
+  const awaitsPod =
+    context.outlines.length > 0 && context.objects.every(({ kind }) => kind === 'Node');
+  const living = awaitsPod
+    ? []
+    : facts.pods.filter(({ isGone, pod }) => !isGone && !pod.metadata.deletionTimestamp);
   const machines = nodes.map(({ name }) => name);
   const pods = readPods({ ...context, objects: [], machines }, context.changes);
   const measured = context.fields.has('usage') ? machines.slice(0, 8) : [];
@@ -47,7 +49,6 @@ export async function readFit(facts: Facts): Promise<FitFacts> {
     ...facts,
     ...indexPods([...facts.pods, ...pods.filter(({ pod }) => !own.has(pod))]),
     focus: living.findLast(({ machine }) => machine === '') ?? living.at(-1),
-    own,
     usage: new Map(usage),
   };
 }

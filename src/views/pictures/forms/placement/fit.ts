@@ -145,11 +145,12 @@ function rulesCard(focus: PlacedPod, facts: FitFacts, density: Density): Group {
 }
 
 function linksTo(node: NodeFacts, checks: readonly Check[], facts: FitFacts): Link[] {
-  const { focus, own } = facts;
+  const { focus } = facts;
   if (focus === undefined) return [];
   const ends = { from: 'rules', to: nodeId(node), axis: 'y' } as const;
   const placed = podsOn(node.name, facts).filter(
-    ({ pod, isGone, deletedAt }) => own.has(pod) && !isGone && !deletedAt,
+    ({ pod, owner, isGone, deletedAt }) =>
+      (pod === focus.pod || (owner && owner.uid === focus.owner?.uid)) && !isGone && !deletedAt,
   );
   if (focus.machine !== '' && placed.length > 0) {
     const moment = focus.scheduledAt && focus.machine === node.name ? 'scheduled' : undefined;
@@ -158,9 +159,7 @@ function linksTo(node: NodeFacts, checks: readonly Check[], facts: FitFacts): Li
   }
   if (checks.some(({ passes }) => passes === false))
     return [{ ...ends, style: 'dashed', tone: 'failed', isBroken: true }];
-  // Room is not checked for a Pod that has a node.
-  const isChecked = focus.machine === '' || resourcesOf(facts).length === 0;
-  return isChecked ? [{ ...ends, style: 'possible' }] : [];
+  return focus.machine === '' ? [{ ...ends, style: 'possible' }] : [];
 }
 
 function nodeItem(

@@ -51,7 +51,7 @@ export function arrangeZones(facts: Facts): Arrangement[] {
               ? [{ type: 'meter', share: count / largest(isOfPods), width, tone } as const]
               : []),
           ]),
-          { align: 'start', verticalAlign: 'start', gap: [8, width > 0 ? 6 : 2] },
+          { align: 'start', gap: [8, width > 0 ? 6 : 2] },
         ),
         { ...row([space()]), grows: true },
       ],
