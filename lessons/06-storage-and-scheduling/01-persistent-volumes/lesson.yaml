@@ -20,7 +20,7 @@ setup:
   until: 'deploy["notes"].status.readyReplicas == 1 && !no["worker-2"].spec.unschedulable'
 steps:
   - id: change-nodes
-    diagram: {show: volume, of: deploy/notes}
+    subject: {show: volume, of: deploy/notes}
     predict:
       id: what-the-new-pod-finds
       done: 'containers.exists(c, c.labels["app"] == "notes" && c.node == "worker-2")'
@@ -35,11 +35,11 @@ steps:
       - {id: drain-the-node}
     wait: 20s
   - id: create-a-volume
+    subject: {show: volume, of: pvc/notes}
     setup:
       files: [volume.yaml, claim.yaml]
       run: ['kubectl uncordon worker-1 worker-2']
     open: volume.yaml
-    diagram: {show: volume, of: pvc/notes}
     goals:
       - id: claim-is-bound
         cel: 'pvc["notes"].status.phase == "Bound" && pvc["notes"].spec.volumeName == "notes-disk"'
@@ -47,7 +47,7 @@ steps:
       - {id: apply-both}
     wait: 20s
   - id: second-claim
-    pane: application
+    subject: {of: [pvc, pv/notes-disk], fields: [status.phase, spec.resources.requests.storage, spec.capacity.storage], numbers: []}
     open: claim.yaml
     predict:
       id: is-there-room
@@ -60,14 +60,15 @@ steps:
       answer: waits
     goals:
       - id: two-claims
+        outline: pvc/photos
         cel: '"photos" in pvc && "notes" in pvc'
         holdFor: 4s
     hints:
       - {id: change-the-name}
     wait: 10s
   - id: mount-the-claim
+    subject: {show: volume, of: pvc/notes}
     open: notes.yaml
-    diagram: {show: volume, of: pvc/notes}
     goals:
       - id: uses-the-claim
         cel: 'deploy["notes"].spec.template.spec.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "notes")'
@@ -84,7 +85,7 @@ steps:
       answer: stays-pending
     wait: 20s
   - id: your-turn
-    diagram: {show: volume, of: pvc/shop}
+    subject: {show: volume, of: pvc/shop}
     setup:
       files:
         - shop.yaml

@@ -11,9 +11,14 @@ world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [claim.yaml, notes.yaml]}
 steps:
   - id: install-a-provisioner
-    reveal: [local-path-provisioner]
+    subject:
+      of: [sc/local-path, deploy/local-path-provisioner -n local-path-storage]
+      fields: [pods]
+      numbers: []
+      laterFields: [.provisioner, .reclaimPolicy, .volumeBindingMode]
     goals:
       - id: provisioner-runs
+        outline: [sc/local-path, deploy/local-path-provisioner -n local-path-storage]
         cel: 'allDeployments.exists(d, d.metadata.name == "local-path-provisioner" && d.status.readyReplicas == 1)'
       - id: name-the-provisioner
         answer: {type: text, cel: 'storageclasses.exists(c, c.provisioner == answer)'}
@@ -21,7 +26,7 @@ steps:
       - {id: second-column}
     wait: 20s
   - id: claim-storage
-    diagram: {show: volume, of: pvc/notes}
+    subject: {show: volume, of: pvc/notes}
     open: claim.yaml
     predict:
       id: when-is-it-bound
@@ -40,7 +45,7 @@ steps:
       - {id: apply-the-claim}
     wait: 15s
   - id: share-a-claim
-    diagram: {show: volume, of: pvc/notes}
+    subject: {show: volume, of: pvc/notes}
     open: notes.yaml
     predict:
       id: how-many-run
@@ -59,7 +64,7 @@ steps:
       - {id: apply-the-deployment}
     wait: 20s
   - id: delete-the-claim
-    diagram: {show: volume, of: pvc/notes}
+    subject: {show: volume, of: pvc/notes}
     predict:
       id: what-is-left
       done: '!("notes" in pvc)'
@@ -79,6 +84,10 @@ steps:
         when: '"notes" in deploy && persistentvolumeclaims.exists(c, has(c.metadata.deletionTimestamp))'
     wait: 20s
   - id: your-turn
+    subject:
+      of: [pvc/db, sc/keep]
+      numbers: []
+      fields: [status.phase, spec.storageClassName, .reclaimPolicy, 'metadata.annotations[storageclass.kubernetes.io/is-default-class]']
     diagram: {show: volume, of: pvc/db}
     setup:
       files: [db.yaml]
@@ -91,6 +100,7 @@ steps:
     open: class.yaml
     goals:
       - id: class-is-right
+        outline: sc/keep
         cel: 'sc["keep"].provisioner == "rancher.io/local-path" && sc["keep"].reclaimPolicy == "Retain" && sc["keep"].volumeBindingMode == "WaitForFirstConsumer"'
       - id: only-default
         cel: 'storageclasses.filter(c, c.metadata.annotations.exists(k, k == "storageclass.kubernetes.io/is-default-class" && c.metadata.annotations[k] == "true")).map(c, c.metadata.name) == ["keep"]'

@@ -16,18 +16,35 @@ setup:
   until: 'po["client"].status.phase == "Running" && allDeployments.all(d, d.status.readyReplicas > 0)'
 names:
   address: 'po["cassandra-1"].status.podIP'
-pane: application
 steps:
   - id: start-the-members
+    subject:
+      show: compare
+      of: [pod/cassandra-0, pod/cassandra-1]
+      fields: []
+      rows:
+        - [{of: sts/cassandra, field: spec.replicas}, {of: sts/cassandra, field: spec.volumeClaimTemplates.metadata.name, label: volumeClaimTemplates}]
+        - - {field: spec.volumes.persistentVolumeClaim.claimName, label: PersistentVolumeClaim}
+          - {field: spec.volumes.persistentVolumeClaim.claimName, label: PersistentVolumeClaim}
     open: cassandra.yaml
     goals:
-      - {id: two-members, cel: 'sts["cassandra"].status.readyReplicas == 2'}
+      - {id: two-members, outline: sts/cassandra, cel: 'sts["cassandra"].status.readyReplicas == 2'}
     hints:
       - {id: slow-start}
     camera:
-      - {cue: first-member, when: '"cassandra-0" in po', view: all, speed: 5}
+      - {cue: first-member, when: '"cassandra-0" in po', speed: 5}
     wait: 100s
   - id: find-a-member
+    subject:
+      show: compare
+      of: pod/cassandra-0
+      fields: []
+      rows:
+        - [{of: svc/ring, field: spec.clusterIP}]
+        - - {cel: 'po["cassandra-0"].spec.hostname + "." + po["cassandra-0"].spec.subdomain', label: DNS, as: name}
+          - {field: status.podIP, as: address}
+        - - {of: pod/cassandra-1, cel: 'po["cassandra-1"].spec.hostname + "." + po["cassandra-1"].spec.subdomain', label: DNS, as: name, later: true}
+          - {of: pod/cassandra-1, field: status.podIP, as: address, later: true}
     goals:
       - id: second-address
         answer: {type: text, cel: 'answer == po["cassandra-1"].status.podIP'}
@@ -39,6 +56,19 @@ steps:
       answer: address-changes
     wait: 5s
   - id: delete-a-member
+    subject:
+      show: compare
+      of: pod/cassandra-1
+      fields: [signs]
+      rows:
+        - - {in: before, cel: 'start.po["cassandra-1"].metadata.name', as: name}
+          - {in: now, field: metadata.name, as: name}
+        - - {in: before, cel: 'start.po["cassandra-1"].spec.volumes.byName("data").persistentVolumeClaim.claimName', label: PersistentVolumeClaim}
+          - {in: now, field: spec.volumes.persistentVolumeClaim.claimName, label: PersistentVolumeClaim}
+        - - {in: before, cel: 'start.po["cassandra-1"].status.podIP', as: address}
+          - {in: now, field: status.podIP, as: address}
+        - - {in: before, cel: 'start.po["cassandra-1"].metadata.uid', match: '^.{8}', label: uid}
+          - {in: now, field: metadata.uid, match: '^.{8}', label: uid}
     diagram: {show: volume, of: pvc/data-cassandra-1}
     predict:
       id: what-comes-back
@@ -56,9 +86,10 @@ steps:
     hints:
       - {id: delete-the-pod}
     camera:
-      - {cue: restarting, when: 'po["cassandra-1"].metadata.uid != start.po["cassandra-1"].metadata.uid', view: all, speed: 3}
+      - {cue: restarting, when: 'po["cassandra-1"].metadata.uid != start.po["cassandra-1"].metadata.uid', speed: 3}
     wait: 40s
   - id: scale-down
+    subject: {of: [sts/cassandra, pvc], fields: [spec.replicas, pods, status.phase], numbers: []}
     predict:
       id: claims-left
       done: 'sts["cassandra"].status.replicas < 2'
@@ -75,12 +106,14 @@ steps:
       - {id: like-a-deployment}
     wait: 15s
   - id: your-turn
+    subject: {of: [sts/redis, pvc], fields: [pods], numbers: []}
     setup:
       files: [redis.yaml]
       run: ['kubectl delete statefulsets,deployments,pvc --all']
     open: redis.yaml
     goals:
       - id: stateful-set-runs
+        outline: sts/redis
         cel: >-
           isReady(sts["redis"], 2) && !("redis" in deploy) && podSpecOf(sts["redis"]).containers.exists(c, c.image.matches("(^|/)redis(:|$)")
           && (c.command + c.args == [] || (c.command + c.args).exists(a, a.matches("redis-server|^--|[.]conf$"))))
@@ -91,6 +124,7 @@ steps:
           && po[n].spec.containers.exists(c, c.image.matches("(^|/)redis(:|$)")
           && mountAt(po[n], "/data", c.name).sources == ["PersistentVolumeClaim/data-" + n] && !mountAt(po[n], "/data", c.name).readOnly))
       - id: own-names
+        outline: svc/store
         cel: >-
           svc["store"].spec.clusterIP == "None" && endpointslices.exists(s, s.metadata.labels["kubernetes.io/service-name"] == "store"
           && ["redis-0", "redis-1"].all(n, s.endpoints.exists(e, e.hostname == n))

@@ -18,7 +18,7 @@ names:
   reports: 'allDeployments.filter(d, d.metadata.namespace == "finance" && d.metadata.name == "reports")'
 steps:
   - id: third-replica
-    subject: nodes
+    subject: {show: placement, of: deploy/web, path: fit, fields: [requests, usage, verdicts], numbers: []}
     predict:
       id: is-there-room
       done: 'size(pods) > 2'
@@ -35,6 +35,7 @@ steps:
       - {id: scale-it}
     wait: 10s
   - id: lower-the-request
+    subject: {show: placement, of: deploy/web, path: fit, fields: [requests, verdicts], numbers: []}
     diagram: {show: scheduling, of: deploy/web}
     goals:
       - id: three-ready
@@ -44,7 +45,18 @@ steps:
       - {id: missing-unit, when: 'deploy["web"].spec.template.spec.containers[0].resources.requests["cpu"] == "250"'}
     wait: 25s
   - id: exceed-the-limits
-    subject: {of: [pod/cpu-test, pod/memory-test], fields: [spec.containers.resources.limits, status.containerStatuses.restartCount]}
+    subject:
+      show: compare
+      of: pod/cpu-test
+      fields: [bars]
+      rows:
+        - - {cel: 'commandOf(po["cpu-test"])[2] + "000m"', label: cpu, as: wanted}
+          - {field: spec.containers.resources.limits.cpu, label: cpu, as: limit}
+          - {usage: cpu}
+        - [{field: status.containerStatuses.restartCount, label: RESTARTS}]
+        - - {of: pod/memory-test, cel: 'commandOf(po["memory-test"])[4] + "i"', label: memory, as: wanted}
+          - {of: pod/memory-test, field: spec.containers.resources.limits.memory, label: memory, as: limit}
+        - [{of: pod/memory-test, field: status.containerStatuses.lastState.terminated.reason, label: Last State, later: true}]
     setup: {files: [stress.yaml]}
     open: stress.yaml
     predict:
@@ -66,7 +78,15 @@ steps:
       - {id: apply-the-file}
     wait: 20s
   - id: meet-a-quota
-    pane: application
+    subject:
+      show: compare
+      of: [quota/team -n team, deploy/blog -n team]
+      fields: []
+      rows:
+        - [{field: 'spec.hard[requests.cpu]', label: requests.cpu, as: hard}, spec.template.spec.containers.resources.requests.cpu]
+        - [{field: 'spec.hard[limits.memory]', label: limits.memory, as: hard}, spec.template.spec.containers.resources.limits.memory]
+        - - {of: rs -n team, field: status.replicas, label: Pods, later: true}
+          - {of: rs -n team, field: status.conditions.message, match: 'must specify [\w.]+', label: 'failed quota', later: true}
     setup:
       run:
         - 'kubectl delete pod cpu-test memory-test --ignore-not-found'
@@ -83,13 +103,20 @@ steps:
       answer: no-pod
     goals:
       - id: blog-exists
+        outline: deploy/blog -n team
         cel: 'blog.metadata.name == "blog"'
         holdFor: 3s
     hints:
       - {id: in-the-namespace}
     wait: 10s
   - id: set-defaults
-    pane: application
+    subject:
+      show: compare
+      of: [limitrange/defaults -n team, pods -n team, quota/team -n team]
+      numbers: []
+      rows:
+        - [spec.limits.defaultRequest.cpu, spec.containers.resources.requests.cpu, {field: 'status.used[requests.cpu]', as: used}]
+        - [spec.limits.default.memory, spec.containers.resources.limits.memory, {field: 'status.used[limits.memory]', as: used}]
     setup: {files: [defaults.yaml]}
     open: defaults.yaml
     goals:
@@ -99,7 +126,14 @@ steps:
       - {id: retries-slowly}
     wait: 20s
   - id: your-turn
-    pane: application
+    subject:
+      show: compare
+      of: quota/finance -n finance
+      fields: [bars]
+      rows:
+        - [{field: 'status.used[requests.cpu]', label: requests.cpu, as: used}, {field: 'spec.hard[requests.cpu]', as: hard}]
+        - [{field: 'status.used[requests.memory]', label: requests.memory, as: used}, {field: 'spec.hard[requests.memory]', as: hard}]
+        - [{field: 'status.used[limits.memory]', label: limits.memory, as: used, later: true}, {field: 'spec.hard[limits.memory]', as: hard, later: true}]
     setup:
       files: [reports.yaml]
       apply: [finance.yaml]
@@ -129,7 +163,15 @@ steps:
           && p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))
     wait: 20s
   - id: noisy-neighbour
-    subject: nodes
+    subject: &neighbours
+      show: compare
+      of: [pods -l app=shop, pods -l app=encoder]
+      fields: [bars]
+      rows:
+        - [{field: spec.containers.resources.requests.cpu, label: cpu, as: request}, {field: spec.containers.resources.requests.cpu, label: cpu, as: request}]
+        - [{usage: cpu}, {usage: cpu}]
+        - - {of: machine/laptop, in: visitors, cel: 'envOf(deploy["shop"])["WORK_MS"] + " ms"', as: work}
+          - {of: machine/laptop, in: visitors, cel: 'string(int(visitors.recent.meanMs)) + " ms"', as: mean-time}
     edition: 2
     setup:
       files: [encoder.yaml]
@@ -168,7 +210,7 @@ steps:
           && commandOf(deploy["encoder"]) == ["stress", "--cpu", "2"] && !("cpu" in containerOf(deploy["encoder"]).resources.limits)
     wait: 20s
   - id: protect-the-shop
-    subject: nodes
+    subject: *neighbours
     edition: 2
     setup: {files: [shop.yaml]}
     open: shop.yaml
@@ -201,6 +243,14 @@ steps:
         when: 'podsOf(deploy["shop"]).exists(p, p.status.conditions.exists(c, c.message.contains("Insufficient cpu")))'
     wait: 25s
   - id: slow-start
+    subject:
+      show: compare
+      of: pods -l app=wiki
+      fields: [bars]
+      rows:
+        - [{usage: cpu}, {field: spec.containers.resources.limits.cpu, label: cpu, as: limit}]
+        - [{cel: 'events.filter(e, e.involvedObject.name.startsWith("wiki")).map(e, e.message)', match: failed liveness probe, label: Event, later: true}]
+        - [{field: status.containerStatuses.restartCount, label: RESTARTS}]
     edition: 2
     diagnosis: on-request
     setup:
@@ -226,9 +276,10 @@ steps:
     hints:
       - {id: watch-the-pod}
     camera:
-      - {cue: starting, when: '"wiki" in deploy', view: all, speed: 3}
+      - {cue: starting, when: '"wiki" in deploy', speed: 3}
     wait: 35s
   - id: let-it-start
+    subject: {of: deploy/wiki, fields: [pods, spec.template.spec.containers.resources.limits], laterFields: [spec.template.spec.containers.startupProbe.failureThreshold], numbers: []}
     edition: 2
     setup: {apply: [wiki.yaml]}
     open: wiki.yaml

@@ -13,10 +13,9 @@ world:
   version: 1.37
   random: by-purpose
 setup: {apply: [db.yaml], until: 'size(pods) == 1'}
-pane: nodes
 steps:
   - id: select-a-node
-    pane: diagram
+    subject: {show: placement, of: deploy/db, path: fit, fields: [labels, verdicts], numbers: [labelled, scheduled, unlabelled]}
     diagram: {show: scheduling, of: deploy/db}
     predict:
       id: label-removed
@@ -38,7 +37,7 @@ steps:
       - {id: add-then-remove}
     wait: 15s
   - id: taint-a-node
-    reveal: [taints]
+    subject: {show: placement, of: deploy/reports, path: fit, fields: [taints, tolerations, verdicts], numbers: []}
     setup:
       files: [reports.yaml]
       run: ['kubectl delete deployments --all']
@@ -56,11 +55,13 @@ steps:
       - id: node-is-tainted
         cel: 'no["worker-2"].spec.taints.exists(t, t.key == "team" && t.value == "data" && t.effect == "NoSchedule")'
       - id: reports-run
+        outline: deploy/reports
         cel: 'deploy["reports"].status.readyReplicas == 4'
     hints:
       - {id: taint-then-apply}
     wait: 20s
   - id: keep-replicas-apart
+    subject: {show: placement, of: deploy/web, path: fit, fields: [anti-affinity, images, verdicts], laterFields: [strategy], numbers: []}
     setup:
       run: ['kubectl delete deployment reports --ignore-not-found', 'kubectl taint nodes --all team-']
       apply: [web.yaml]
@@ -82,6 +83,7 @@ steps:
       - {id: watch-the-pods}
     wait: 15s
   - id: finish-the-update
+    subject: {show: placement, of: deploy/web, path: fit, fields: [anti-affinity, images, strategy, verdicts], numbers: [deleted, scheduled]}
     setup:
       files: [{path: web.yaml, from: web-new.yaml}]
     open: web.yaml
@@ -97,6 +99,7 @@ steps:
         when: 'deployments.exists(d, d.metadata.name == "web" && !has(d.spec.template.spec.affinity))'
     wait: 25s
   - id: raise-the-priority
+    subject: {show: placement, of: deploy/checkout, path: fit, fields: [requests, priority, verdicts], numbers: [preempted, scheduled, replaced]}
     setup:
       files: [checkout.yaml]
       run: ['kubectl delete deployment web --ignore-not-found']
@@ -106,12 +109,13 @@ steps:
     diagram: {show: scheduling, of: deploy/checkout}
     goals:
       - id: checkout-runs
+        outline: deploy/checkout
         cel: 'deploy["checkout"].status.readyReplicas == 1 && pods.exists(p, p.spec.priority == 1000)'
     hints:
       - {id: class-first}
     wait: 20s
   - id: your-turn
-    reveal: [taints]
+    subject: {show: placement, of: deploy/payments, path: fit, fields: [labels, taints, tolerations, verdicts], numbers: []}
     setup:
       files: [payments.yaml]
       run:
@@ -130,6 +134,7 @@ steps:
           || podSpecOf(deploy["payments"]).affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms
           .all(t, t.matchExpressions.exists(e, e.key == "team" && e.operator == "In" && e.values == ["payments"]))
       - id: payments-run
+        outline: deploy/payments
         cel: >-
           isReady(deploy["payments"], 2) && podsOf(deploy["payments"]).all(p, p.spec.nodeName == "worker-1"
           && p.spec.priorityClassName == "high" && tolerates(p, "team=payments:NoSchedule"))

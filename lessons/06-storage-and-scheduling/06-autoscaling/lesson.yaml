@@ -17,6 +17,13 @@ setup:
   until: 'size(pods) == 4 && pods.all(p, p.status.phase == "Running")'
 steps:
   - id: measure-usage
+    subject:
+      show: compare
+      of: [pod/cache, pod/mailer, pod/search]
+      fields: [bars]
+      rows:
+        - [{usage: cpu, later: true}, {usage: cpu, later: true}, {usage: cpu, later: true}]
+        - [{usage: memory, later: true}, {usage: memory, later: true}, {usage: memory, later: true}]
     goals:
       - id: metrics-available
         cel: 'allDeployments.exists(d, d.metadata.name == "metrics-server" && d.status.readyReplicas > 0)'
@@ -25,13 +32,13 @@ steps:
     hints:
       - {id: read-the-column}
     camera:
-      - {cue: starting, when: 'allDeployments.exists(d, d.metadata.name == "metrics-server")', view: all, speed: 3}
+      - {cue: starting, when: 'allDeployments.exists(d, d.metadata.name == "metrics-server")', speed: 3}
     wait: 45s
   - id: add-load
+    subject: {show: autoscaler, of: hpa/web}
     setup:
       files: [load.yaml]
       run: ['kubectl delete pod cache mailer search --ignore-not-found --now --wait=false']
-    diagram: {show: autoscaler, of: hpa/web}
     predict:
       id: does-it-scale
       done: '"web" in hpa && "load" in po'
@@ -54,7 +61,7 @@ steps:
       - {cue: measuring, when: '"web" in hpa && "load" in po', follow: deploy/web, depth: pods, speed: 3}
     wait: 65s
   - id: remove-load
-    diagram: {show: autoscaler, of: hpa/web}
+    subject: {show: autoscaler, of: hpa/web}
     predict:
       id: a-minute-later
       done: '!("load" in po)'
@@ -75,9 +82,9 @@ steps:
       - {cue: waiting, when: '!("load" in po)', follow: deploy/web, depth: pods, speed: 5}
     wait: 65s
   - id: scale-down-sooner
+    subject: {show: autoscaler, of: hpa/web}
     setup: {files: [hpa.yaml]}
     open: hpa.yaml
-    diagram: {show: autoscaler, of: hpa/web}
     goals:
       - id: short-window
         cel: 'hpa["web"].spec.behavior.scaleDown.stabilizationWindowSeconds == 30'
@@ -87,7 +94,12 @@ steps:
       - {id: where-behavior-goes}
     wait: 35s
   - id: your-turn
-    pane: nodes
+    subject:
+      of: [hpa/shop, deploy/shop]
+      fields: [pods, spec.minReplicas, spec.maxReplicas, spec.metrics.resource.target.averageUtilization]
+      numbers: []
+      laterFields: [spec.template.spec.containers.resources.requests.cpu]
+      diagram: {show: autoscaler, of: hpa/shop}
     setup:
       files: [{path: hpa.yaml, from: solutions/hpa.yaml}]
       apply: [shop.yaml]
@@ -98,6 +110,7 @@ steps:
     open: shop.yaml
     goals:
       - id: autoscaler-is-right
+        outline: hpa/shop
         cel: 'hpa["shop"].spec.scaleTargetRef.name == "shop" && hpa["shop"].spec.minReplicas == 2 && hpa["shop"].spec.maxReplicas == 6 && size(hpa["shop"].spec.metrics) == 1 && hpa["shop"].spec.metrics.exists(m, m.resource.name == "cpu" && m.resource.target.averageUtilization == 70) && hpa["shop"].spec.behavior.scaleDown.stabilizationWindowSeconds == 120'
       - id: it-can-measure
         cel: >-

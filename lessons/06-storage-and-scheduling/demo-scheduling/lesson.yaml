@@ -10,14 +10,16 @@ names:
   first: 'po["reports"].spec.nodeName'
 steps:
   - id: filter
+    subject: {show: placement, of: [pod/reports, node/control-plane], path: fit, fields: [taints, requests, verdicts], numbers: []}
     diagram: {show: scheduling, of: pod/reports}
     goals:
-      - {id: reports-runs, cel: 'po["reports"].status.phase == "Running"'}
+      - {id: reports-runs, outline: pod/reports, cel: 'po["reports"].status.phase == "Running"'}
   - id: score
-    diagram: {show: scheduling, of: pod/shop}
+    subject: {show: scheduling, of: pod/shop}
     goals:
       - {id: shop-runs, cel: 'po["shop"].status.phase == "Running" && po["shop"].spec.nodeName != first'}
   - id: requests-and-use
+    subject: {show: placement, of: pod/search, path: fit, fields: [requests, usage, verdicts], numbers: []}
     diagram: {show: scheduling, of: pod/search}
     predict:
       id: does-it-fit
@@ -29,12 +31,14 @@ steps:
         waits: 'po["search"].spec.nodeName == "" && size(pods) == 3'
       answer: waits
     goals:
-      - {id: scheduler-decided, cel: 'po["search"].status.conditions.exists(c, c.type == "PodScheduled")', holdFor: 5s}
+      - {id: scheduler-decided, outline: pod/search, cel: 'po["search"].status.conditions.exists(c, c.type == "PodScheduled")', holdFor: 5s}
   - id: make-room
+    subject: {show: placement, of: pod/search, path: fit, fields: [requests, verdicts], numbers: []}
     diagram: {show: scheduling, of: pod/search}
     goals:
       - {id: search-runs, cel: 'po["search"].status.phase == "Running"'}
   - id: taint
+    subject: {show: placement, of: pod/cache, path: fit, fields: [taints, requests, verdicts], numbers: []}
     diagram: {show: scheduling, of: pod/cache}
     predict:
       id: running-pod
@@ -46,11 +50,12 @@ steps:
       answer: stays
     goals:
       - {id: node-tainted, cel: 'no[first].spec.taints.exists(t, t.key == "team" && t.effect == "NoSchedule")', holdFor: 5s}
-      - {id: cache-runs, cel: 'po["cache"].status.phase == "Running" && po["cache"].spec.nodeName != first'}
+      - {id: cache-runs, outline: pod/cache, cel: 'po["cache"].status.phase == "Running" && po["cache"].spec.nodeName != first'}
   - id: toleration
+    subject: {show: placement, of: [pod/batch, node/control-plane], path: fit, fields: [taints, tolerations, requests, verdicts], numbers: []}
     diagram: {show: scheduling, of: pod/batch}
     goals:
-      - {id: batch-runs, cel: 'po["batch"].status.phase == "Running" && po["batch"].spec.nodeName == first'}
+      - {id: batch-runs, outline: pod/batch, cel: 'po["batch"].status.phase == "Running" && po["batch"].spec.nodeName == first'}
 solutions:
   shown:
     filter: ['kubectl apply -f reports.yaml']

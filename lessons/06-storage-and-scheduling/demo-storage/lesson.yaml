@@ -15,10 +15,20 @@ names:
   home: 'persistentvolumes[0].spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0]'
 steps:
   - id: write-a-file
+    subject: {show: files, files: ['deploy/notes:/data/todo.txt'], fields: [lines, mounts, image], numbers: []}
     goals:
       - {id: file-exists, cel: 'containers.exists(c, c.namespace == "default" && "/data/todo.txt" in c.files)'}
     wait: 5s
   - id: replace-the-pod
+    subject:
+      show: compare
+      of: deploy/notes
+      fields: [signs]
+      rows:
+        - - {in: before, cel: 'start.pods[0]', label: Pod}
+          - {in: now, cel: 'podsOf(deploy["notes"])[0]', label: Pod}
+        - - {in: before, cel: 'start.containers.filter(c, c.namespace == "default")[0].files["/data/todo.txt"]', label: /data/todo.txt}
+          - {in: now, cel: 'runningContainersOf(deploy["notes"])[0].files["/data/todo.txt"]', label: /data/todo.txt}
     predict:
       id: is-it-there
       done: 'containers.exists(c, c.namespace == "default" && !(c.pod in start.po))'
@@ -30,18 +40,19 @@ steps:
       - {id: new-pod, cel: 'size(pods) == 1 && pods.all(p, !(p.metadata.name in start.po) && p.status.phase == "Running")'}
     wait: 15s
   - id: add-a-claim
-    diagram: {show: volume, of: pvc/notes}
+    subject: {show: volume, of: pvc/notes}
     goals:
       - id: claim-is-mounted
         cel: 'pvc["notes"].status.phase == "Bound" && size(pods) == 1 && pods.all(p, p.status.phase == "Running" && p.spec.volumes.exists(v, has(v.persistentVolumeClaim)))'
     wait: 20s
   - id: replace-it-again
-    diagram: {show: volume, of: pvc/notes}
+    subject: {show: volume, of: pvc/notes}
     goals:
       - id: file-survives
         cel: 'containers.exists(c, c.namespace == "default" && !(c.pod in start.po) && "/data/todo.txt" in c.files)'
     wait: 15s
   - id: drain-the-node
+    subject: {show: placement, of: deploy/notes, path: fit, fields: [verdicts], numbers: [], diagram: {show: volume, of: pvc/notes}}
     predict:
       id: where-it-runs
       done: 'pods.exists(p, !(p.metadata.name in start.po))'
@@ -57,12 +68,12 @@ steps:
         holdFor: 5s
     wait: 15s
   - id: node-returns
-    diagram: {show: volume, of: pvc/notes}
+    subject: {show: volume, of: pvc/notes}
     goals:
       - {id: file-is-back, cel: 'containers.exists(c, c.namespace == "default" && "/data/todo.txt" in c.files)'}
     wait: 20s
   - id: delete-the-claim
-    diagram: {show: volume, of: pvc/notes}
+    subject: {show: volume, of: pvc/notes}
     goals:
       - {id: volume-is-gone, cel: 'size(persistentvolumes) == 0'}
     wait: 30s

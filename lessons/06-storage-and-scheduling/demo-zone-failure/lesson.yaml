@@ -14,6 +14,7 @@ setup:
 # While many Pods change, expressions read the Deployment's status: `pods` is built again after each write.
 names:
   serving: 'deploy["web"].status.readyReplicas'
+subject: {show: placement, of: deploy/web, path: zones, fields: []}
 steps:
   - id: two-zones
     goals:
@@ -30,8 +31,8 @@ steps:
       ordered: true
       answer: few
     camera:
-      - {cue: leases-expire, when: 'serving < 600', view: all, speed: 5}
-      - {cue: toleration-runs, when: 'serving < 320', view: all, speed: 30}
+      - {cue: leases-expire, when: 'serving < 600', speed: 5}
+      - {cue: toleration-runs, when: 'serving < 320', speed: 30}
     goals:
       - {id: half-are-ready, eventually: 'serving < 320'}
       - {id: some-replaced, cel: 'size(pods) > 600', holdFor: 70s, needs: [half-are-ready]}
