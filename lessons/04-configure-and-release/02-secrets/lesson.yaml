@@ -61,7 +61,6 @@ steps:
     open: client.yaml
     goals:
       - id: token-mounted
-        outline: [pod/client, secret/api]
         cel: 'containers.exists(c, c.pod == "client" && c.files["/etc/api/token"] == "open-sesame")'
     hints:
       - {id: one-word}

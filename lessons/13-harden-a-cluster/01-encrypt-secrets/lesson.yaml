@@ -26,12 +26,23 @@ names:
   manifest: 'fromYaml(machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"])'
 steps:
   - id: read-etcd
+    subject:
+      of: [secret/db, secret/bank -n billing]
+      path: etcd
+      fields: []
+      laterFields: [stored]
+      numbers: []
     goals:
       - {id: password, answer: {type: text, cel: 'answer == fromBase64(secrets.byName("db").data["password"])'}}
     hints:
       - {id: near-the-end}
     wait: 5s
   - id: make-a-key
+    subject:
+      show: files
+      files: ['control-plane:/etc/kubernetes/enc/enc.yaml#secretbox#key1#secret:#identity']
+      fields: [lines, mode]
+      numbers: []
     goals:
       # In base64, 32 bytes are 43 characters and one `=`.
       - id: has-key
@@ -41,6 +52,12 @@ steps:
       - {id: key-length, when: 'lines(config).exists(l, l.startsWith("secret:") && l != "secret: KEY" && !l.matches("[ \"''][A-Za-z0-9+/]{43}="))'}
     wait: 5s
   - id: turn-it-on
+    subject:
+      of: [secret/db, secret/bank -n billing]
+      path: etcd
+      fields: [providers]
+      laterFields: [stored]
+      numbers: []
     predict:
       id: old-secret
       done: 'api.secretKeys[0].prefix != ""'
@@ -60,6 +77,11 @@ steps:
       - {id: identity-first, when: 'size(api.secretKeys) > 1 && api.secretKeys[0].prefix == ""'}
     wait: 30s
   - id: rewrite
+    subject:
+      of: [secret/db, secret/bank -n billing]
+      path: etcd
+      fields: [providers, stored, metadata.resourceVersion, actors]
+      numbers: []
     goals:
       - {id: all-encrypted, cel: 'api.isReady && api.storedSecrets.all(s, api.storedSecrets[s] != "")'}
       - {id: same-data, cel: 'start.allSecrets.all(s, !(s.metadata.name in ["db", "bank"]) || allSecrets.byName(s.metadata.namespace, s.metadata.name).data == s.data)'}
@@ -75,6 +97,11 @@ steps:
       answer: [old-backup, root, api-user]
     wait: 5s
   - id: your-turn
+    subject:
+      of: [secret/db, secret/bank -n billing]
+      path: etcd
+      fields: [providers, stored]
+      numbers: []
     setup:
       run:
         - 'ssh control-plane cat /etc/kubernetes/enc/enc.yaml > leaked.yaml'

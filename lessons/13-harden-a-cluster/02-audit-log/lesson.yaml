@@ -29,6 +29,18 @@ names:
   manifest: 'fromYaml(machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"])'
 steps:
   - id: it-disappears
+    subject:
+      show: compare
+      of: machine/control-plane
+      rows:
+        - - label: ConfigMap banner
+            in: api-server
+            cel: 'size(configmaps.filter(c, c.metadata.name == "banner"))'
+        - - label: Events (banner)
+            in: api-server
+            later: true
+            cel: 'size(events.filter(e, e.involvedObject.name == "banner"))'
+      numbers: []
     diagnosis: on-request
     predict:
       id: what-events-say
@@ -44,9 +56,21 @@ steps:
       - {id: wait-for-it}
     wait: 20s
   - id: read-the-policy
+    subject:
+      show: files
+      files: ['control-plane:/etc/kubernetes/audit/policy.yaml#kind#level#verbs']
+      fields: [lines]
     questions:
       - {id: what-is-logged, options: [deletion, everything, with-data], answer: deletion}
   - id: turn-it-on
+    subject:
+      show: files
+      files:
+        - 'control-plane:/etc/kubernetes/manifests/kube-apiserver.yaml#--audit'
+        - 'control-plane:/etc/kubernetes/audit/policy.yaml#level#verbs'
+        - 'control-plane:/var/log/kubernetes/audit.log#objectRef.name'
+      fields: [lines, static-pods, errors]
+      numbers: []
     goals:
       # Later steps change this file, so a copy of it does not count.
       - id: logs-deletions
@@ -69,12 +93,19 @@ steps:
       - {id: backup-file, when: '"/etc/kubernetes/manifests/kube-apiserver.yaml.bak" in host.files'}
     wait: 30s
   - id: find-the-user
+    subject:
+      show: files
+      files: ['control-plane:/var/log/kubernetes/audit.log#verb=delete#objectRef.name=banner#user.username']
+      fields: [size]
+      laterFields: [lines]
+      numbers: []
     goals:
       - {id: who, answer: {type: text, cel: 'answer == "marta-cleanup"'}}
     hints:
       - {id: filter-it}
     wait: 5s
   - id: stop-it
+    subject: {of: [rolebindings, cm/banner], fields: [roleRef.name, .subjects, .data], numbers: []}
     diagnosis: on-request
     goals:
       - {id: cannot-delete, cel: 'size(forbiddenPermissions("marta-cleanup,group:qa", ["delete,deletecollection configmaps in default"])) == 0'}
@@ -86,6 +117,13 @@ steps:
       - {id: too-many, when: 'lostPermissionsExcept(["group:qa"]) != []'}
     wait: 30s
   - id: too-much
+    subject:
+      show: files
+      files:
+        - 'control-plane:/etc/kubernetes/audit/policy.yaml#level#namespaces#secrets#verbs'
+        - 'control-plane:/var/log/kubernetes/audit.log#verb=create#objectRef.resource=secrets#level#requestObject.data.password'
+      fields: [lines]
+      numbers: []
     setup:
       files:
         - {path: /etc/kubernetes/audit/policy.yaml, from: detailed-policy.yaml, on: control-plane}
@@ -105,6 +143,17 @@ steps:
       - {id: run-both}
     wait: 5s
   - id: your-turn
+    subject:
+      show: compare
+      of: machine/control-plane
+      rows:
+        - - label: 'audit level: get secrets'
+            in: api-server
+            cel: 'auditLevel(api, "jane", "get", "secrets", "default")'
+        - - label: 'audit level: get pods'
+            in: api-server
+            cel: 'auditLevel(api, "jane", "get", "pods", "default")'
+      numbers: []
     goals:
       - id: secrets-metadata
         cel: >-

@@ -16,15 +16,16 @@ setup:
   visitors: {to: svc/web, rate: 1}
 names:
   pod: 'podsOf(deploy["web"])'
-pane: application
 steps:
   - id: any-image
+    subject: {show: exchange, of: pod/stranger, fields: [objects, image, etcd]}
     goals:
-      - {id: stranger-runs, cel: 'isReady(po["stranger"])'}
+      - {id: stranger-runs, outline: pod/stranger, cel: 'isReady(po["stranger"])'}
     hints:
       - {id: run-it}
     wait: 15s
   - id: warn-first
+    subject: {show: exchange, of: [deploy/web], fields: [admission, image, reason]}
     setup: {files: [policy.yaml, binding.yaml], run: ['kubectl delete pod stranger --now --ignore-not-found']}
     open: policy.yaml
     goals:
@@ -34,6 +35,10 @@ steps:
       - {id: both-files}
     wait: 5s
   - id: deny
+    subject:
+      of: [validatingadmissionpolicybinding/trusted-images, validatingadmissionpolicy/trusted-images, deploy/web]
+      fields: [spec.validationActions, spec.validations.message, image, pods]
+      numbers: []
     open: binding.yaml
     predict:
       id: running-pods
@@ -50,6 +55,7 @@ steps:
       - {id: replace-the-word}
     wait: 5s
   - id: replace-a-pod
+    subject: {show: exchange, of: deploy/web, fields: [admission, image, reason]}
     open: web.yaml
     goals:
       - id: moved
@@ -62,6 +68,17 @@ steps:
       - {id: requests-failed, when: 'visitors.failed > 0'}
     wait: 25s
   - id: all-containers
+    subject:
+      show: compare
+      of: validatingadmissionpolicy/trusted-images
+      rows:
+        - - label: 'containers: busybox'
+            cel: 'podAdmission("default", {"containers": ["busybox:1.36"]})'
+        - - label: 'initContainers: busybox'
+            cel: 'podAdmission("default", {"containers": ["public.ecr.aws/docker/library/nginx:1.30"], "initContainers": ["busybox:1.36"]})'
+        - - label: 'ephemeralContainers: busybox'
+            cel: 'podAdmission("default", {"containers": ["public.ecr.aws/docker/library/nginx:1.30"]}, {"ephemeralContainers": ["busybox:1.36"]})'
+      numbers: []
     setup: {files: [with-init.yaml]}
     open: policy.yaml
     goals:
@@ -84,6 +101,17 @@ steps:
       - &denies-all {id: denies-all, when: 'podAdmission("default", {"containers": ["public.ecr.aws/docker/library/nginx:1.30"]}) == "Deny"'}
     wait: 5s
   - id: your-turn
+    subject:
+      show: compare
+      of: validatingadmissionpolicy/trusted-images
+      rows:
+        - - label: '…/docker/library/nginx'
+            cel: 'podAdmission("default", {"containers": ["public.ecr.aws/docker/library/nginx:1.30"]})'
+        - - label: '…/docker-fans/nginx'
+            cel: 'podAdmission("default", {"containers": ["public.ecr.aws/docker-fans/nginx:1.30"]})'
+        - - label: 'nginx -n shop'
+            cel: 'podAdmission("shop", {"containers": ["nginx:1.30"]})'
+      numbers: []
     open: binding.yaml
     goals:
       - id: no-lookalikes
@@ -123,6 +151,7 @@ solutions:
     warn-first: &warn [&apply 'kubectl apply -f policy.yaml -f binding.yaml', 'kubectl run test --image=nginx:1.30 --dry-run=server']
     deny: ['sed -i s/Warn/Deny/ binding.yaml', 'kubectl apply -f binding.yaml']
     replace-a-pod:
+      - 'kubectl delete pod {pod}'
       - "sed -i 's|image: .*|image: public.ecr.aws/docker/library/nginx:1.30|' web.yaml"
       - 'kubectl apply -f web.yaml'
     all-containers: [&all-containers {write: policy.yaml, from: solutions/all-containers.yaml}, 'kubectl apply -f policy.yaml']
@@ -155,4 +184,7 @@ rejects:
   wildcard:
     your-turn: {run: [*policy, *binding, "sed -i 's|docker/|docker/*|' policy.yaml", *apply], fails: [trusted-allowed], hint: denies-all}
 waive:
-  G4 replace-a-pod/drop-3: After the image is fixed no Pod is refused, so requiring the experiment would be a dead end.
+  G4 warn-first/wrong-tag: Any image from Docker Hub shows the warning.
+  G4 warn-first/wrong-tag-2: The same holds for the second solution.
+  G4 replace-a-pod/drop-4: The same holds for the second solution.
+  G4 replace-a-pod/drop: After the image is fixed no Pod is refused, so requiring the experiment would be a dead end.

@@ -22,9 +22,9 @@ setup:
     - 'kubectl create secret generic db -n billing --from-literal=password=blue-walrus'
   until: 'allSecrets.byName("billing", "db") != null'
   visitors: {to: svc/menu, rate: 1}
-pane: application
 steps:
   - id: use-the-token
+    subject: {show: permissions, of: [deploy/web, secret/db -n billing], fields: [requests], numbers: []}
     open: read-secret.sh
     goals:
       - {id: password, answer: {type: text, cel: 'answer == fromBase64(start.allSecrets.byName("billing", "db").data["password"])'}}
@@ -32,9 +32,11 @@ steps:
       - {id: decode-it}
     wait: 5s
   - id: own-account
+    subject: {show: permissions, of: deploy/menu, fields: [], laterFields: [rules, requests], numbers: []}
     open: menu.yaml
     goals:
       - id: narrow
+        outline: [serviceaccount/menu, role/menu, rolebinding/menu]
         cel: >-
           can("system:serviceaccount:default:menu", "get", "configmaps:menu", "default")
           && extraPermissions("system:serviceaccount:default:menu", ["get configmaps:menu in default"]) == []
@@ -46,6 +48,7 @@ steps:
         when: 'podSpecOf(deploy["menu"]).serviceAccountName == "menu" && !can("system:serviceaccount:default:menu", "get", "configmaps:menu", "default")'
     wait: 20s
   - id: remove-the-binding
+    subject: {show: permissions, of: deploy/web, fields: [], laterFields: [requests], numbers: []}
     predict:
       id: old-token
       done: 'clusterrolebindings.byName("quick-fix") == null || !can("system:serviceaccount:default:default", "get", "secrets", "billing")'
@@ -63,6 +66,7 @@ steps:
       - {id: wrong-binding, when: '!can("system:serviceaccount:default:menu", "get", "configmaps:menu", "default")'}
     wait: 12s
   - id: no-token
+    subject: {show: permissions, of: deploy/web, fields: [], numbers: []}
     setup:
       visitors: {to: svc/web, rate: 1}
     open: web.yaml
@@ -74,6 +78,10 @@ steps:
       - {id: pod-spec}
     wait: 20s
   - id: your-turn
+    subject:
+      of: [deploy/status -n shop, deploy/docs -n shop, roles -n shop]
+      fields: [account, spec.template.spec.automountServiceAccountToken, .rules]
+      numbers: []
     setup:
       files: [status.yaml, docs.yaml]
       run:

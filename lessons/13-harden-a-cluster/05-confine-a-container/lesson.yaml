@@ -17,6 +17,11 @@ setup:
   until: 'isReady(deploy["web"]) && "web" in svc'
 steps:
   - id: change-the-site
+    subject:
+      show: files
+      files: ['deploy/web:/usr/share/nginx/html/index.html#Hacked#<title>']
+      fields: [lines, mounts, image]
+      numbers: []
     setup: {run: [{wait: 2s}], visitors: {to: svc/web, rate: 1}}
     goals:
       - {id: defaced, cel: 'requests.exists(r, r.body.contains("Hacked"))'}
@@ -24,6 +29,14 @@ steps:
       - {id: in-order}
     wait: 5s
   - id: read-only-root
+    subject:
+      show: files
+      files:
+        - 'deploy/web:/usr/share/nginx/html/index.html#Hacked#<title>'
+        - 'deploy/web:/var/cache/nginx/client_temp'
+        - 'deploy/web:/run/nginx.pid#none'
+      fields: [lines, mounts, image]
+      numbers: []
     open: web.yaml
     goals:
       - &read-only {id: read-only, cel: 'securityContextOf(deploy["web"]).readOnlyRootFilesystem && isReady(deploy["web"]) && size(pods.filter(p, selects(deploy["web"].spec.selector, p))) == deploy["web"].spec.replicas'}
@@ -34,6 +47,12 @@ steps:
         when: 'securityContextOf(deploy["web"]).readOnlyRootFilesystem && ["/run", "/var/run"].all(path, mountAt(deploy["web"], path).name == "")'
     wait: 20s
   - id: what-is-left
+    subject:
+      show: files
+      files: ['deploy/web:/usr/bin/tool', 'deploy/web:/run/tool', 'deploy/web:/dev/shm/tool']
+      fields: []
+      laterFields: [mounts, image]
+      numbers: []
     predict:
       id: which-files
       done: &written 'containers.exists(c, "/run/tool" in c.files || "/dev/shm/tool" in c.files)'
@@ -50,6 +69,11 @@ steps:
       - {id: read-the-errors}
     wait: 5s
   - id: load-a-profile
+    subject:
+      show: files
+      files: ['worker-1:/etc/apparmor.d/web#deny', 'worker-2:/etc/apparmor.d/web#deny']
+      fields: [lines, apparmor]
+      numbers: []
     setup: {files: [web.profile]}
     open: web.profile
     goals:
@@ -59,6 +83,22 @@ steps:
       - {id: copy-and-load}
     wait: 5s
   - id: use-the-profile
+    subject:
+      show: compare
+      of: [deploy/web, machine/worker-1, machine/worker-2]
+      rows:
+        - - label: localhostProfile
+            cel: 'securityContextOf(deploy["web"]).appArmorProfile.localhostProfile'
+          - label: AppArmor
+            cel: '"web" in machines["worker-1"].appArmorProfiles ? "web" : "-"'
+          - label: AppArmor
+            cel: '"web" in machines["worker-2"].appArmorProfiles ? "web" : "-"'
+        - - label: readOnlyRootFilesystem
+            cel: 'securityContextOf(deploy["web"]).readOnlyRootFilesystem'
+          - {file: /etc/apparmor.d/web, label: deny, match: 'deny (\S+ w)'}
+          - {file: /etc/apparmor.d/web, label: deny, match: 'deny (\S+ w)'}
+      fields: [old]
+      numbers: []
     open: web.yaml
     goals:
       - {id: confined, cel: 'securityContextOf(deploy["web"]).appArmorProfile.localhostProfile == "web"'}
@@ -69,6 +109,22 @@ steps:
       - {id: unknown-name, when: '!(securityContextOf(deploy["web"]).appArmorProfile.localhostProfile in machines["worker-1"].appArmorProfiles)'}
     wait: 20s
   - id: your-turn
+    subject:
+      show: compare
+      of: [deploy/wiki, machine/worker-1, machine/worker-2]
+      rows:
+        - - label: localhostProfile
+            cel: 'securityContextOf(deploy["wiki"]).appArmorProfile.localhostProfile'
+          - label: AppArmor
+            cel: '"wiki" in machines["worker-1"].appArmorProfiles ? "wiki" : "-"'
+          - label: AppArmor
+            cel: '"wiki" in machines["worker-2"].appArmorProfiles ? "wiki" : "-"'
+        - - label: readOnlyRootFilesystem
+            cel: 'securityContextOf(deploy["wiki"]).readOnlyRootFilesystem'
+          - {file: /etc/apparmor.d/wiki, label: deny, match: 'deny .*(/pages/\S* w)'}
+          - {file: /etc/apparmor.d/wiki, label: deny, match: 'deny .*(/pages/\S* w)'}
+      fields: [old]
+      numbers: []
     setup:
       apply: [wiki.yaml]
       run:
@@ -108,6 +164,8 @@ steps:
       - id: init-confined
         when: 'securityContextOf(deploy["wiki"], "build").appArmorProfile.localhostProfile == "wiki" && podsOf(deploy["wiki"]).exists(p, p.status.initContainerStatuses.exists(c, c.restartCount > 0))'
     wait: 20s
+waive:
+  G19 subject what-is-left: The picture shows that /usr/bin/tool could not be created.
 solutions:
   from-files:
     change-the-site: &deface
