@@ -48,10 +48,18 @@ export function otherObjects(
   const addOns = new Set(
     actions.since(0).flatMap(({ text, written }) => (installsAddOn.test(text) ? written : [])),
   );
+  // Such as the ServiceAccount in a Deployment's manifest.
+  const companions = new Set(
+    actions
+      .since(0)
+      .flatMap(({ type, written }) =>
+        type === 'line' && written.some((uid) => expected.has(uid)) ? written : [],
+      ),
+  );
   const pods = podsByOwner(cluster.of<Pod>('Pod').values(), objects);
   const candidates = created.toReversed().flatMap(([uid, at]) => {
     const object = objects.get(uid);
-    const isFolded = at <= step.begunAt && expected.has(uid);
+    const isFolded = at <= step.begunAt && (expected.has(uid) || companions.has(uid));
     if (
       object === undefined ||
       isReleaseSecret(object) ||
