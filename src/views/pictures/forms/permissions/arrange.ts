@@ -140,7 +140,7 @@ function areaOf(scope: string, facts: Permissions, hidden: number, layout: Layou
   );
   const list = (place: typeof row, items: readonly Item[], gap: number): Group | false =>
     items.length > 0 && place(items, { gap, keepsSize: true });
-  const isFolded = shape === 'folded' && cells.length > 1;
+  const isFolded = shape === 'folded' && (cells.length > 1 || requests.length * objects.length > 0);
   const hasObjectsBeside = shape !== 'tall';
   const line = [
     cells.length + hidden > 0 && chain,
@@ -153,7 +153,7 @@ function areaOf(scope: string, facts: Permissions, hidden: number, layout: Layou
           chain,
           row([list(column, objects, 32), list(column, requests, 6)], { gap: 30, keepsSize: true }),
         ],
-        { gap: 18, align: 'end' },
+        { gap: 18, align: cells.length > 1 ? 'end' : 'start' },
       )
     : row(line, { gap: isCompact ? 26 : 36, align: cells.length > 0 ? 'start' : undefined });
   const links = attempts.flatMap((attempt) => {

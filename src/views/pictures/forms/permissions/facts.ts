@@ -72,7 +72,7 @@ export function readPermissions(context: FormContext): Permissions {
   const facts = { accounts, holders, grants, targets };
   const attempts = fields.has('requests') ? attemptsOf(requests, facts, context) : [];
   const rankOf = (grant: Grant): number =>
-    Number(attempts.some(({ allowedBy }) => allowedBy === grant)) * 2 +
+    attempts.toReversed().findLastIndex(({ allowedBy }) => allowedBy === grant) * 2 +
     Number(objects.some((each) => each === grant.binding || each === grant.role));
   return { ...facts, attempts, grants: grants.toSorted((a, b) => rankOf(b) - rankOf(a)) };
 }

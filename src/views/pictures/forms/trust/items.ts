@@ -128,7 +128,7 @@ export function authorityBox(
       }),
       text('name', shorten(authority.commonName, lengthOf(style))),
       file !== undefined && text('value', shorten(file)),
-      hash && text('value', `${hash.slice(0, 13)}…`),
+      hash !== false && text('value', `${hash.slice(0, 13)}…`),
     ],
     { id, tone: 'node', keepsSize: true, padding: [12, 5] },
   );
