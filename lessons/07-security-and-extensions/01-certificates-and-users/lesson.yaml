@@ -23,6 +23,7 @@ names:
   omarRequest: 'fromBase64(fromBase64(csr["omar"].spec.request).split("\n").filter(l, !l.startsWith("-")).join(""))'
 steps:
   - id: read-your-certificate
+    subject: {show: trust, files: [admin.crt, .kube/config], user: kubernetes-admin, path: request, fields: [issuer], numbers: []}
     diagram: {show: api-request}
     goals:
       - {id: name-field, answer: {type: text, cel: 'answer.trim().lowerAscii() in ["cn", "common name"]'}}
@@ -30,12 +31,14 @@ steps:
       - {id: compare-the-outputs}
     wait: 2s
   - id: request-a-certificate
+    subject: {show: trust, of: csr/jane, files: [jane.key, jane.csr], path: issue, fields: [], numbers: [key, request, submitted]}
     goals:
-      - {id: requested, cel: 'janeRequest.contains("\nCN=jane\n") && janeRequest.contains("\nO=developers\n")'}
+      - {id: requested, outline: csr/jane, cel: 'janeRequest.contains("\nCN=jane\n") && janeRequest.contains("\nO=developers\n")'}
     hints:
       - {id: run-in-order}
     wait: 2s
   - id: approve-it
+    subject: {show: trust, of: csr/jane, files: [jane.key, jane.csr, jane.crt], path: issue, fields: [issuer], numbers: [approved, signed, saved]}
     goals:
       - {id: issued, cel: 'csr["jane"].status.certificate != ""'}
       - {id: saved, cel: 'files["jane.crt"].contains("BEGIN CERTIFICATE") && files["jane.crt"] == fromBase64(csr["jane"].status.certificate)'}
@@ -44,6 +47,13 @@ steps:
       - {id: empty-file, when: 'files["jane.crt"] == ""'}
     wait: 5s
   - id: use-it
+    subject:
+      show: trust
+      files: [jane.key, jane.crt, .kube/config]
+      user: jane
+      path: request
+      fields: [issuer, authorization]
+      numbers: [context, authenticated, forbidden]
     diagram: {show: api-request}
     goals:
       - id: jane-context
@@ -55,6 +65,14 @@ steps:
       - {id: add-the-flag}
     wait: 2s
   - id: delete-the-request
+    subject:
+      show: trust
+      of: csr/jane
+      files: [jane.key, jane.crt, .kube/config]
+      user: jane
+      path: request
+      fields: [issuer, expiry]
+      numbers: [deleted, authenticated]
     diagram: {show: api-request}
     predict:
       id: locked-out
@@ -72,13 +90,14 @@ steps:
       - {id: not-the-admin, when: 'config["current-context"] != "kubernetes-admin@kubernetes"'}
     wait: 5s
   - id: your-turn
+    subject: {show: trust, of: csr/omar, files: [omar.key, '*.csr', omar.crt, .kube/config], user: omar, path: issue, fields: [expiry], numbers: []}
     setup:
       files: [csr.yaml]
       run: ['kubectl config use-context kubernetes-admin@kubernetes']
     open: csr.yaml
     goals:
       - {id: omar-requested, cel: 'omarRequest.contains("\nCN=omar\n") && omarRequest.split("\n").filter(l, l.startsWith("O=")) == ["O=support"]'}
-      - {id: for-one-week, cel: 'csr["omar"].spec.expirationSeconds == 604800 && csr["omar"].status.certificate != ""'}
+      - {id: for-one-week, outline: csr/omar, cel: 'csr["omar"].spec.expirationSeconds == 604800 && csr["omar"].status.certificate != ""'}
       - id: omar-context
         cel: >-
           omarUser != null

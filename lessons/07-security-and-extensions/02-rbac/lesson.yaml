@@ -15,14 +15,16 @@ names:
   monitor: 'allDeployments.byName("shop", "monitor")'
 steps:
   - id: grant-access
+    subject: {show: permissions, of: [ns/default, roles], user: jane, numbers: [role, bound, allowed, forbidden]}
     diagram: {show: api-request}
     goals:
-      - {id: jane-reads-pods, cel: 'can("jane", "get", "pods", "default") && can("jane", "list", "pods", "default")'}
+      - {id: jane-reads-pods, outline: [role/pod-reader, rolebinding/jane-reads-pods], cel: 'can("jane", "get", "pods", "default") && can("jane", "list", "pods", "default")'}
       - {id: other-namespace, needs: [jane-reads-pods], answer: {type: text, cel: 'answer.trim().lowerAscii() == (can("jane", "list", "pods", "kube-system") ? "yes" : "no")'}}
     hints:
       - {id: add-the-namespace}
     wait: 2s
   - id: pods-and-secrets
+    subject: {show: permissions, of: [pod/read-password, secret/db], user: jane, numbers: [forbidden, allowed]}
     setup:
       files: [read-password.yaml]
       run:
@@ -44,9 +46,10 @@ steps:
       - {id: apply-as-jane}
     wait: 15s
   - id: cluster-wide
+    subject: {show: permissions, of: [ns/default, clusterrole/node-reader], user: jane, numbers: [role, bound, allowed]}
     diagram: {show: api-request}
     goals:
-      - {id: jane-lists-nodes, cel: 'can("jane", "list", "nodes", "")'}
+      - {id: jane-lists-nodes, outline: [clusterrole/node-reader, clusterrolebinding/jane-reads-nodes], cel: 'can("jane", "list", "nodes", "")'}
       - {id: nothing-more, cel: '!can("jane", "delete", "nodes", "") && !can("jane", "patch", "nodes", "") && !can("jane", "list", "pods", "")'}
     hints:
       - {id: same-flags}
@@ -54,6 +57,7 @@ steps:
       - {id: too-much-for-jane, when: 'can("jane", "delete", "nodes", "") || can("jane", "patch", "nodes", "") || can("jane", "list", "pods", "")'}
     wait: 5s
   - id: identity-for-a-pod
+    subject: {show: permissions, of: [deploy/reporter, sa/reporter], numbers: []}
     setup:
       apply: [reporter.yaml]
       # The first step accepts any Role, and this one binds pod-reader.
@@ -62,21 +66,21 @@ steps:
     open: reporter.yaml
     diagram: {show: api-request}
     goals:
-      - {id: account-lists-pods, cel: 'can("system:serviceaccount:default:reporter", "list", "pods", "default")'}
+      - {id: account-lists-pods, outline: [sa/reporter, rolebinding/reporter-reads-pods], cel: 'can("system:serviceaccount:default:reporter", "list", "pods", "default")'}
       - {id: pod-uses-account, cel: 'containers.exists(c, c.name == "reporter" && po[c.pod].spec.serviceAccountName == "reporter")'}
     hints:
       - {id: where-the-field-goes}
       - {id: bound-a-user, when: 'can("reporter", "list", "pods", "default") && !can("system:serviceaccount:default:reporter", "list", "pods", "default")'}
     wait: 10s
   - id: your-turn
-    pane: application
+    subject: {show: permissions, of: [deploy/monitor -n shop, sa/monitor -n shop], numbers: []}
     setup:
       files: [monitor.yaml]
       run: ['kubectl delete deployment reporter', 'kubectl create namespace shop']
       until: '"shop" in ns'
     open: monitor.yaml
     goals:
-      - {id: lists-deployments, cel: 'can("system:serviceaccount:shop:monitor", "list", "deployments", "shop")'}
+      - {id: lists-deployments, outline: sa/monitor -n shop, cel: 'can("system:serviceaccount:shop:monitor", "list", "deployments", "shop")'}
       - {id: reads-logs, cel: '["pods", "pods/log"].all(r, can("system:serviceaccount:shop:monitor", "get", r, "shop"))'}
       - id: least-privilege
         cel: >-
@@ -106,12 +110,14 @@ solutions:
     grant-access:
       - 'kubectl create role pod-reader --verb=get,list --resource=pods'
       - 'kubectl create rolebinding jane-reads-pods --role=pod-reader --user=jane'
+      - 'kubectl auth can-i list pods --as=jane'
       - 'kubectl auth can-i list pods --as=jane -n kube-system'
       - {answer: other-namespace, type: 'no'}
-    pods-and-secrets: ['kubectl apply -f read-password.yaml --as=jane']
+    pods-and-secrets: ['kubectl get secret db --as=jane', 'kubectl apply -f read-password.yaml --as=jane']
     cluster-wide:
       - 'kubectl create clusterrole node-reader --verb=list --resource=nodes'
       - 'kubectl create clusterrolebinding jane-reads-nodes --clusterrole=node-reader --user=jane'
+      - 'kubectl get nodes --as=jane'
     identity-for-a-pod:
       - 'kubectl create serviceaccount reporter'
       - 'kubectl create rolebinding reporter-reads-pods --role=pod-reader --serviceaccount=default:reporter'
@@ -179,4 +185,9 @@ rejects:
       hint: too-much
 waive:
   G4 grant-access/drop-3: The command only shows where the answer comes from.
+  G4 grant-access/drop-4: The command only shows where the answer comes from.
+  G4 pods-and-secrets/drop: The command only shows the refusal.
+  G4 cluster-wide/drop-3: The command only tests the permission.
+  G4 cluster-wide/wrong-name: The names are only suggested.
+  G4 cluster-wide/wrong-name-2: The names are only suggested.
   G4 cluster-wide/wrong-namespace: A ClusterRole has no namespace.

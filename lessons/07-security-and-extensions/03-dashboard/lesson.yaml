@@ -11,12 +11,15 @@ world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   run: ['kubectl create deployment web --image=nginx:1.30']
   until: 'deploy["web"].status.readyReplicas == 1'
-pane: browser
 steps:
   - id: install-it
-    pane: nodes
+    subject:
+      show: exchange
+      of: [deploy/kubernetes-dashboard -n kubernetes-dashboard, svc/kubernetes-dashboard -n kubernetes-dashboard]
+      fields: [objects]
+      beside: browser
     goals:
-      - {id: dashboard-runs, cel: 'allDeployments.exists(d, d.metadata.name == "kubernetes-dashboard" && d.status.readyReplicas > 0)'}
+      - {id: dashboard-runs, outline: deploy/kubernetes-dashboard -n kubernetes-dashboard, cel: 'allDeployments.exists(d, d.metadata.name == "kubernetes-dashboard" && d.status.readyReplicas > 0)'}
       - {id: login-page, cel: 'pages.exists(p, p.body.contains("<title>Sign in - Kubernetes Dashboard"))'}
     hints:
       - {id: in-this-order}
@@ -24,6 +27,7 @@ steps:
       - {id: plain-http, when: 'size(pages) > 0 && pages[size(pages) - 1].body.contains("HTTP request to an HTTPS server")'}
     wait: 3s
   - id: sign-in
+    subject: {show: permissions, of: [sa/dev, deploy/web], user: 'system:serviceaccount:default:dev', fields: [rules, requests], beside: browser, numbers: []}
     predict:
       id: what-is-shown
       done: 'pages.exists(p, p.body.contains("title=\"system:serviceaccount:default:dev\""))'
@@ -40,8 +44,9 @@ steps:
       - {id: wrong-token, when: 'size(pages) > 0 && pages[size(pages) - 1].body.contains("Invalid credentials")'}
     wait: 3s
   - id: grant-view
+    subject: {show: permissions, of: [sa/dev, deploy/web], user: 'system:serviceaccount:default:dev', fields: [rules, requests], beside: browser, numbers: []}
     goals:
-      - {id: sees-web, cel: 'can("system:serviceaccount:default:dev", "list", "deployments", "default") && pages.exists(p, p.body.contains("title=\"system:serviceaccount:default:dev\"") && p.body.contains(">web</a>"))'}
+      - {id: sees-web, outline: rolebinding/dev-views, cel: 'can("system:serviceaccount:default:dev", "list", "deployments", "default") && pages.exists(p, p.body.contains("title=\"system:serviceaccount:default:dev\"") && p.body.contains(">web</a>"))'}
       - id: read-only
         cel: >-
           !can("system:serviceaccount:default:dev", "delete", "pods", "default")
@@ -52,6 +57,7 @@ steps:
       - {id: too-much-for-dev, when: 'can("system:serviceaccount:default:dev", "delete", "pods", "default") || can("system:serviceaccount:default:dev", "list", "pods", "kube-system")'}
     wait: 3s
   - id: try-to-scale
+    subject: {show: permissions, of: [sa/dev, deploy/web], user: 'system:serviceaccount:default:dev', fields: [rules, requests], beside: browser, numbers: []}
     diagram: {show: api-request}
     goals:
       - {id: refused, cel: 'pages.exists(p, p.url.contains("scale?") && p.body.contains("is forbidden"))'}
@@ -60,6 +66,13 @@ steps:
       - {id: read-the-error}
     wait: 3s
   - id: your-turn
+    subject:
+      show: permissions
+      of: [sa/support -n shop, ns/shop]
+      user: system:serviceaccount:shop:support
+      fields: [rules, requests]
+      beside: browser
+      numbers: []
     setup:
       run: ['kubectl create namespace shop', 'kubectl -n shop create deployment cart --image=nginx:1.30']
       until: 'allDeployments.exists(d, d.metadata.name == "cart" && d.status.readyReplicas == 1)'
@@ -182,3 +195,5 @@ rejects:
         - 'kubectl -n shop scale deployment cart --replicas=3 --as=system:serviceaccount:shop:support'
       fails: [scaled-by-support]
       hint: scaled-otherwise
+waive:
+  G4 grant-view/wrong-name: The name is only suggested.

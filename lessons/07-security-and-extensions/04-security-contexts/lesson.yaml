@@ -21,9 +21,9 @@ names:
   uploads: 'deploy["uploads"].spec.template.spec.containers[0].securityContext'
   web: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "web")'
   enforced: 'ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce"] == "restricted"'
-pane: application
 steps:
   - id: choose-a-user
+    subject: {show: pod, of: deploy/tools, fields: [security], numbers: []}
     open: tools.yaml
     goals:
       - {id: not-root, cel: 'tools.status.containerStatuses[0].user.linux.uid == 1000'}
@@ -32,6 +32,7 @@ steps:
       - {id: below-the-command}
     wait: 10s
   - id: add-a-capability
+    subject: {show: pod, of: deploy/uploads, fields: [security, command, restarts], numbers: []}
     diagnosis: on-request
     setup: {apply: [uploads.yaml], until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "uploads" && c.restartCount > 0))'}
     open: uploads.yaml
@@ -43,6 +44,7 @@ steps:
       - {id: more-than-needed, when: '!("ALL" in uploads.capabilities.drop) || uploads.capabilities.add.exists(c, c != "CHOWN") || uploads.privileged'}
     wait: 12s
   - id: enforce-a-standard
+    subject: {show: exchange, of: [ns/shop, pods -n shop], fields: [objects, reason]}
     setup:
       apply: [web.yaml]
       run: ['kubectl delete deployment uploads tools']
@@ -62,6 +64,7 @@ steps:
       - {id: run-the-label-command}
     wait: 8s
   - id: replace-the-pod
+    subject: {show: exchange, of: [deploy/web -n shop]}
     goals:
       - {id: pod-is-gone, cel: 'enforced && web.status.conditions.exists(c, c.type == "ReplicaFailure") && web.status.readyReplicas == 0'}
       - {id: event-reason, needs: [pod-is-gone], answer: {type: text, cel: 'answer.trim().lowerAscii() == "failedcreate"'}}
@@ -69,6 +72,11 @@ steps:
       - {id: read-the-events}
     wait: 8s
   - id: your-turn
+    subject:
+      of: deploy/web -n shop
+      fields: [image, pods]
+      laterFields: [spec.template.spec.containers.securityContext, mounts]
+      numbers: []
     setup:
       files: [web.yaml]
       run: ['kubectl label namespace shop pod-security.kubernetes.io/enforce=restricted --overwrite']

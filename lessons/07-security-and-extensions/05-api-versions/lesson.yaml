@@ -11,15 +11,29 @@ world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 1'}
 names:
   slice: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "web")'
-pane: application
 steps:
   - id: groups-and-versions
+    subject:
+      show: compare
+      of: [deploy/web, svc/web]
+      fields: []
+      rows:
+        - [.apiVersion, .apiVersion]
+        - [{field: .apiVersion, match: '^(.*)/', label: group}, {field: .apiVersion, match: '^(.*)/', label: group}]
+        - [{field: .apiVersion, match: '[^/]+$', label: version}, {field: .apiVersion, match: '[^/]+$', label: version}]
     goals:
       - {id: ingress-version, answer: {type: text, cel: 'answer.trim() == "networking.k8s.io/v1"'}}
     hints:
       - {id: the-third-column}
     wait: 2s
   - id: two-versions
+    subject:
+      show: compare
+      of: [machine/laptop, hpa/web]
+      rows:
+        - [{file: hpa-v1.yaml, field: .apiVersion}, {field: .apiVersion, in: api-server}]
+        - [{file: hpa-v1.yaml, field: spec.targetCPUUtilizationPercentage}, {field: spec.metrics.resource.target.averageUtilization, in: api-server}]
+      numbers: []
     diagnosis: on-request
     setup: {files: [hpa-v1.yaml], apply: [hpa-v2.yaml], until: '"web" in hpa'}
     predict:
@@ -36,6 +50,7 @@ steps:
       - {id: apply-the-file}
     wait: 2s
   - id: a-warning
+    subject: {show: exchange, of: [endpoints/web, '{slice}'], fields: [reads, reason], laterFields: [objects]}
     setup: {run: ['kubectl delete hpa --all'], until: 'size(horizontalpodautoscalers) == 0'}
     goals:
       - {id: slice-name, answer: {type: text, cel: 'endpointslices.exists(e, e.metadata.name == answer.trim() && e.metadata.labels["kubernetes.io/service-name"] == "web")'}}
@@ -43,22 +58,31 @@ steps:
       - {id: the-last-word}
     wait: 2s
   - id: a-removed-version
+    subject:
+      show: compare
+      of: [machine/laptop, cj/report]
+      rows:
+        - [{file: report.yaml, field: .apiVersion}, {field: .apiVersion, in: api-server}]
+      numbers: []
     diagnosis: on-request
     setup: {files: [report.yaml]}
     open: report.yaml
     goals:
-      - {id: report-exists, cel: 'cron(cj["report"].spec.schedule) == cron("0 3 * * *")'}
+      - {id: report-exists, outline: none, cel: 'cron(cj["report"].spec.schedule) == cron("0 3 * * *")'}
     hints:
       - {id: look-it-up}
       - {id: no-plugin, when: 'typed.exists(t, t.contains("kubectl convert"))'}
     wait: 3s
   - id: your-turn
+    subject: {of: [ing/shop, svc/shop, deploy/shop], fields: [], laterFields: [.apiVersion, spec.selector.matchLabels, spec.rules.http.paths.pathType], numbers: []}
     setup: {files: [shop.yaml], run: ['kubectl delete cronjob --all'], until: 'size(cronjobs) == 0'}
     open: shop.yaml
     goals:
       - id: shop-runs
+        outline: deploy/shop
         cel: 'isReady(deploy["shop"], 2)'
       - id: ingress-routes
+        outline: ing/shop
         cel: >-
           missingRoutes("ingress/shop in default", ["shop.example.com/*=shop:80"]) == []
           && extraRoutes("ingress/shop in default", ["shop.example.com/*=shop:80"]) == []
@@ -80,8 +104,8 @@ solutions:
   edited:
     groups-and-versions: ['kubectl api-resources | grep -i ingress', {answer: ingress-version, type: networking.k8s.io/v1}]
     two-versions: ['kubectl apply -f hpa-v1.yaml']
-    a-warning: ['kubectl get endpointslices', {answer: slice-name, type: '{slice}'}]
-    a-removed-version: ["sed -i s/v1beta1/v1/ report.yaml", 'kubectl apply -f report.yaml']
+    a-warning: ['kubectl get endpoints web', 'kubectl get endpointslices', {answer: slice-name, type: '{slice}'}]
+    a-removed-version: ['kubectl apply -f report.yaml', "sed -i s/v1beta1/v1/ report.yaml", 'kubectl apply -f report.yaml']
     your-turn: [{write: shop.yaml, from: solutions/shop.yaml}, 'kubectl apply -f shop.yaml']
   generated:
     groups-and-versions: [{answer: ingress-version, type: networking.k8s.io/v1}]
@@ -115,4 +139,5 @@ rejects:
       fails: [ingress-routes]
       hint: only-the-root
 waive:
+  G4 a-removed-version/drop: The first apply only shows the error.
   G4 groups-and-versions/drop: The command only shows where the answer comes from.

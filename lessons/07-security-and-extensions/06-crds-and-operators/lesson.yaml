@@ -18,17 +18,24 @@ names:
   backupSpec: 'backupCrd.spec.versions[0].schema.openAPIV3Schema.properties["spec"]'
   v1Spec: 'backupCrd.spec.versions.filter(v, v.name == "v1")[0].schema.openAPIV3Schema.properties["spec"]'
   maxKeepDays: 'v1Spec.properties["keepDays"].maximum - ("exclusiveMaximum" in v1Spec.properties["keepDays"] && v1Spec.properties["keepDays"].exclusiveMaximum ? 1.0 : 0.0)'
-pane: application
+  blog: 'custom["Site"].filter(s, s.metadata.name == "blog")'
+  nightly: 'custom["Backup"].filter(b, b.metadata.name == "nightly")'
 steps:
   - id: define-a-kind
+    subject: {of: crd/sites.example.com, fields: [spec.names.kind, spec.group, spec.versions.name], laterFields: [spec.versions.schema.openAPIV3Schema.properties.spec.properties.image.type, spec.versions.schema.openAPIV3Schema.properties.spec.properties.size.type]}
     open: site-crd.yaml
     goals:
-      - {id: kind-exists, cel: 'customresourcedefinitions.exists(d, d.metadata.name == "sites.example.com" && d.status.conditions.exists(c, c.type == "Established" && c.status == "True"))'}
+      - {id: kind-exists, outline: crd/sites.example.com, cel: 'customresourcedefinitions.exists(d, d.metadata.name == "sites.example.com" && d.status.conditions.exists(c, c.type == "Established" && c.status == "True"))'}
       - {id: pods-field, needs: [kind-exists], answer: {type: text, cel: 'answer.trim().lowerAscii() in ["size", "spec.size", "site.spec.size"]'}}
     hints:
       - {id: explain-the-spec}
     wait: 3s
   - id: create-a-site
+    subject:
+      show: compare
+      of: ['{blog}', ns/default]
+      rows:
+        - [spec.size, {cel: size(pods), label: Pods, later: true}]
     open: blog.yaml
     predict:
       id: what-starts
@@ -45,15 +52,17 @@ steps:
       - {id: apply-the-site}
     wait: 10s
   - id: install-the-operator
+    subject: {of: ['{blog}', deploy/site-operator, deploy/blog], fields: [spec.size, spec.replicas, actors], numbers: []}
     open: blog.yaml
     goals:
-      - {id: operator-works, cel: 'deploy["blog"].metadata.ownerReferences.exists(o, o.kind == "Site")'}
+      - {id: operator-works, outline: [deploy/site-operator, sa/site-operator], cel: 'deploy["blog"].metadata.ownerReferences.exists(o, o.kind == "Site")'}
       - {id: three-pods, cel: 'custom["Site"].exists(s, s.metadata.name == "blog" && s.spec.size == 3) && deploy["blog"].status.readyReplicas == 3'}
     hints:
       - {id: change-the-site}
       - {id: scaled-the-deployment, when: 'typed.exists(t, t.matches("(scale|edit) .*deploy")) && custom["Site"].all(s, s.spec.size != 3)'}
     wait: 20s
   - id: delete-the-definition
+    subject: {of: [crd/sites.example.com, '{blog}', deploy/blog], fields: [pods, actors], numbers: []}
     predict:
       id: what-remains
       done: 'customresourcedefinitions.all(d, d.metadata.name != "sites.example.com")'
@@ -69,13 +78,18 @@ steps:
       - {id: run-the-delete-command}
     wait: 10s
   - id: your-turn
+    subject:
+      of: [crd/backups.example.com, '{nightly}']
+      fields: [spec.names.kind, spec.database, spec.keepDays]
+      laterFields: [spec.versions.schema.openAPIV3Schema.properties.spec.required, spec.versions.schema.openAPIV3Schema.properties.spec.properties.keepDays.maximum]
+      numbers: []
     setup:
       files: [site-crd.yaml, {path: backup-crd.yaml, from: site-crd.yaml}]
       run: ['kubectl delete deployments --all']
       until: 'size(deployments) == 0'
     open: backup-crd.yaml
     goals:
-      - {id: backup-kind, cel: 'backupCrd.status.acceptedNames.kind == "Backup" && backupCrd.spec.scope == "Namespaced" && backupCrd.spec.versions.exists(v, v.name == "v1" && v.served)'}
+      - {id: backup-kind, outline: crd/backups.example.com, cel: 'backupCrd.status.acceptedNames.kind == "Backup" && backupCrd.spec.scope == "Namespaced" && backupCrd.spec.versions.exists(v, v.name == "v1" && v.served)'}
       - id: backup-schema
         cel: >-
           v1Spec.properties["database"].type == "string" && v1Spec.required == ["database"]

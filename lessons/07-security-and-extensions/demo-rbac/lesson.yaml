@@ -17,16 +17,19 @@ setup:
   until: '"jane" in csr'
 steps:
   - id: self-signed
+    subject: {show: trust, files: [jane.key, jane.crt], path: request, fields: [issuer, authorization], numbers: []}
     diagram: {show: api-request}
     goals:
       - {id: has-a-certificate, cel: 'files["jane.crt"].contains("END CERTIFICATE")'}
     wait: 2s
   - id: signed-by-the-cluster
+    subject: {show: trust, files: [jane.key, jane.crt], path: request, fields: [issuer, authorization], numbers: []}
     diagram: {show: api-request}
     goals:
       - {id: signed, cel: 'csr["jane"].status.certificate != "" && files["jane.crt"] == fromBase64(csr["jane"].status.certificate)'}
     wait: 2s
   - id: a-role
+    subject: {show: permissions, of: role/developer, user: jane, numbers: []}
     diagram: {show: api-request}
     predict:
       id: is-a-role-enough
@@ -37,24 +40,28 @@ steps:
         nobody: '!can("jane", "list", "pods", "default") && !can("omar", "list", "pods", "default")'
       answer: nobody
     goals:
-      - {id: role-exists, cel: 'roles.exists(r, r.metadata.name == "developer")'}
+      - {id: role-exists, outline: role/developer, cel: 'roles.exists(r, r.metadata.name == "developer")'}
     wait: 2s
   - id: a-binding
+    subject: {show: permissions, of: [role/developer, pod/web], user: jane, numbers: []}
     diagram: {show: api-request}
     goals:
-      - {id: pod-runs, cel: 'can("jane", "create", "pods", "default") && po["web"].status.phase == "Running"'}
+      - {id: pod-runs, outline: rolebinding/jane, cel: 'can("jane", "create", "pods", "default") && po["web"].status.phase == "Running"'}
     wait: 10s
   - id: another-namespace
+    subject: {show: permissions, of: [ns/default, ns/shop], user: jane, numbers: []}
     diagram: {show: api-request}
     goals:
       - {id: shop-exists, cel: '"shop" in ns && !can("jane", "list", "pods", "shop")'}
     wait: 2s
   - id: a-privileged-pod
+    subject: {show: permissions, of: ns/default, user: jane, numbers: []}
     diagram: {show: api-request}
     goals:
       - {id: protected, cel: 'ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] == "baseline" && !("tools" in po)'}
     wait: 2s
   - id: remove-the-binding
+    subject: {show: permissions, of: [rolebinding/jane, pod/web], user: jane, numbers: []}
     diagram: {show: api-request}
     predict:
       id: what-jane-loses
