@@ -13,12 +13,13 @@ setup:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'
   until: 'deploy["web"].status.readyReplicas == 2'
 names:
+  installer: 'allPods.filter(p, p.metadata.namespace == "kube-flannel" && p.spec.nodeName == "worker-1")'
   firstIsReady: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
 steps:
   - id: stop-the-runtime
     subject:
       show: files
-      of: [pods -l app=web]
+      of: [machine/worker-1, machine/worker-2, pods -l app=web]
       files: ['worker-1:/var/lib/kubelet/config.yaml#containerRuntimeEndpoint']
       fields: [lines, containerd, kubelet, node]
       numbers: []
@@ -41,7 +42,7 @@ steps:
   - id: remove-the-plugin
     subject:
       show: files
-      of: [pods -l app=web]
+      of: [machine/worker-1, machine/worker-2, pods -l app=web]
       files: ['worker-1:/etc/cni/net.d/10-flannel.conflist#flannel', 'worker-1:/opt/cni/bin/flannel']
       fields: [lines, node, address]
       numbers: []
@@ -69,7 +70,7 @@ steps:
   - id: reinstall-the-plugin
     subject:
       show: files
-      of: [pods -l app=web, pods -n kube-flannel]
+      of: [machine/worker-1, machine/worker-2, pods -l app=web, '{installer}']
       files: ['worker-1:/opt/cni/bin/flannel']
       fields: [address]
       numbers: []

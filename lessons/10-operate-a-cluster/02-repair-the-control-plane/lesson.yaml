@@ -39,7 +39,6 @@ steps:
   - id: controller-manager
     subject:
       show: files
-      of: [deploy/web]
       files: ['control-plane:/etc/kubernetes/manifests/kube-controller-manager.yaml#--kubeconfig']
       fields: [static-pods]
       laterFields: [lines]
@@ -57,7 +56,7 @@ steps:
   - id: pending-pod
     subject:
       show: files
-      of: [machine/control-plane, deploy/web]
+      of: [machine/control-plane, pods -l app=web]
       files: ['control-plane:/etc/kubernetes/manifests/kube-scheduler.yaml#leader-elect']
       fields: [all-static-pods]
       laterFields: [files, lines]
@@ -100,10 +99,10 @@ steps:
   - id: your-turn
     subject:
       show: files
-      of: [machine/control-plane, machine/worker-1, machine/worker-2]
+      of: [machine/control-plane]
       files: ['control-plane:/etc/kubernetes/manifests/kube-apiserver.yaml#--client-ca-file', 'worker-2:/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf#bin/kubelet']
-      fields: [node]
-      laterFields: [files, lines, static-pods]
+      fields: [all-static-pods]
+      laterFields: [files, lines]
       numbers: []
     setup:
       run:

@@ -27,7 +27,7 @@ steps:
   - id: upgrade-kubeadm
     subject:
       show: files
-      files: ['control-plane:/etc/apt/sources.list.d/kubernetes.list#deb']
+      files: ['control-plane:/etc/apt/sources.list.d/kubernetes.list#stable']
       fields: [lines, packages]
       numbers: []
     reveal: [kubelet]

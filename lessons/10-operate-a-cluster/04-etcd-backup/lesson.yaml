@@ -23,7 +23,7 @@ steps:
       show: files
       of: [deploy/shop]
       files: ['control-plane:/var/lib/etcd', 'control-plane:/backup/first.db']
-      fields: [size, all-static-pods]
+      fields: [static-pods]
       numbers: []
     goals:
       - {id: saved, cel: '"/backup/first.db" in machines["control-plane"].files'}

@@ -39,8 +39,8 @@ steps:
   - id: second-node
     subject:
       show: files
-      files: ['control-plane-1:/etc/kubernetes/pki/ca.key', 'control-plane-2:/etc/kubernetes/pki/ca.key']
-      fields: [kinds, all-static-pods, node]
+      files: ['control-plane-1:/etc/kubernetes/pki/etcd/ca.key', 'control-plane-1:/etc/kubernetes/manifests/etcd.yaml', 'control-plane-2:/etc/kubernetes/pki/etcd/ca.key', 'control-plane-2:/etc/kubernetes/manifests/etcd.yaml']
+      fields: [static-pods]
       numbers: []
     setup:
       run:
@@ -93,7 +93,7 @@ steps:
     subject:
       show: files
       files: ['control-plane-1:/etc/kubernetes/manifests/etcd.yaml', 'control-plane-2:/etc/kubernetes/manifests/etcd.yaml', 'control-plane-3:/etc/kubernetes/manifests/etcd.yaml']
-      fields: [static-pods, node]
+      fields: [static-pods]
       numbers: []
     setup:
       run:

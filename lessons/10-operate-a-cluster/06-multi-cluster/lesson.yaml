@@ -23,6 +23,7 @@ steps:
   - id: switch-contexts
     subject:
       show: compare
+      numbers: []
       of: [svc/kubernetes --cluster member1, svc/kubernetes --cluster member2]
       rows:
         - [spec.clusterIP, {field: spec.clusterIP, later: true}]
@@ -35,6 +36,7 @@ steps:
   - id: create-the-original
     subject:
       show: compare
+      numbers: []
       of: [deploy/web, deploy/web --cluster member1, deploy/web --cluster member2]
       rows:
         - [spec.replicas, spec.replicas, spec.replicas]
@@ -48,6 +50,7 @@ steps:
   - id: spread-it
     subject:
       show: compare
+      numbers: []
       of: [deploy/web, deploy/web --cluster member1, deploy/web --cluster member2]
       rows:
         - [spec.replicas, spec.replicas, spec.replicas]
@@ -63,9 +66,10 @@ steps:
   - id: override-a-copy
     subject:
       show: compare
+      numbers: []
       of: [deploy/web, deploy/web --cluster member1, deploy/web --cluster member2]
       rows:
-        - [image, image, image]
+        - [&image {field: 'spec.template.spec.containers[0].image', as: image}, *image, *image]
     setup: {files: [override.yaml]}
     open: override.yaml
     goals:
@@ -97,10 +101,11 @@ steps:
   - id: your-turn
     subject:
       show: compare
+      numbers: []
       of: [deploy/shop, deploy/shop --cluster member1, deploy/shop --cluster member2]
       rows:
         - [spec.replicas, spec.replicas, spec.replicas]
-        - [image, image, image]
+        - [*image, *image, *image]
       fields: []
     setup:
       run:
