@@ -106,6 +106,7 @@ function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
     return isChosen && sheet.has(field) ? [{ files, draw, linksOf }] : [];
   };
   const service = (name: string) => plan(name, () => serviceCard(sheet, machine, name));
+  const isBalancer = machine.system.services.some(({ name }) => name === 'haproxy');
   const pods = objects.filter(
     (object) => object.kind === 'Pod' && observer.machineOf(object as Pod) === machine.machine,
   );
@@ -121,9 +122,9 @@ function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
     ...plan('images', () => imagesCard(sheet, machine)),
     ...withStaticPods(sheet, machine, service('kubelet')),
     ...service('firewalld'),
-    ...service('haproxy'),
+    ...(isBalancer ? service('haproxy') : []),
     ...settingNames.flatMap((name) => plan(name, () => settingCard(sheet, machine, name))),
-    ...plan('node', () => nodeCard(sheet, machine)),
+    ...(isBalancer ? [] : plan('node', () => nodeCard(sheet, machine))),
     ...(pods.length > 0 ? [{ files: [], draw: podColumn }] : []),
   ];
 }
