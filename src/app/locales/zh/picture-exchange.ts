@@ -25,7 +25,7 @@ export const messages: Wording<ExchangeWords> = {
   notStored: '没有存储',
   authentication: '在身份认证阶段',
   authorization: '在鉴权阶段',
-  validation: '在校验阶段',
+  validation: '在字段验证阶段',
   admitting: '在准入阶段',
   adds: '设置',
   asks: '询问：',

@@ -18,8 +18,9 @@ export const admission: Party = {
   lines: [text('title', say('admission'))],
 };
 
-/** A dry run is sent to see the changes. Of another request, only the first plugin's are named. */
-export function mutations({ progress, isDryRun }: ApiReport): Message[] {
+/** A dry run is sent to see the changes. Of a refused request, only the first plugin's are named. */
+export function mutations({ progress, isDryRun, status }: ApiReport): Message[] {
+  if (!isDryRun && status < 400) return [];
   const changes = (progress?.admission ?? []).flatMap(({ name, before, after }) => {
     const set = before && typeof after === 'object' ? fieldsSet(before, after) : [];
     return set.length === 0 ? [] : { name, set: set.slice(0, 2).join(', ') };

@@ -19,6 +19,7 @@ import {
   kubeletParty,
   type Message,
   type Party,
+  programParty,
   userParty,
   value,
 } from './messages.ts';
@@ -64,11 +65,7 @@ function objectOf({ report }: LoggedRequest, { observer }: FormContext): ApiObje
 function senderOf({ report, program }: Request, context: FormContext): Party | undefined {
   if (report.type === 'admission-refusal')
     return componentOf(report.user.name, context, context.fields.has('admission'));
-  if (program?.workload !== undefined || (program && !isKubectl(report))) {
-    const name = program.workload?.name ?? program.name;
-    const lines = [caption(say('program')), text('name', shorten(name, 18))];
-    return { id: `program/${name}`, role: 'client', lines, key: program.workload?.uid };
-  }
+  if (program && (program.workload || !isKubectl(report))) return programParty(program);
   const isTool = /^(kubectl|curl|Wget|Mozilla)/.test(report.agent);
   return isTool
     ? userParty(/^\w+/.exec(report.agent)?.[0] ?? '')
@@ -76,14 +73,14 @@ function senderOf({ report, program }: Request, context: FormContext): Party | u
 }
 
 function actionOf({ report, object, write }: Request, { fields }: FormContext): Message['label'] {
-  const { attributes, user, caller, isDryRun, sent } = report;
+  const { attributes, user, caller, isDryRun } = report;
   const { verb, subresource, path } = attributes;
   const name = objectLabel(object);
   if (path !== undefined) return [value(`${verb} ${shorten(path)}`)];
   if (subresource === 'binding' || attributes.resource === 'bindings') {
-    const target = isObject(sent) && isObject(sent['target']) ? sent['target']['name'] : '';
+    const node = write && (object as Pod).spec.nodeName;
     const pod = name.replace(/^Binding/, 'Pod');
-    return [value(`bind ${pod}`), value(`→ ${shorten(String(target ?? '?'))}`, 'accent')];
+    return [value(`bind ${pod}`), !!node && value(`→ ${shorten(node)}`, 'accent')];
   }
   const isCreation = write?.record.verb === 'create';
   const word = isStream(report) ? subresource : subresource === 'eviction' ? 'evict' : verb;
@@ -183,14 +180,18 @@ function eventBefore(
   to: Party,
   { observer }: FormContext,
 ): Call[] {
-  const event = observer.messageLog.events.findLast(
+  const { uid, name, resourceVersion } = object.metadata;
+  const recent = observer.messageLog.events.filter(
     (each) =>
       each.at < at &&
       at - each.at < reactionMs &&
       each.program.pod === program?.pod &&
-      each.object.metadata.resourceVersion !== object.metadata.resourceVersion &&
-      (areRelated(each.object, object) || each.object.metadata.name === object.metadata.name),
+      each.object.metadata.resourceVersion !== resourceVersion,
   );
+  const event =
+    recent.findLast((each) => each.object.metadata.uid === uid) ??
+    recent.findLast((each) => each.object.metadata.name === name) ??
+    recent.findLast((each) => areRelated(each.object, object));
   return event && program ? [watchEvent(event.at, to, event.type, event.object)] : [];
 }
 

@@ -12,7 +12,7 @@ import { type Call, caption, type Message, type Party } from './messages.ts';
 
 /** The heights in pixels that the rows may take, and the widths at which a label wraps. */
 const heights = [300, 265, 225, 185, 140];
-const widths = [520, 360, 270, 200, 150];
+const widths = [520, 360, 270, 200, 150, 110];
 const maxObjects = 4;
 const maxBareLines = 4;
 
@@ -125,7 +125,11 @@ function arrange(
         .map((message, place) => ({ ...message, key, id: `message/${first + index}/${place}` }))
         .filter(({ isDetail }) => !(isBare && isDetail)),
     );
-  const parties = partiesOf(messages, messages.length === 0 ? standing : []);
+  const parties = partiesOf(
+    messages,
+    // That the scheduler takes no part is worth seeing.
+    standing.filter(({ id }) => messages.length === 0 || (id === 'scheduler' && width >= 200)),
+  );
   const indexOf = (party: Party): number => parties.findIndex(({ id }) => id === party.id);
   const heads = parties.map(({ id, key, lines, frame = 'card' }) =>
     box(frame, lines, { id: `party/${id}`, key, padding: [10, 3], gap: 0 }),

@@ -25,6 +25,10 @@ export type Write = Change<WriteRecord>;
 /** A write is not put down to a watch event that is older than this. */
 export const reactionMs = 5_000;
 
+const schedulerUser = 'system:kube-scheduler';
+
+const priorityOf = ({ spec }: Pod): Text => value(`priority ${spec.priority ?? 0}`, 'accent');
+
 export const scheduler: Party = {
   id: 'scheduler',
   role: 'client',
@@ -52,7 +56,7 @@ export function componentOf(
   { fields }: FormContext,
   isNeeded = false,
 ): Party | undefined {
-  if (user === 'system:kube-scheduler') return fields.has('scheduler') ? scheduler : undefined;
+  if (user === schedulerUser) return fields.has('scheduler') ? scheduler : undefined;
   const node = /^system:node:(.*)/.exec(user)?.[1];
   if (node !== undefined) return fields.has('kubelet') ? kubeletParty(node) : undefined;
   const name = /^system:serviceaccount:.*:(.*?)(-controller)?$/.exec(user)?.[1];
@@ -65,11 +69,15 @@ export function componentOf(
 }
 
 /** Returns what a write did, or nothing if it changed only a status that is not drawn. */
-function labelOf({ record: { verb, object }, previous }: Write): Text[] {
+function labelOf({ record: { verb, object, user }, previous }: Write): Text[] {
   const name = objectLabel(object);
   if (verb === 'create') return [value(`create ${name}`)];
   if (previous === undefined || previous.metadata.deletionTimestamp) return [];
-  if (verb === 'delete' || object.metadata.deletionTimestamp) return [value(`delete ${name}`)];
+  if (verb === 'delete' || object.metadata.deletionTimestamp)
+    return [
+      value(`delete ${name}`),
+      ...(user === schedulerUser ? [priorityOf(object as Pod)] : []),
+    ];
   const outcome = object.kind === 'Pod' && podOutcome(previous as Pod, object as Pod);
   if (outcome) return outcome;
   const change = changeOf(previous, object);
@@ -88,6 +96,7 @@ function podOutcome(before: Pod, pod: Pod): Text[] | undefined {
   if (isNominated || (isUnschedulable(pod) && !isUnschedulable(before)))
     return [
       value(name),
+      ...(nominated ? [priorityOf(pod)] : []),
       caption(say('unschedulable'), 'failed'),
       ...(nominated ? [caption(say('nominates', nominated))] : []),
     ];

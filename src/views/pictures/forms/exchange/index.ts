@@ -1,23 +1,46 @@
 /** The messages of a step, as arrows between the parties that sent and received them. */
 import { say } from '../../../../lib/picture/words/exchange.ts';
+import { justAfter } from '../../change-log.ts';
 import type { Form, FormContext } from '../../form.ts';
 import { subjectPods } from '../../pod-history.ts';
 import { admission } from './admission.ts';
 import { apiCalls } from './api-calls.ts';
 import { arrangeCalls } from './arrange.ts';
 import { manager, scheduler } from './components.ts';
-import { apiServer, type Call, mergeCalls, type Party, userParty } from './messages.ts';
+import {
+  apiServer,
+  type Call,
+  mergeCalls,
+  type Party,
+  programParty,
+  machineParty,
+  userParty,
+} from './messages.ts';
 import { callParty, networkCalls } from './network-calls.ts';
 import { stopCalls, stopParties } from './stop-calls.ts';
 
-function apiParties({ fields }: FormContext): Party[] {
+function apiParties({ fields, observer }: FormContext): Party[] {
   const admits = fields.has('admission') || fields.has('mutation');
   const other = admits
     ? admission
     : fields.has('scheduler')
       ? scheduler
       : fields.has('controllers') && manager;
-  return [userParty('kubectl'), apiServer, ...(other ? [other] : [])];
+  const program = fields.has('watch') && observer.messageLog.events.at(-1)?.program;
+  return [
+    userParty('kubectl'),
+    apiServer,
+    ...(program ? [programParty(program)] : []),
+    ...(other ? [other] : []),
+  ];
+}
+
+function withPreviousStep(context: FormContext): FormContext {
+  const { world, observer, changes } = context;
+  const starts = (world.lesson?.view.steps ?? []).flatMap(({ begunAt }) => begunAt ?? []);
+  const start = starts.filter((at) => at <= changes.start).at(-2);
+  if (start === undefined) return context;
+  return { ...context, changes: observer.changeLog.since(justAfter(start), observer.clusterName) };
 }
 
 /** Returns the calls, and the parties that are drawn until there is one. */
@@ -33,8 +56,13 @@ export const exchange: Form = {
   // Outside a step, nothing says since when the messages matter.
   appliesTo: () => false,
   draw(context) {
-    const [calls, parties] = exchangeOf(context);
-    const standing = parties.length > 0 ? parties : [userParty('curl')];
+    const [calls, parties] = exchangeOf(
+      context.fields.has('previous-step') ? withPreviousStep(context) : context,
+    );
+    const standing =
+      parties.length > 0
+        ? parties
+        : [userParty('curl'), ...context.machines.slice(0, 2).map(machineParty)];
     return { arrangements: arrangeCalls(mergeCalls(calls), standing, context), moments: [] };
   },
 };

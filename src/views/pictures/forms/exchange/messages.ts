@@ -5,7 +5,8 @@ import { text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Frame, Text, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/exchange.ts';
-import { shortName } from '../../object-items.ts';
+import type { ActingProgram } from '../../../acting-program.ts';
+import { shorten, shortName } from '../../object-items.ts';
 
 export interface Party {
   readonly id: string;
@@ -54,6 +55,19 @@ export const userParty = (program: string): Party => ({
   lines: [caption(say('you')), text('name', program)],
 });
 
+export function programParty({ name: file, workload }: ActingProgram): Party {
+  const name = workload?.name ?? file;
+  const lines = [caption(say('program')), text('name', shorten(name, 18))];
+  return { id: `program/${name}`, role: 'client', lines };
+}
+
+export const machineParty = (name: string): Party => ({
+  id: `machine/${name}`,
+  role: 'helper',
+  frame: 'machine',
+  lines: [text('name', name)],
+});
+
 export const kubeletParty = (node: string, role: Party['role'] = 'client'): Party => ({
   id: `kubelet/${node}`,
   role,
@@ -70,24 +84,31 @@ export const podParty = (pod: Pod, role: Party['role']): Party => ({
 
 /** Calls that look alike are one call if they follow each other within this time. */
 const burstMs = 3_000;
+/** A component's call says how long it followed the one before it, from this time on. */
+const pauseMs = 10_000;
 
 /** Sorts calls by time, and counts those that look alike on the first arrow of one of them. */
 export function mergeCalls(calls: readonly Call[]): Call[] {
-  const merged: { call: Call; look: string; count: number }[] = [];
+  const merged: { call: Call; look: string; count: number; lastAt: Ms }[] = [];
   for (const call of calls.toSorted((a, b) => a.at - b.at)) {
     const look = JSON.stringify(call.messages);
     const same = merged.findLast((each) => each.look === look);
     const last = merged.at(-1);
     if (same && (same === last || call.isRetried || call.at - same.call.at < burstMs))
-      same.count += 1;
-    else merged.push({ call, look, count: 1 });
+      Object.assign(same, { count: same.count + 1, lastAt: call.at });
+    else merged.push({ call, look, count: 1, lastAt: call.at });
   }
-  return merged.map(({ call, count }) => ({
-    ...call,
-    messages: call.messages.map((message, index) =>
-      index === 0 && count > 1
-        ? { ...message, label: [...message.label, caption(`×${count}`)] }
-        : message,
-    ),
-  }));
+  return merged.map(({ call, count }, index) => {
+    const [first, ...rest] = call.messages;
+    if (first === undefined) return call;
+    const pause = call.at - (merged[index - 1]?.lastAt ?? call.at);
+    // How long the learner took does not matter.
+    const isLate = pause >= pauseMs && first.from.role === 'client' && first.to !== undefined;
+    const label = [
+      isLate && caption(say('later', Math.round(pause / 1_000))),
+      ...first.label,
+      count > 1 && caption(`×${count}`),
+    ];
+    return { ...call, messages: [{ ...first, label }, ...rest] };
+  });
 }

@@ -1,6 +1,7 @@
 /** The DNS queries and the requests from, to or through the subject's Pods and Services. */
 import type { Pod, Service } from '../../../../api/types.gen.ts';
 import { isDnsAnswer } from '../../../../host/net/dns.ts';
+import { isHttpResponse } from '../../../../host/net/http.ts';
 import { text } from '../../../../lib/picture/items.ts';
 import type { Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/exchange.ts';
@@ -14,7 +15,15 @@ import {
 } from '../../../diagrams/request-path/tracker.ts';
 import type { FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
-import { type Call, caption, type Party, podParty, userParty, value } from './messages.ts';
+import {
+  type Call,
+  caption,
+  machineParty,
+  type Party,
+  podParty,
+  userParty,
+  value,
+} from './messages.ts';
 import { topicOf } from './topic.ts';
 
 export function callParty(pod: Pod, role: Party['role'], { fields }: FormContext): Party {
@@ -32,8 +41,7 @@ function receiverOf({ arrival, start }: Exchange, context: FormContext): Party {
       ({ status, spec }) => status?.podIP === ip && !spec.hostNetwork,
     );
   if (pod !== undefined) return callParty(pod, 'helper', context);
-  const name = arrival?.hop.machine ?? ip;
-  return { id: `address/${name}`, role: 'helper', frame: 'machine', lines: [text('name', name)] };
+  return machineParty(arrival?.hop.machine ?? ip);
 }
 
 function lookupCall(from: Party, lookup: Exchange, now: number): Call {
@@ -69,6 +77,15 @@ function verdictOf(request: Pick<TracedRequest, 'lookups' | 'call'>, now: number
   }
 }
 
+/** Returns the first line of a response in plain text. */
+function bodyOf({ reply }: Exchange, from: Party, to: Party): Call[] {
+  if (!reply || !isHttpResponse(reply.payload)) return [];
+  const [line = ''] = reply.payload.body.split('\n');
+  if (!/^\w/.test(line)) return [];
+  const label = [value(`"${shorten(line, 40)}"`)];
+  return [{ at: reply.at, messages: [{ from, to, label, isReply: true }] }];
+}
+
 function callsOf(request: TracedRequest, from: Party, context: FormContext): Call[] {
   const { fields, world } = context;
   const { lookups, call } = request;
@@ -88,6 +105,7 @@ function callsOf(request: TracedRequest, from: Party, context: FormContext): Cal
     ...before,
     { at: call.at, messages: [{ from, to, label, tone: verdict.tone, isLost }] },
     ...call.upstream.flatMap((next) => callsOf(next, to, context)),
+    ...(fields.has('body') ? bodyOf(call, to, from) : []),
   ];
 }
 

@@ -38,8 +38,9 @@ export function changeOf(before: ApiObject, after: ApiObject): string | undefine
   const [old, now] = [fieldsOf(before), fieldsOf(after)];
   const [path] = changedPaths(old, now, '');
   if (path === undefined) return undefined;
+  if (`${path}${JSON.stringify(valueAt(now, path))}`.includes('/restartedAt')) return 'restart';
   if (path.includes('.annotations')) return path.includes('template') ? 'template' : 'annotations';
-  const name = shorten(path.split('.').at(-1) ?? '');
+  const name = shorten(/\w+(?=\.matchExpressions)/.exec(path)?.[0] ?? path.split('.').at(-1) ?? '');
   const [was, is] = [valueAt(old, path), valueAt(now, path)];
   const differsInRegistry = was !== undefined && shortImage(String(was)) === shortImage(String(is));
   const short = (each: unknown): string =>
