@@ -180,7 +180,7 @@ function eventBefore(
   to: Party,
   { observer }: FormContext,
 ): Call[] {
-  const { uid, name, resourceVersion } = object.metadata;
+  const { uid, name, resourceVersion, ownerReferences } = object.metadata;
   const recent = observer.messageLog.events.filter(
     (each) =>
       each.at < at &&
@@ -190,6 +190,10 @@ function eventBefore(
   );
   const event =
     recent.findLast((each) => each.object.metadata.uid === uid) ??
+    recent.findLast(
+      (each) => each.object.kind === object.kind && each.object.metadata.name === name,
+    ) ??
+    recent.findLast((each) => each.object.metadata.uid === ownerReferences?.[0]?.uid) ??
     recent.findLast((each) => each.object.metadata.name === name) ??
     recent.findLast((each) => areRelated(each.object, object));
   return event && program ? [watchEvent(event.at, to, event.type, event.object)] : [];
