@@ -20,13 +20,14 @@ names:
   report: 'allPods.filter(p, p.metadata.namespace == "finance" && p.metadata.name == "report")'
 steps:
   - id: follow-a-request
-    diagram: &requests {show: statechart, of: component/kube-apiserver, chart: api-request}
+    subject: &requests {show: statechart, of: component/kube-apiserver, chart: api-request}
     goals:
       - {id: web-is-stored, cel: '"web" in po'}
     hints:
       - {id: continue-the-simulation}
     wait: 5s
   - id: try-without-storing
+    subject: {show: exchange, of: ns/shop, fields: [mutation, reason]}
     diagram: *requests
     predict:
       id: what-comes-back
@@ -44,6 +45,7 @@ steps:
       - {id: client-only, when: 'files["cart.yaml"].contains("kind: Pod") && !files["cart.yaml"].contains("tolerations")'}
     wait: 5s
   - id: read-a-refusal
+    subject: {show: exchange, of: ns/shop, fields: [reason, stage]}
     setup: {run: ['kubectl config set-credentials old --token=expired']}
     diagram: *requests
     goals:
@@ -56,6 +58,7 @@ steps:
       answer: {unauthorized: authentication, cannot-create: authorization, pod-security: admission}
     wait: 5s
   - id: fix-an-invalid-pod
+    subject: {show: exchange, of: ns/shop, fields: [mutation, reason, stage]}
     setup: {files: [search.yaml]}
     open: search.yaml
     diagram: *requests
@@ -68,6 +71,7 @@ steps:
       - {id: request-lowered, when: 'search.spec.containers[0].resources.requests["cpu"] != "300m"'}
     wait: 5s
   - id: your-turn
+    subject: {show: exchange, of: ns/finance, fields: [stage]}
     setup:
       apply: [finance.yaml]
       files: [report.yaml]
@@ -105,14 +109,14 @@ solutions:
       - 'kubectl run cart -n shop --image=nginx:1.30 --dry-run=server -o yaml > cart.yaml'
       - {answer: cpu-limit, type: 200m}
     read-a-refusal: &third
-      - 'kubectl get pods --user=old -v=6'
+      - 'kubectl get pods --user=old -v=6; kubectl run test -n shop --image=nginx:1.30 --as=dana; kubectl run test -n shop --image=nginx:1.30 --privileged'
       - {answer: first-code, type: 401}
     fix-an-invalid-pod: &fourth
       - {answer: second-code, type: 422}
-      - "printf '        limits:\\n          cpu: 300m\\n' >> search.yaml; kubectl create -f search.yaml"
+      - "kubectl create -f search.yaml -v=6; printf '        limits:\\n          cpu: 300m\\n' >> search.yaml; kubectl create -f search.yaml"
     your-turn:
-      - 'kubectl create rolebinding dana -n finance --role=developer --user=dana'
-      - "sed -i 's/Web/web/; s/128Gi/128Mi/' report.yaml; kubectl create -f report.yaml --as=dana"
+      - 'kubectl create -f report.yaml --as=dana; kubectl create rolebinding dana -n finance --role=developer --user=dana'
+      - "kubectl create -f report.yaml --as=dana; sed -i s/Web/web/ report.yaml; kubectl create -f report.yaml --as=dana; sed -i s/128Gi/128Mi/ report.yaml; kubectl create -f report.yaml --as=dana"
   manifest-first:
     follow-a-request: *first
     try-without-storing: *second

@@ -14,7 +14,7 @@ setup:
   until: 'size(pods) == 2 && pods.all(p, p.status.phase == "Running")'
 steps:
   - id: filter-and-score
-    diagram: &scheduler {show: statechart, of: component/kube-scheduler, chart: scheduler-pod}
+    subject: &scheduler {show: statechart, of: component/kube-scheduler, chart: scheduler-pod}
     predict:
       id: which-node
       done: 'po["web"].spec.nodeName != ""'
@@ -29,7 +29,7 @@ steps:
       - {id: apply-web}
     wait: 5s
   - id: bind-by-hand
-    pane: nodes
+    subject: {show: exchange, of: pod/manual, fields: [objects, scheduler, kubelet, watch, reason]}
     setup: {apply: [manual.yaml], files: [binding.yaml]}
     open: binding.yaml
     diagram: *scheduler
@@ -50,8 +50,8 @@ steps:
       - {id: pod-is-gone, when: '!("manual" in po)'}
     wait: 15s
   - id: no-node-fits
+    subject: *scheduler
     setup: {files: [cache.yaml]}
-    diagram: *scheduler
     predict:
       id: how-often
       done: '"cache" in po'
@@ -67,7 +67,7 @@ steps:
       - {id: count-the-attempts}
     wait: 20s
   - id: change-the-cluster
-    diagram: {show: statechart, of: pod/cache, chart: scheduler-pod}
+    subject: {show: statechart, of: pod/cache, chart: scheduler-pod}
     goals:
       - {id: cache-has-a-node, cel: 'po["cache"].spec.nodeName == "worker-2"'}
     hints:
@@ -78,6 +78,7 @@ steps:
       answer: one-node
     wait: 10s
   - id: make-room
+    subject: {show: exchange, of: [deploy/batch, pod/checkout], fields: [objects, scheduler]}
     setup:
       files: [batch.yaml, checkout.yaml]
       run: ['kubectl delete pods --all --now', 'kubectl create priorityclass high --value=1000', 'kubectl apply -f batch.yaml']
@@ -98,7 +99,7 @@ steps:
       - {id: wait-for-the-victim}
     wait: 45s
   - id: your-turn
-    pane: nodes
+    subject: {show: placement, of: deploy/payments, path: fit, fields: [requests], laterFields: [priority]}
     setup:
       files: [reports.yaml, payments.yaml]
       run:

@@ -15,7 +15,7 @@ names:
   orders: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "orders")'
 steps:
   - id: watch-queue-reconcile
-    diagram: &queue {show: statechart, of: controller/replicaset-controller, chart: work-queue-key}
+    subject: &queue {show: statechart, of: controller/replicaset-controller, chart: work-queue-key}
     goals:
       - {id: pods-replaced, cel: 'pods.filter(p, !(p.metadata.name in start.po)).size() >= 3'}
       - {id: which-key, answer: {type: text, cel: 'answer.trim() in ["default/" + set.metadata.name, set.metadata.name]'}}
@@ -28,6 +28,7 @@ steps:
       answer: once
     wait: 10s
   - id: stop-the-controllers
+    subject: {show: exchange, of: deploy/web, fields: [objects, controllers]}
     diagnosis: on-request
     diagram: *queue
     goals:
@@ -40,7 +41,7 @@ steps:
       - {id: still-running, when: 'set.spec.replicas != start.set.spec.replicas'}
     wait: 10s
   - id: start-them-again
-    pane: application
+    subject: {show: exchange, of: deploy/web, fields: [objects, controllers, previous-step]}
     diagram: *queue
     predict:
       id: how-many-new
@@ -57,9 +58,9 @@ steps:
       - {id: give-it-time}
     wait: 45s
   - id: a-write-fails
+    subject: *queue
     setup:
       run: ['kubectl create quota pods --hard=pods=4', {wait: 2s}, 'kubectl scale deployment web --replicas=5', {wait: 170s}]
-    diagram: *queue
     predict:
       id: after-the-fix
       done: 'size(resourcequotas) == 0'
@@ -74,6 +75,7 @@ steps:
       - {id: delete-the-quota}
     wait: 10s
   - id: your-turn
+    subject: {show: exchange, of: ['{orders}', ns/shop], fields: [objects], laterFields: [controllers, earlier, admission, reason]}
     setup:
       apply: [orders.yaml]
       run: [{wait: 90s}]
