@@ -13,9 +13,9 @@ setup:
     - {path: hello/app.js, from: app.js}
     - {path: hello/Dockerfile, from: hello.Dockerfile}
     - hello.yaml
-pane: application
 steps:
   - id: run-it
+    subject: {show: exchange, of: machine/laptop, path: request, fields: [calls, body]}
     open: hello/app.js
     goals:
       - {id: answers, cel: 'requests.exists(r, r.status == 200 && r.from == "laptop")'}
@@ -23,13 +23,15 @@ steps:
       - {id: two-terminals}
     wait: 5s
   - id: deploy-it
+    subject: {of: [svc/hello, deploy/hello], fields: [image, pods]}
     open: hello/Dockerfile
     goals:
-      - {id: ready, cel: 'isReady(deploy["hello"]) && "hello" in svc'}
+      - {id: ready, cel: 'isReady(deploy["hello"]) && "hello" in svc', outline: [deploy/hello, svc/hello]}
     hints:
       - {id: build-first}
     wait: 15s
   - id: release-a-change
+    subject: {show: exchange, of: deploy/hello, path: stop, fields: [objects]}
     setup: {run: [{wait: 2s}], visitors: {to: svc/hello, rate: 4}}
     open: hello/app.js
     predict:
@@ -61,9 +63,10 @@ steps:
         id: old-code
         when: 'isReady(deploy["hello"]) && runningContainersOf(deploy["hello"]).exists(c, !(c.pod in start.po) && c.files["/app/app.js"] != files["hello/app.js"])'
     camera:
-      - {cue: terminating, when: 'pods.exists(p, has(p.metadata.deletionTimestamp))', follow: deploy/hello, depth: pods, speed: 4}
+      - {cue: terminating, when: 'pods.exists(p, has(p.metadata.deletionTimestamp))', speed: 4}
     wait: 42s
   - id: handle-sigterm
+    subject: {show: exchange, of: deploy/hello, path: stop, fields: [objects]}
     open: hello/app.js
     predict:
       id: what-visitors-get
@@ -82,6 +85,7 @@ steps:
       - *old-code
     wait: 12s
   - id: your-turn
+    subject: {show: exchange, of: deploy/hello, path: stop, fields: [objects]}
     setup: {until: '!pods.exists(p, selects(deploy["hello"].spec.selector, p) && has(p.metadata.deletionTimestamp))'}
     open: hello/app.js
     goals:
