@@ -63,6 +63,13 @@ test("a controller's refused attempts are counted", async () => {
   `);
 });
 
+test('a changed label is named by the end of its key, with both values', async () => {
+  const command = 'kubectl label ns default pod-security.kubernetes.io/warn=privileged --overwrite';
+  expect(await exchangeOf({ of: ['Namespace/default'] }, command)).toContain(
+    'warn baseline → privileged',
+  );
+});
+
 test("a Secret's values are not drawn", async () => {
   const picture = await exchangeOf(
     { of: ['Secret/key'] },

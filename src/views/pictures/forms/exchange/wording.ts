@@ -21,8 +21,18 @@ export function imagesOf(object: ApiObject): string {
   return all.map((each) => shorten(String(each?.image ?? ''), 34)).join(', ');
 }
 
-const valueAt = (object: unknown, path: string): unknown =>
-  path.split(/[.[\]]+/).reduce((part, key) => (key ? (part as never)?.[key] : part), object);
+/** Follows a path of `changedPaths`, whose keys may contain dots: `labels.example.com/team`. */
+function valueAt(object: unknown, path: string): unknown {
+  if (path === '' || typeof object !== 'object' || object === null)
+    return path === '' ? object : undefined;
+  const rest = path.replace(/^\[(\d+)\]/, '$1');
+  const entries = Object.entries(object);
+  const [key, part] =
+    entries.find(([name]) => name === rest) ??
+    entries.find(([name]) => rest.startsWith(`${name}.`) || rest.startsWith(`${name}[`)) ??
+    [];
+  return key === undefined ? undefined : valueAt(part, rest.slice(key.length).replace(/^\./, ''));
+}
 
 /** The fields that are not compared. `data` may be a Secret's. */
 const ignored = /^(metadata|status|apiVersion|data|stringData|binaryData)$/;
@@ -40,7 +50,9 @@ export function changeOf(before: ApiObject, after: ApiObject): string | undefine
   if (path === undefined) return undefined;
   if (`${path}${JSON.stringify(valueAt(now, path))}`.includes('/restartedAt')) return 'restart';
   if (path.includes('.annotations')) return path.includes('template') ? 'template' : 'annotations';
-  const name = shorten(/\w+(?=\.matchExpressions)/.exec(path)?.[0] ?? path.split('.').at(-1) ?? '');
+  const name = shorten(
+    /\w+(?=\.matchExpressions)/.exec(path)?.[0] ?? path.split(/[./]/).at(-1) ?? '',
+  );
   const [was, is] = [valueAt(old, path), valueAt(now, path)];
   const differsInRegistry = was !== undefined && shortImage(String(was)) === shortImage(String(is));
   const short = (each: unknown): string =>
