@@ -14,12 +14,13 @@ setup:
     - 'kubectl wait crd/sites.example.com --for=condition=Established && kubectl apply -f sites.yaml'
   until: 'isReady(deploy["blog"]) && isReady(deploy["docs"])'
 names:
+  docs: 'custom["Site"].filter(s, s.metadata.name == "docs")'
   account: '"system:serviceaccount:default:site-controller"'
   # The step's writes, as in "hand delete Service/blog, code create Service/blog". A restart is a write too.
   story: 'writes.map(w, (w.user == account && !w.reason.startsWith("kubectl") ? "code " : "hand ") + w.verb + " " + w.kind + "/" + w.name).join(", ")'
-pane: application
 steps:
   - id: reconcile
+    subject: {show: exchange, of: [deploy/blog, deploy/docs], fields: [objects, watch, reason]}
     open: controller.mjs
     goals:
       - id: sizes-match
@@ -34,6 +35,7 @@ steps:
       - {id: crashes, when: 'podsOf(deploy["site-controller"]).exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && !c.ready))'}
     wait: 15s
   - id: heal
+    subject: {show: exchange, of: [deploy/blog, role/site-controller], fields: [objects, watch, reason]}
     open: controller.mjs
     goals:
       - {id: may-watch, cel: 'can(account, "watch", "deployments", "default")'}
@@ -45,6 +47,7 @@ steps:
       - {id: created-by-hand, when: 'story.endsWith("hand create Deployment/blog")'}
     wait: 5s
   - id: owner
+    subject: {show: exchange, of: [deploy/blog, deploy/docs, '{docs}'], fields: [objects, controllers, reason]}
     open: controller.mjs
     goals:
       - id: blog-is-owned
@@ -57,6 +60,7 @@ steps:
       - {id: left-behind, when: 'custom["Site"].all(s, s.metadata.name != "docs") && size(deploy["docs"].metadata.ownerReferences) == 0'}
     wait: 5s
   - id: restart
+    subject: {show: exchange, of: [deploy/site-controller, deploy/blog, deploy/shop], fields: [objects, watch]}
     setup:
       files: [shop.yaml]
       run:
@@ -79,6 +83,7 @@ steps:
       - {id: start-and-read}
     wait: 20s
   - id: your-turn
+    subject: {show: exchange, of: [svc/blog, svc/shop], fields: [objects, watch, reason]}
     open: controller.mjs
     goals:
       - id: has-services

@@ -22,18 +22,19 @@ names:
   followsNodes: >-
     writes.map(w, w.user == account ? "B" : w.kind == "Node" ? "N" : w.kind == "ConfigMap" && w.name == "my-scheduler" ? "C" : "")
     .join("").matches("BN+B[BN]*$")
-pane: nodes
 steps:
   - id: scheduler-name
+    subject: {of: [deploy/web, deploy/my-scheduler], fields: [spec.template.spec.schedulerName, pods]}
     open: web.yaml
     diagnosis: on-request
     goals:
-      - {id: names-yours, cel: 'podsOf(deploy["web"]).exists(p, p.spec.schedulerName == "my-scheduler")'}
+      - {id: names-yours, cel: 'podsOf(deploy["web"]).exists(p, p.spec.schedulerName == "my-scheduler")', outline: deploy/web}
     hints:
       - {id: in-the-template}
       - {id: another-scheduler, when: 'podSpecOf(deploy["web"]).schedulerName != "my-scheduler"'}
     wait: 5s
   - id: bind
+    subject: {show: exchange, of: deploy/web, fields: [objects, watch, kubelet, reason]}
     open: scheduler.mjs
     diagnosis: on-request
     goals:
@@ -45,6 +46,7 @@ steps:
       - {id: still-pending, when: 'writes.exists(w, w.kind == "ConfigMap") && isReady(deploy["my-scheduler"]) && podsOf(deploy["web"]).exists(p, p.spec.nodeName == "")'}
     wait: 20s
   - id: own-rule
+    subject: {show: placement, of: [deploy/web, machine/control-plane], fields: [labels], numbers: []}
     setup:
       run:
         - 'kubectl label node control-plane price=30 --overwrite'
@@ -61,6 +63,7 @@ steps:
       - {id: ignores-price, when: 'no["worker-1"].metadata.labels["price"] == "5" && followsNodes && placed.contains("worker-2") && writes[size(writes) - 1].kind != "Node"'}
     wait: 5s
   - id: too-big
+    subject: {show: exchange, of: pod/big, fields: [objects, watch, kubelet]}
     setup: {files: [big.yaml]}
     open: big.yaml
     diagnosis: on-request
@@ -74,11 +77,12 @@ steps:
         running: 'po["big"].status.phase == "Running"'
       answer: failed
     goals:
-      - {id: big-exists, cel: 'po["big"].spec.schedulerName == "my-scheduler"'}
+      - {id: big-exists, cel: 'po["big"].spec.schedulerName == "my-scheduler"', outline: pod/big}
     hints:
       - {id: apply-big}
     wait: 6s
   - id: your-turn
+    subject: {show: placement, of: [deploy/web, machine/control-plane], fields: [labels, taints], numbers: []}
     reveal: [taints]
     setup:
       run:

@@ -24,16 +24,17 @@ setup:
 names:
   server: 'allDeployments.filter(d, d.metadata.namespace == "policy" && d.metadata.name == "policy")'
   config: 'validatingwebhookconfigurations.filter(c, c.metadata.name == "policy")'
-pane: application
 steps:
   - id: start-the-server
+    subject: {of: [svc/policy -n policy, deploy/policy -n policy, secret/tls -n policy], fields: [image, pods, data]}
     open: policy/server.js
     goals:
-      - {id: server-ready, cel: 'isReady(server)'}
+      - {id: server-ready, cel: 'isReady(server)', outline: [svc/policy -n policy, deploy/policy -n policy, secret/tls -n policy]}
     hints:
       - {id: in-order}
     wait: 12s
   - id: register-it
+    subject: {show: exchange, of: [deploy/blog, '{config}'], fields: [objects, admission, image, reason]}
     diagnosis: on-request
     open: webhook.yaml
     predict:
@@ -54,6 +55,7 @@ steps:
       - {id: wrong-bundle, when: 'config != null && !config.webhooks.exists(w, has(w.clientConfig.caBundle) && fromBase64(w.clientConfig.caBundle).trim() == files["tls.crt"].trim())'}
     wait: 8s
   - id: write-the-rule
+    subject: {show: exchange, of: [replicasets -l app=shop, replicasets -l app=wiki], fields: [admission, image, reason, previous-step]}
     diagnosis: on-request
     open: policy/check.js
     goals:
@@ -79,6 +81,7 @@ steps:
         when: 'replicasets.exists(r, r.metadata.labels["app"] == "shop" && r.spec.replicas > 0 && r.status.conditions.exists(c, c.message.contains("denied the request")))'
     wait: 12s
   - id: stop-the-server
+    subject: {show: exchange, of: [deploy/shop, '{server}'], fields: [objects, admission, reason]}
     diagnosis: on-request
     predict:
       id: without-an-answer
@@ -99,6 +102,7 @@ steps:
       - {id: stop-first}
     wait: 8s
   - id: ignore-failures
+    subject: {show: exchange, of: [replicasets -l app=blog, '{config}'], fields: [admission, image, reason, earlier]}
     diagnosis: on-request
     open: webhook.yaml
     goals:
@@ -108,6 +112,7 @@ steps:
       - {id: where-it-goes}
     wait: 12s
   - id: your-turn
+    subject: {show: exchange, of: ['{server}', '{config}'], fields: [objects], laterFields: [admission, earlier, reason]}
     setup:
       files: [{path: webhook.yaml, from: webhook-everywhere.yaml}]
       run:
