@@ -103,6 +103,21 @@ export function isAttached(host: RoutedNamespace, pod: RoutedNamespace): boolean
   return outside.hasProxyArp === true || host.devices.get(outside.master ?? '')?.isUp === true;
 }
 
+/** Returns the MAC address with which a Pod's ARP request is answered, if it is. */
+export function arpAnswer(
+  machine: { readonly host: RoutedNamespace; podAt(ip: string): RoutedNamespace | undefined },
+  pod: RoutedNamespace,
+  ip: string,
+): string | undefined {
+  const { host } = machine;
+  const veth = host.devices.get(pod.devices.get('eth0')?.peer?.device ?? '');
+  if (veth === undefined || !isAttached(host, pod)) return undefined;
+  if (veth.hasProxyArp) return veth.mac;
+  if (host.isLocal(ip)) return host.devices.get(veth.master ?? '')?.mac;
+  const other = machine.podAt(ip);
+  return other && isAttached(host, other) ? other.devices.get('eth0')?.mac : undefined;
+}
+
 /** Detaches a Pod: removes its veth pair and its neighbour entry. */
 export function detach(machine: BridgeHost, pod: RoutedNamespace): void {
   const device = pod.devices.get('eth0');

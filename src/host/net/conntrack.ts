@@ -11,6 +11,8 @@ export interface Flow {
   reply: Tuple;
   /** Whether a reply has been seen. */
   isAnswered: boolean;
+  /** The first segment that closed a TCP connection. */
+  closedBy: 'FIN' | 'RST' | undefined;
   expiresAt: number;
   /** For a flow to a Service, the statechart that marks it as answered and removes it. */
   readonly connection: ServiceConnection | undefined;
@@ -18,10 +20,16 @@ export interface Flow {
 
 type EndCause = 'timeout' | 'deleted';
 
-/** Linux's timeouts, in ms (net.netfilter.nf_conntrack_*_timeout). */
+/**
+ * Linux's timeouts, in ms (net.netfilter.nf_conntrack_*_timeout).
+ *
+ * Simplified (Network tools): `conntrack` shows a connection as `TIME_WAIT` from its first FIN. Those
+ * of probes and visitors stay for 10 seconds, not 120. `MASQUERADE --random-fully` keeps the source port if it is free.
+ */
 const lifetime = {
   tcpNew: 120_000,
   tcp: 432_000_000,
+  tcpTimeWait: 120_000,
   tcpClosing: 10_000,
   udpNew: 30_000,
   udp: 120_000,
@@ -67,6 +75,7 @@ export class Conntrack {
       original,
       reply: reversed(packet),
       isAnswered: false,
+      closedBy: undefined,
       // The flow has not been touched yet, but the sweep below must keep it.
       expiresAt: this.site.now,
       connection,
@@ -91,6 +100,8 @@ export class Conntrack {
       if (flow.connection === undefined) flow.isAnswered = true;
       else flow.connection.send({ type: 'reply', detail: `${flow.reply.src}:${flow.reply.sport}` });
     }
+    if (packet.kind === 'SYN') flow.closedBy = undefined;
+    else if (packet.kind === 'FIN' || packet.kind === 'RST') flow.closedBy ??= packet.kind;
     // The last ACK must not revive a closed flow, or steady traffic would fill the table.
     if (packet.call && packet.kind === 'ACK') return;
     this.keep(flow, lifetimeOf(flow, packet));
@@ -116,7 +127,9 @@ export class Conntrack {
       dst: remote.ip,
       dport: remote.port,
     });
-    if (found !== undefined) this.keep(found.flow, lifetime.tcpClosing);
+    if (found === undefined) return;
+    found.flow.closedBy ??= 'FIN';
+    this.keep(found.flow, lifetime.tcpClosing);
   }
 
   /** Deletes flows, as `conntrack -D` does. */
@@ -178,10 +191,11 @@ export class Conntrack {
   }
 }
 
-function lifetimeOf(flow: Flow, { kind }: Packet): number {
+function lifetimeOf(flow: Flow, { kind, isBrief }: Packet): number {
   if (flow.protocol === 'icmp') return lifetime.icmp;
   if (flow.protocol === 'udp') return flow.isAnswered ? lifetime.udp : lifetime.udpNew;
-  if (kind === 'FIN' || kind === 'RST') return lifetime.tcpClosing;
+  if (flow.closedBy === 'FIN' && kind !== 'RST' && !isBrief) return lifetime.tcpTimeWait;
+  if (flow.closedBy !== undefined) return lifetime.tcpClosing;
   return flow.isAnswered ? lifetime.tcp : lifetime.tcpNew;
 }
 

@@ -5,10 +5,17 @@
 import type { Protocol } from './packet.ts';
 import type { ConnectionState, Devices, IptablesRule, TableName } from './rule.ts';
 
+export interface MatchedRule {
+  readonly chain: string;
+  readonly rule: IptablesRule;
+}
+
 /** The rule that decided about a packet, if any, and the chains that led to it. */
 export interface Decision {
   readonly rule: IptablesRule | undefined;
   readonly chains: readonly string[];
+  /** The jumps that led to the rule or changed the packet's mark, and then the rule itself. */
+  readonly matched: readonly MatchedRule[];
 }
 
 /** One packet's way through the chains of a hook: all that rules can read, and the result. */
@@ -23,6 +30,7 @@ export interface Walk extends Decision {
   readonly state: ConnectionState;
   rule: IptablesRule | undefined;
   readonly chains: string[];
+  readonly matched: MatchedRule[];
   finalMark: number;
   /** Whether a rule on the way matches on the destination port. */
   readsPort: boolean;

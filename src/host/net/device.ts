@@ -51,6 +51,7 @@ export interface Route {
 /** One line of `ip neigh`: an address and the MAC that it has on a device. */
 export interface Neighbour {
   readonly ip: string;
+  /** Empty if nobody answered the ARP requests. */
   readonly mac: string;
   readonly device: string;
   readonly isPermanent: boolean;

@@ -1,3 +1,4 @@
+import type { MatchedRule } from './decision-cache.ts';
 import type { IptablesRule, TableName, Iptables, RuleTarget } from './rule.ts';
 
 /** Formats a table as `iptables-save` does, without the timestamp comments. */
@@ -5,10 +6,13 @@ export function saveTable(tables: Iptables, name: TableName): string {
   const chains = [...tables.table(name)];
   const heads = chains.map(([chain, { policy }]) => `:${chain} ${policy ?? '-'} [0:0]`);
   const rules = chains.flatMap(([chain, { rules: all }]) =>
-    all.map((rule) => `-A ${chain} ${ruleText(rule)}`),
+    all.map((rule) => ruleLine({ chain, rule })),
   );
   return [`*${name}`, ...heads, ...rules, 'COMMIT'].join('\n');
 }
+
+/** Formats a rule as `iptables -S` does. */
+export const ruleLine = ({ chain, rule }: MatchedRule): string => `-A ${chain} ${ruleText(rule)}`;
 
 /** A rule's options, in the order in which iptables 1.8 prints them. */
 export function ruleText(rule: IptablesRule): string {

@@ -148,11 +148,14 @@ export class Links {
     this.changed();
   }
 
-  /** Adds a neighbour entry learned by ARP. */
-  learn(ip: string, mac: string, device: string): void {
+  /** Records the result of ARP, and returns the entry. `mac` is empty if nobody answered. */
+  learn(ip: string, mac: string, device: string): Neighbour {
     const key = `${device} ${ip}`;
-    if (this.neighbours.has(key)) return;
-    this.neighbours.set(key, { ip, mac, device, isPermanent: false });
+    const known = this.neighbours.get(key);
+    if (known !== undefined && (known.mac === '') === (mac === '')) return known;
+    const learned = { ip, mac, device, isPermanent: false };
+    this.neighbours.set(key, learned);
+    return learned;
   }
 
   unlearn(ip: string, device: string): void {

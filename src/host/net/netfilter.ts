@@ -21,8 +21,8 @@ export interface HookState {
   readonly isReply: boolean;
   /** The packet's addresses before any NAT. */
   readonly original: Tuple;
-  /** The chains that chose the packet's destination. */
-  readonly chains: readonly string[];
+  /** The chains and rules that chose the packet's destination. */
+  readonly decision?: Decision | undefined;
   readonly inDevice: string | undefined;
   /** Set for the first packet to a Service. */
   readonly connection?: ServiceConnection;
@@ -91,7 +91,7 @@ export class Netfilter {
       translate(packet, flow, isReply);
       this.conntrack.touch(flow, packet, isReply);
       const state = flow.isAnswered ? 'ESTABLISHED' : 'NEW';
-      return { state, flow, isReply, original, chains: [], inDevice };
+      return { state, flow, isReply, original, inDevice };
     }
     // A reply to a flow that is no longer tracked.
     if (packet.kind === 'RST' || packet.kind === 'SYN-ACK' || packet.kind === 'ECHO-REPLY') {
@@ -111,13 +111,12 @@ export class Netfilter {
             (effect) => effect === 'translate' && apply(),
           );
         connection.send({ type: 'ruleMatched', hasEndpoint: true, detail: `DNAT ${target.to}` });
-        const { chains } = decision;
         return {
           state: 'NEW',
           flow: undefined,
           isReply: false,
           original,
-          chains,
+          decision,
           inDevice,
           connection,
         };
@@ -127,7 +126,7 @@ export class Netfilter {
       packet.dst = this.addresses.addressOf(inDevice ?? 'lo') ?? packet.dst;
       packet.dport = target.port ?? packet.dport;
     }
-    return untracked('NEW', original, inDevice, decision.chains);
+    return untracked('NEW', original, inDevice, decision);
   }
 
   /** Returns the filter table's verdict, and then the firewall's. */
@@ -172,7 +171,6 @@ export class Netfilter {
       flow: undefined,
       isReply: false,
       original: tupleOf(packet),
-      chains: [],
       inDevice: hook === 'OUTPUT' ? undefined : this.addresses.deviceFor(packet.src),
     };
     const outDevice = hook === 'INPUT' ? undefined : this.addresses.deviceFor(packet.dst);
@@ -187,15 +185,17 @@ export class Netfilter {
     return (walk.rule?.target.type ?? this.tables.chain('filter', 'INPUT')?.policy) === 'ACCEPT';
   }
 
-  /** Runs the last hook, which may translate the source, and records a new flow. */
-  leave(packet: Packet, hookState: HookState, outDevice: string): void {
-    if (hookState.state !== 'NEW' || hookState.flow !== undefined) return;
+  /** Runs the last hook, which may translate the source, and records a new flow. Later packets skip it. */
+  leave(packet: Packet, hookState: HookState, outDevice: string): Decision | undefined {
+    if (hookState.state !== 'NEW' || hookState.flow !== undefined) return undefined;
     const devices = { in: undefined, out: outDevice };
-    const { rule } = this.walk('nat', 'POSTROUTING', packet, devices, 'NEW');
+    const decision = this.walk('nat', 'POSTROUTING', packet, devices, 'NEW');
+    const { rule } = decision;
     if (rule?.target.type === 'MASQUERADE') {
       packet.src = this.addresses.sourceFor(packet.dst) ?? packet.src;
     } else if (rule?.target.type === 'SNAT') packet.src = rule.target.to;
     this.confirm(packet, hookState);
+    return decision;
   }
 
   /** Records a new flow in conntrack. */
@@ -254,10 +254,14 @@ export class Netfilter {
         packet.mark = (packet.mark & ~target.mask) ^ target.bits;
       } else if (target.type === 'jump') {
         const depth = walk.chains.push(target.chain);
+        const count = walk.matched.push({ chain: name, rule });
+        const { mark } = packet;
         if (this.runChain(target.chain, packet, walk, isDryRun)) return true;
         walk.chains.length = depth - 1;
+        if (packet.mark === mark) walk.matched.length = count - 1;
       } else if (target.type !== 'none') {
         walk.rule = rule;
+        walk.matched.push({ chain: name, rule });
         return true;
       }
     }
@@ -325,6 +329,7 @@ const startWalk = (
   state,
   rule: undefined,
   chains: [],
+  matched: [],
   finalMark: mark,
   readsPort: false,
   isRepeatable: true,
@@ -339,8 +344,8 @@ const untracked = (
   state: ConnectionState,
   original: Tuple,
   inDevice: string | undefined,
-  chains: readonly string[] = [],
-): HookState => ({ state, flow: undefined, isReply: false, original, chains, inDevice });
+  decision?: Decision,
+): HookState => ({ state, flow: undefined, isReply: false, original, decision, inDevice });
 
 function matchesAddresses(rule: IptablesRule, { src, dst }: Packet): boolean {
   if (rule.destination !== undefined && !isInCidr(dst, rule.destination)) return false;

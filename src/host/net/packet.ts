@@ -1,4 +1,5 @@
 import type { Endpoint } from '../socket.ts';
+import type { FdbEntry, Neighbour, Route } from './device.ts';
 
 export type Protocol = 'tcp' | 'udp' | 'icmp';
 
@@ -62,7 +63,7 @@ export interface Packet {
   about?: IcmpErrorInfo;
 }
 
-/** The unhashed part of a `hop` record: the packet at a socket or a route, or the rule that stopped it. */
+/** The unhashed part of a `hop` record: the packet at a socket, or the entries and rules that it used. */
 export interface HopDetail {
   readonly kind?: PacketKind;
   readonly sender?: string | undefined;
@@ -73,6 +74,16 @@ export interface HopDetail {
   readonly ttl?: number;
   readonly chain?: string | undefined;
   readonly comment?: string | undefined;
+  /** Undefined if a bridge passed the packet on without routing. */
+  readonly route?: Route | undefined;
+  readonly neighbour?: Neighbour | undefined;
+  readonly fdb?: FdbEntry | undefined;
+  /** The rules that led to a translation, as `iptables -S` prints them. */
+  readonly natRules?: readonly string[] | undefined;
+  /** The rule or the policy that stopped the packet, or its outer packet. */
+  readonly stoppedBy?: string | undefined;
+  /** The device on the packet's way that is down. */
+  readonly downDevice?: string | undefined;
 }
 
 export interface IcmpErrorInfo {

@@ -1,8 +1,9 @@
 import { type Fabric, type FabricMachine, loopbackMs, nicAddress } from './fabric.ts';
-import { isAttached } from './bridge.ts';
+import { arpAnswer, isAttached } from './bridge.ts';
 import { type CallTracer, reportDrop } from './call-tracer.ts';
 import type { Device, Route } from './device.ts';
 import type { FloatingAddresses } from './floating-addresses.ts';
+import { ruleLine } from './iptables-save.ts';
 import type { Neighbours } from './neighbours.ts';
 import type { NetEvent } from './net-event.ts';
 import { Flight, type PacketInFlight, untracedFlight } from './nic.ts';
@@ -74,8 +75,9 @@ export class PacketPath {
     this.capture(packet, 'host', 'eth0', 'In', tunnel);
     if (wrappedBy === undefined) return this.input(packet, 'eth0');
     const device = this.vxlanDevice();
-    this.hop(packet, 'eth0', 'eth0', `UDP ${vxlanPort} from the wire`);
-    if (!this.admitsTunnel('INPUT', wrappedBy)) return this.drop(packet, 'filter INPUT');
+    const refusal = this.tunnelRefusal('INPUT', wrappedBy);
+    this.hop(packet, 'eth0', 'eth0', `UDP ${vxlanPort} from the wire`, refusal);
+    if (refusal) return this.drop(packet, 'filter INPUT');
     if (device === undefined)
       return this.drop(packet, `no VXLAN device listens on UDP port ${vxlanPort}`);
     this.hop(packet, 'decapsulate', device.name, `VXLAN ${device.vxlan?.id ?? 0}`);
@@ -97,6 +99,11 @@ export class PacketPath {
     if (!filter.isStrict) return true;
     const [src, dst] = hook === 'INPUT' ? [other.ip, self.ip] : [self.ip, other.ip];
     return filter.admits(hook, datagram(src, dst), 'NEW');
+  }
+
+  private tunnelRefusal(hook: 'INPUT' | 'OUTPUT', other: FabricMachine): HopDetail | undefined {
+    if (this.admitsTunnel(hook, other)) return undefined;
+    return { stoppedBy: stoppingRule(this.stack.filter, hook) };
   }
 
   /** Delivers a packet that has reached its destination namespace. */
@@ -187,12 +194,13 @@ export class PacketPath {
 
   private crossVeth(pod: RoutedNamespace, packet: Packet, route: Route, veth: string): void {
     const { host } = this.stack;
-    this.hop(packet, 'veth', veth, '');
+    const nextHop = route.via ?? packet.dst;
+    const neighbour = pod.learn(nextHop, arpAnswer(this.stack, pod, nextHop) ?? '', route.device);
+    this.hop(packet, 'veth', veth, '', { neighbour, downDevice: this.downVethOf(pod) });
     this.capture(packet, pod.name, route.device, 'Out');
-    this.capture(packet, 'host', veth, 'In');
+    this.capture(packet, 'host', veth, (route.via ?? host.isLocal(nextHop)) ? 'In' : 'P');
     if (!isAttached(host, pod)) return this.drop(packet, 'the veth is on no bridge');
     if (host.devices.get(veth)?.hasProxyArp) return this.input(packet, veth);
-    const nextHop = route.via ?? packet.dst;
     // Only the bridge's own address is a gateway.
     if (route.protocol !== 'kernel' && !host.isLocal(nextHop))
       return this.awaitNeighbour(packet, route.device);
@@ -222,7 +230,7 @@ export class PacketPath {
     const { host } = this.stack;
     const isBridged = !host.isLocal(nextHop);
     this.hop(packet, 'bridge', bridge, isBridged ? 'to a port (br_netfilter)' : 'to the host');
-    this.capture(packet, 'host', bridge, 'In');
+    if (!this.stack.filtersBridged) this.capture(packet, 'host', bridge, isBridged ? 'P' : 'In');
     if (isBridged && !this.stack.filtersBridged) this.toPod(packet, bridge, true);
     else this.input(packet, bridge, isBridged);
   }
@@ -233,6 +241,13 @@ export class PacketPath {
     this.hop(packet, device, device, packet.note);
     const passage = filter.enter('PREROUTING', packet, device);
     this.hopNat('PREROUTING', packet, passage);
+    // br_netfilter runs PREROUTING at the port, so the bridge itself sees the translated packet.
+    if (
+      this.taps.size > 0 &&
+      host.devices.get(device)?.kind === 'bridge' &&
+      this.stack.filtersBridged
+    )
+      this.capture(packet, 'host', device, isBridged ? 'P' : 'In');
     if (host.isLocal(packet.dst)) {
       if (!this.passes(host, 'INPUT', packet, passage)) return;
       filter.confirm(packet, passage);
@@ -252,11 +267,13 @@ export class PacketPath {
     const { filter, host } = this.stack;
     const route = host.route(packet.dst);
     if (route === undefined) return this.reject(host, packet, 'net');
-    this.hopRoute(packet, route);
+    this.hopRoute(packet, route, isBridged);
     const { src } = packet;
-    filter.leave(packet, passage, route.device);
+    const decision = filter.leave(packet, passage, route.device);
     if (packet.src !== src && !packet.isBrief) {
-      this.hop(packet, 'nat POSTROUTING', route.device, `MASQUERADE ${src} to ${packet.src}`);
+      this.hop(packet, 'nat POSTROUTING', route.device, `MASQUERADE ${src} to ${packet.src}`, {
+        natRules: decision?.matched.map(ruleLine),
+      });
     }
     packet.mark = 0;
     const nextHop = route.via ?? packet.dst;
@@ -280,9 +297,9 @@ export class PacketPath {
     const master = this.stack.host.devices.get(device?.peer?.device ?? '')?.master;
     const isThere = pod !== undefined && bridge === master && isAttached(this.stack.host, pod);
     if (!isThere || device?.peer === undefined) {
-      return this.awaitNeighbour(packet, bridge);
+      return this.awaitNeighbour(packet, bridge, pod && this.downVethOf(pod));
     }
-    this.stack.host.learn(packet.dst, device.mac, bridge);
+    if (!isBridged) this.stack.host.learn(packet.dst, device.mac, bridge);
     this.hop(packet, 'bridge', bridge, device.mac);
     this.hop(packet, 'veth', device.peer.device, '');
     // A packet that goes from port to port passes the bridge only once.
@@ -309,9 +326,11 @@ export class PacketPath {
     const to = this.vtep(device, nextHop);
     if (to === undefined) return this.awaitNeighbour(packet, device);
     this.capture(packet, 'host', device, 'Out');
-    this.hop(packet, 'encapsulate', device, `VXLAN to ${to.ip}:${vxlanPort}`);
-    this.hop(packet, 'route', 'eth0', `${to.ip} dev eth0`);
-    if (!this.admitsTunnel('OUTPUT', to)) return this.drop(packet, 'filter OUTPUT');
+    const entries = packet.isBrief ? undefined : this.tunnelEntries(device, nextHop);
+    this.hop(packet, 'encapsulate', device, `VXLAN to ${to.ip}:${vxlanPort}`, entries);
+    const refusal = this.tunnelRefusal('OUTPUT', to);
+    this.hop(packet, 'route', 'eth0', `${to.ip} dev eth0`, refusal);
+    if (refusal) return this.drop(packet, 'filter OUTPUT');
     this.toWire(packet, to.ip, true);
   }
 
@@ -399,7 +418,7 @@ export class PacketPath {
       `filter ${hook}`,
       passage.inDevice ?? '',
       verdict.replace('PROHIBIT', 'REJECT'),
-      rule,
+      packet.isBrief ? rule : { ...rule, stoppedBy: stoppingRule(filter, hook) },
     );
     if (verdict === 'REJECT') this.reject(namespace, packet, 'port');
     else if (verdict === 'PROHIBIT') this.reject(namespace, packet, 'host');
@@ -416,22 +435,33 @@ export class PacketPath {
     this.error(namespace, packet, reason);
   }
 
-  private awaitNeighbour(packet: Packet, device: string): void {
-    this.hop(packet, 'arp', device, `who has ${packet.dst}? nobody answers`);
+  private awaitNeighbour(packet: Packet, device: string, downDevice?: string): void {
+    this.hop(packet, 'arp', device, `who has ${packet.dst}? nobody answers`, { downDevice });
     this.drop(packet, `no neighbour ${packet.dst} on ${device}`);
     this.stack.site.after(neighbourMs, nicAddress, { type: 'neighbourFailed', packet });
   }
 
   /** Returns the machine at the other end of the VXLAN tunnel to a next hop. */
   vtep(device: string, nextHop: string): FabricMachine | undefined {
-    const { host, version } = this.stack;
+    const { version } = this.stack;
     const known = this.vteps.get(nextHop);
     if (known?.version === version && known.device === device) return known.to;
-    const mac = host.neighbour(nextHop, device)?.mac;
-    const remote = mac === undefined ? undefined : host.fdbEntry(mac, device)?.remote;
+    const remote = this.tunnelEntries(device, nextHop).fdb?.remote;
     const to = remote === undefined ? undefined : this.stack.machineAt(remote);
     this.vteps.set(nextHop, { version, device, to });
     return to;
+  }
+
+  private tunnelEntries(device: string, nextHop: string): Pick<HopDetail, 'neighbour' | 'fdb'> {
+    const { host } = this.stack;
+    const neighbour = host.neighbour(nextHop, device);
+    return { neighbour, fdb: neighbour && host.fdbEntry(neighbour.mac, device) };
+  }
+
+  /** Returns the name of the machine's end of a Pod's veth pair, if that end is down. */
+  private downVethOf(pod: RoutedNamespace): string | undefined {
+    const name = pod.devices.get('eth0')?.peer?.device ?? '';
+    return this.stack.host.devices.get(name)?.isUp === false ? name : undefined;
   }
 
   private vxlanDevice(): Device | undefined {
@@ -440,24 +470,28 @@ export class PacketPath {
     return undefined;
   }
 
-  private hopRoute(packet: Packet, route: Route): void {
-    if (!packet.isBrief)
-      this.hop(packet, 'route', route.device, routeText(route), { ttl: packet.ttl });
+  private hopRoute(packet: Packet, route: Route, isBridged = false): void {
+    if (packet.isBrief) return;
+    const detail = { ttl: packet.ttl, route: isBridged ? undefined : route };
+    this.hop(packet, 'route', route.device, routeText(route), detail);
   }
 
   private hopNat(hook: string, packet: Packet, passage: HookState): void {
-    const { original, chains } = passage;
+    const { original, decision } = passage;
     if (packet.dst === original.dst && packet.src === original.src) return;
     if (packet.call && packet.kind === 'SYN')
       this.stack.machine.calls.route(packet.call, packet.dst);
     if (packet.isBrief) return;
+    const chains = decision?.chains ?? [];
     const last = chains.at(-1) ?? 'conntrack';
     const way = chains.length > 0 ? ` by ${chains.join(', ')}` : '';
     const changed =
       packet.dst === original.dst
         ? `source ${original.src}:${original.sport} is ${packet.src}:${packet.sport} again`
         : `${original.dst}:${original.dport} becomes ${packet.dst}:${packet.dport}${way}`;
-    this.hop(packet, `nat ${hook} ${last}`, passage.inDevice ?? '', changed);
+    this.hop(packet, `nat ${hook} ${last}`, passage.inDevice ?? '', changed, {
+      natRules: decision?.matched.map(ruleLine),
+    });
   }
 
   // oxlint-disable-next-line max-params -- the captured packet is only built if there is a tap
@@ -511,6 +545,13 @@ export class PacketPath {
     const sentBy = isOwn ? this.stack.connection(packet.from)?.sentBy : undefined;
     return { id, what: note, flight, sentBy };
   }
+}
+
+/** Returns the line of `iptables -S` behind the latest refusal. The firewall beside iptables has none. */
+function stoppingRule({ lastDecision, tables }: Netfilter, hook: string): string | undefined {
+  const last = lastDecision?.rule && lastDecision.matched.at(-1);
+  if (last) return last.rule.target.type === 'ACCEPT' ? undefined : ruleLine(last);
+  return tables.chain('filter', hook)?.policy === 'DROP' ? `-P ${hook} DROP` : undefined;
 }
 
 /** Returns the outer packet of a VXLAN tunnel, for matching against rules. */

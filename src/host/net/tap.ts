@@ -7,7 +7,8 @@ export interface CapturedPacket {
   /** The network namespace that the device is in. */
   readonly namespace: string;
   readonly device: string;
-  readonly direction: 'In' | 'Out';
+  /** `P` is a packet that comes in for another MAC address, as on a bridge. */
+  readonly direction: 'In' | 'Out' | 'P';
   /** The outer addresses, if the packet is encapsulated in VXLAN. */
   readonly tunnel?: { readonly src: string; readonly dst: string } | undefined;
 }

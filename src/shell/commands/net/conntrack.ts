@@ -102,17 +102,22 @@ const natTest =
 
 const numbers = { tcp: 6, udp: 17, icmp: 1 };
 
-const stateOf = ({ protocol, isAnswered }: Flow): string =>
-  protocol !== 'tcp' ? '' : isAnswered ? 'ESTABLISHED' : 'SYN_SENT';
+function stateOf({ protocol, isAnswered, closedBy }: Flow): string {
+  if (protocol !== 'tcp') return '';
+  if (closedBy !== undefined) return closedBy === 'FIN' ? 'TIME_WAIT' : 'CLOSE';
+  return isAnswered ? 'ESTABLISHED' : 'SYN_SENT';
+}
 
 function flowText(flow: Flow, now: number): string {
   const { protocol, original, reply, isAnswered, expiresAt } = flow;
-  const ends = ({ src, dst, sport, dport }: Flow['reply']) =>
-    `src=${src} dst=${dst}${protocol === 'icmp' ? '' : ` sport=${sport} dport=${dport}`}`;
+  const ends = ({ src, dst, sport, dport }: Flow['reply'], icmpType: number) =>
+    protocol === 'icmp'
+      ? `src=${src} dst=${dst} type=${icmpType} code=0 id=${sport || dport}`
+      : `src=${src} dst=${dst} sport=${sport} dport=${dport}`;
   const left = `${Math.ceil((expiresAt - now) / 1000)} ${stateOf(flow)}`.trim();
   return (
-    `${protocol.padEnd(8)} ${numbers[protocol]} ${left} ${ends(original)}` +
-    `${isAnswered ? '' : ' [UNREPLIED]'} ${ends(reply)}` +
-    `${isAnswered ? ' [ASSURED]' : ''} mark=0 use=1`
+    `${protocol.padEnd(8)} ${numbers[protocol]} ${left} ${ends(original, 8)}` +
+    `${isAnswered ? '' : ' [UNREPLIED]'} ${ends(reply, 0)}` +
+    `${isAnswered && protocol !== 'icmp' ? ' [ASSURED]' : ''} mark=0 use=1`
   );
 }

@@ -4,11 +4,18 @@ import type { Device } from '../../../host/net/device.ts';
 import type { NetemSettings } from '../../../host/net/netem.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import { notSimulatedError } from '../../command.ts';
+import type { ShownDevice } from './ip/format.ts';
 import { netNamespaceOf } from './net-command.ts';
 
 /** Returns a device as commands show it. An unplugged eth0 is down. */
-export const withLinkState = (process: Process, device: Device): Device =>
-  device.kind === 'ether' && stackOf(process).nic.isCut ? { ...device, isUp: false } : device;
+export function withLinkState(process: Process, device: Device): ShownDevice {
+  const { nic, host, namespaces } = stackOf(process);
+  const { kind, peer } = device;
+  if (peer === undefined)
+    return kind === 'ether' && nic.isCut ? { ...device, isUp: false } : device;
+  const other = peer.namespace === host.name ? host : namespaces.get(peer.namespace);
+  return { ...device, hasNoCarrier: other?.devices.get(peer.device)?.isUp === false };
+}
 
 /** Sets a device up or down. A machine's eth0 that is down behaves as if it were unplugged. */
 export function setLinkUp(process: Process, device: Device, isUp: boolean): void {

@@ -1,5 +1,5 @@
 /**
- * ping, with the output of BusyBox's (networking/ping.c), or of iputils' on Debian and Ubuntu.
+ * ping, with the output of BusyBox's (networking/ping.c), or of iputils' on Debian, Ubuntu and netshoot.
  * It sends one echo request
  * per second. Ctrl-C prints the statistics and exits.
  */
@@ -32,7 +32,7 @@ export const ping: Program = command(
   },
   function* (process, words) {
     const [host] = words.operands;
-    const isBusybox = !isGnu(process);
+    const isBusybox = !hasIputils(process);
     if (host === undefined)
       return failWith(process, 'usage error: Destination address required', 2);
     const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
@@ -67,6 +67,10 @@ export const ping: Program = command(
   },
 );
 
+/** On Alpine, the package iputils replaces BusyBox's ping, and adds tracepath. */
+const hasIputils = (process: Process): boolean =>
+  isGnu(process) || process.files.stat('/usr/bin/tracepath') !== undefined;
+
 /** Whether the process may open an ICMP socket that is not raw. */
 function isInPingGroup(process: Process): boolean {
   const range = readParameter(process, 'net.ipv4.ping_group_range') ?? '1 0';
@@ -97,7 +101,7 @@ class PingRun {
     this.process = process;
     this.host = host;
     this.ip = ip;
-    this.isBusybox = !isGnu(process);
+    this.isBusybox = !hasIputils(process);
     this.words = words;
     this.size = Number(words.value('s') ?? 56);
     this.startedAt = process.site.now;

@@ -194,7 +194,7 @@ function networkTables(net: Namespace): Table[] {
     ip,
     mac,
     device,
-    isPermanent ? 'PERMANENT' : 'REACHABLE',
+    isPermanent ? 'PERMANENT' : mac === '' ? 'FAILED' : 'REACHABLE',
   ]);
   const fdb = [...net.fdb.values()].map(({ mac, device, remote }) => [mac, device, remote ?? '']);
   return [

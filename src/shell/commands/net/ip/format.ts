@@ -22,20 +22,24 @@ export function applyOutputOptions(
   return addresses.length === 0 ? '' : `${[head, ...addresses.flat()].join('\n')}\n`;
 }
 
-export function flagsOf({ kind, isUp }: Device): string {
+/** A device as commands show it. A veth has no carrier while its other end is down. */
+export type ShownDevice = Device & { readonly hasNoCarrier?: boolean };
+
+export function flagsOf({ kind, isUp, hasNoCarrier }: ShownDevice): string {
   const flags =
     kind === 'loopback' ? ['LOOPBACK'] : ['BROADCAST', kind === 'dummy' ? 'NOARP' : 'MULTICAST'];
+  if (isUp && hasNoCarrier) return ['NO-CARRIER', ...flags, 'UP'].join(',');
   return [...flags, ...(isUp ? ['UP', 'LOWER_UP'] : [])].join(',');
 }
 
-const stateOf = ({ kind, isUp }: Device): string =>
-  !isUp ? 'DOWN' : /loopback|vxlan|dummy/.test(kind) ? 'UNKNOWN' : 'UP';
+const stateOf = ({ kind, isUp, hasNoCarrier }: ShownDevice): string =>
+  !isUp || hasNoCarrier ? 'DOWN' : /loopback|vxlan|dummy/.test(kind) ? 'UNKNOWN' : 'UP';
 
 export const linkName = ({ name, peer }: Device): string =>
   peer === undefined ? name : `${name}@if${peer.index}`;
 
 export function deviceText(
-  device: Device,
+  device: ShownDevice,
   queue: string,
   isLink: boolean,
   isDetailed: boolean,
@@ -72,7 +76,7 @@ export function deviceText(
   return text;
 }
 
-export function briefText(device: Device, isLink: boolean): string {
+export function briefText(device: ShownDevice, isLink: boolean): string {
   const state = stateOf(device);
   const rest = isLink
     ? `${device.mac} <${flagsOf(device)}>`
@@ -97,4 +101,6 @@ export function byDestination(a: Route, b: Route): number {
 }
 
 export const neighbourText = ({ ip: address, device, mac, isPermanent }: Neighbour): string =>
-  `${address} dev ${device} lladdr ${mac} ${isPermanent ? 'PERMANENT' : 'REACHABLE'} \n`;
+  mac === ''
+    ? `${address} dev ${device} FAILED \n`
+    : `${address} dev ${device} lladdr ${mac} ${isPermanent ? 'PERMANENT' : 'REACHABLE'} \n`;

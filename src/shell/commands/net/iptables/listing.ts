@@ -11,7 +11,11 @@ type Chains = ReadonlyMap<string, Chain>;
 export function listRules(chains: Chains, { verb, operands, flags }: IptablesCommand): string {
   const [only, number] = operands;
   if (only !== undefined && !chains.has(only)) throw noChainError();
-  const shown = [...chains].filter(([name]) => only === undefined || name === only);
+  const wanted = [...chains].filter(([name]) => only === undefined || name === only);
+  const shown = [
+    ...wanted.filter(([, { policy }]) => policy !== undefined),
+    ...wanted.filter(([, { policy }]) => policy === undefined).sort(([a], [b]) => (a < b ? -1 : 1)),
+  ];
   const linesOf = (name: string, { rules }: Chain): string =>
     rules
       .map((rule, at) => (verb === 'S' ? `-A ${name} ${ruleText(rule)}\n` : row(rule, at, flags)))

@@ -63,6 +63,7 @@ function* capture(
   const link = device === 'any' ? 'LINUX_SLL2 (Linux cooked v2)' : 'EN10MB (Ethernet)';
   process.printError(
     'kubarium: SSH and control plane traffic (API server, etcd, probes) is not captured\n' +
+      (device === 'any' ? 'tcpdump: data link type LINUX_SLL2\n' : '') +
       (words.has('v')
         ? 'tcpdump: '
         : 'tcpdump: verbose output suppressed, use -v[v]... for full protocol decode\n') +
@@ -73,6 +74,9 @@ function* capture(
   const tap = (captured: CapturedPacket): void => {
     const { namespace, packet } = captured;
     if (namespace !== process.net.name || (device !== 'any' && captured.device !== device)) return;
+    // A bridge gets the packets between its ports only in promiscuous mode, which `any` lacks.
+    const isBridge = (process.net as Namespace).devices.get(captured.device)?.kind === 'bridge';
+    if (device === 'any' && isBridge && captured.direction === 'P') return;
     if (carriesConsole(packet) || !filter(outermost(captured))) return;
     const line = budget.admit(process.site.now, lines.size, () =>
       formatCapture(process, captured, words),
