@@ -63,10 +63,14 @@ export function textFormOf(
     return read(say(word, nameOf(from), nameOf(to))) + (label ? `: ${wordsOf(label)}` : '');
   }
 
+  // A dashed line between two points without words, such as a reply's way, says nothing in text.
+  const links = first.links.filter(
+    ({ style, from, to }) => style !== 'dashed' || (nameOf(from) !== '' && nameOf(to) !== ''),
+  );
   const sentences = moments.map(({ number, sentence }) => `${number}. ${read(sentence)}`);
   return [
     ...linesOf(first.root, 0).filter(({ text }) => text !== ''),
-    ...[...first.links.map(describe), ...sentences].map((text) => ({ depth: 0, text })),
+    ...[...links.map(describe), ...sentences].map((text) => ({ depth: 0, text })),
   ];
 }
 

@@ -46,6 +46,10 @@ import {
   type SystemQuery,
   type SystemReading,
 } from '../pictures/forms/files/system-reader.ts';
+import {
+  type MachineDevices,
+  readDevices,
+} from '../pictures/forms/overlay/devices/device-reader.ts';
 import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
 import { type FirewallRule, readFirewall } from '../pictures/forms/machines/firewall-reader.ts';
 import { completeOn } from './complete.ts';
@@ -67,6 +71,7 @@ export type MachineQuery =
   | { readonly type: 'machine' }
   | { readonly type: 'health' }
   | { readonly type: 'usage' }
+  | { readonly type: 'devices' }
   | { readonly type: 'component'; readonly name: string }
   | {
       readonly type: 'config-values';
@@ -97,6 +102,7 @@ export interface MachineDetails extends ShellDetails {
   readonly tables: readonly Table[];
   readonly health?: MachineHealth;
   readonly usage?: UsageSample;
+  readonly devices?: MachineDevices;
   readonly availability?: ImageAvailability | undefined;
   readonly builtImages?: readonly string[];
   readonly run?: ContainerRun | undefined;
@@ -129,6 +135,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, health: readHealth(machine) };
     case 'usage':
       return { ...noDetails, usage: sampleUsage(machine) };
+    case 'devices':
+      return { ...noDetails, devices: readDevices(machine) };
     case 'component':
       return component(machine, request.name);
     case 'config-values':

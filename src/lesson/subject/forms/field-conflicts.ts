@@ -1,6 +1,7 @@
 /** Finds the fields that a form would not draw, because of the subject's path or its other fields. */
 import type { FormName } from '../subject.ts';
 import { fitFields, placementLayout } from './placement.ts';
+import { tunnelFields } from './overlay.ts';
 
 type Rule = (
   field: string,
@@ -13,6 +14,11 @@ const rules: Partial<Record<FormName, Rule>> = {
     if (field === 'nesting') return path !== undefined && `cannot be drawn with "path: ${path}"`;
     if (field === 'stored' || field === 'providers') return path !== 'etcd' && 'needs "path: etcd"';
     return field === 'checks' && path !== 'apply' && 'needs "path: apply"';
+  },
+  overlay(field, _, path) {
+    if (tunnelFields.includes(field))
+      return path === 'devices' && 'cannot be drawn with "path: devices"';
+    return path !== 'devices' && 'needs "path: devices"';
   },
   placement(field, fields, path) {
     if (fitFields.includes(field)) return path !== 'fit' && 'needs "path: fit"';

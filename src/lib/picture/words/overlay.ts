@@ -40,6 +40,21 @@ export interface OverlayWords {
   arrived: [name: string];
   dropped: [];
   replyDropped: [];
+  request: [];
+  reply: [];
+  asSent: [];
+  unchanged: [];
+  vethPair: [];
+  after: [change: string];
+  outerUdp: [];
+  replyDrop: [];
+  routed: [device: string];
+  lookedUp: [ip: string];
+  foundNode: [ip: string];
+  destinationChanged: [machine: string];
+  sourceChanged: [machine: string];
+  tracked: [machine: string];
+  replyCame: [];
 }
 
 export const say = phrasesOf<OverlayWords>('overlay');

@@ -50,6 +50,8 @@ export interface Exchange {
   isConnected?: boolean;
   reply?: { readonly at: number; readonly payload: unknown };
   replyDrop?: PacketDrop | undefined;
+  /** The first packet that the receiver sent back. It keeps its drop if a later one arrives. */
+  firstReply?: TracedPacket;
   /** How it ended without a reply. */
   end?: 'reset' | 'closed';
   /** The requests that the receiver sent before it replied. */
@@ -116,7 +118,7 @@ export class RequestTracker {
   private readonly servers = new Map<string, Exchange>();
   /** The exchanges that have reached a network namespace and wait for its reply. */
   private readonly serving = new Map<string, Exchange[]>();
-  /** The packets in flight, by id. A reply has no hops. */
+  /** The packets in flight, by id. A reply has no `packet`. */
   private readonly packets = new Map<number, { exchange: Exchange; packet?: TracedPacket }>();
 
   constructor(cluster: ClusterState, runtime: RuntimeObserver, onExchange: ExchangeListener) {
@@ -136,6 +138,8 @@ export class RequestTracker {
     if (hop.where === 'socket' && hop.seq === 1) return this.sent(at, hop);
     const known = this.packets.get(hop.id);
     known?.packet?.hops.push(hop);
+    const replyHops = known?.exchange.firstReply?.hops;
+    if (replyHops?.[0]?.id === hop.id) replyHops.push(hop);
     if (hop.where !== 'socket') return;
     this.packets.delete(hop.id);
     if (known?.packet === undefined) return this.replied(at, hop);
@@ -149,6 +153,7 @@ export class RequestTracker {
     if (known === undefined) return;
     this.packets.delete(id);
     const { exchange, packet } = known;
+    if (exchange.firstReply?.hops[0]?.id === id) exchange.firstReply.drop = drop;
     if (packet === undefined) exchange.replyDrop = drop;
     else {
       packet.drop = drop;
@@ -162,6 +167,7 @@ export class RequestTracker {
     const served = this.servers.get(key);
     if (served !== undefined) {
       const isReply = kind !== 'ACK' && kind !== 'FIN' && served.reply === undefined;
+      if (isReply) served.firstReply ??= { hops: [hop] };
       return isReply ? remember(this.packets, hop.id, { exchange: served }) : undefined;
     }
     let exchange = this.clients.get(key);

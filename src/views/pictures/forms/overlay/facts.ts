@@ -37,7 +37,7 @@ export interface PacketFacts {
 export const isOnPodNetwork = (pod: Pod): boolean =>
   isPodActive(pod) && pod.status?.podIP !== undefined && pod.spec.hostNetwork !== true;
 
-const subjectPods = ({ objects, observer }: FormContext): Pod[] =>
+export const subjectPods = ({ objects, observer }: FormContext): Pod[] =>
   objects.flatMap((object) => podsOf(object, observer));
 
 const withUpstream = (request: TracedRequest): TracedRequest[] => [
@@ -45,19 +45,33 @@ const withUpstream = (request: TracedRequest): TracedRequest[] => [
   ...(request.call?.upstream.flatMap(withUpstream) ?? []),
 ];
 
-/** Returns the latest request of this step whose packet came from the subject, passed it or was meant for it. */
+/** Returns the subject's latest request of this step, or with the field `earlier`, of any time. */
 export function latestRequest(context: FormContext): TracedRequest | undefined {
+  const { world, changes, since, fields } = context;
+  if (fields.has('earlier')) return latestSince(0, context);
+  const begunAt = since ?? world.lesson?.picturedStep?.begunAt ?? userStartOf(world);
+  return latestSince(Math.min(changes.start, begunAt), context);
+}
+
+/** Returns the subject's latest request whose packet or reply was dropped, also before this step. */
+export const latestDropped = (context: FormContext): TracedRequest | undefined =>
+  latestSince(
+    0,
+    context,
+    ({ packet, firstReply }) => (packet.drop ?? firstReply?.drop) !== undefined,
+  );
+
+/** Returns the latest request whose packet came from the subject, passed it or was meant for it. */
+function latestSince(
+  since: number,
+  context: FormContext,
+  isWanted = (_: Exchange) => true,
+): TracedRequest | undefined {
   const {
     observer: { requests },
-    world,
     machines,
-    changes,
   } = context;
   if (requests === undefined) return undefined;
-  const since = Math.min(
-    changes.start,
-    context.since ?? world.lesson?.picturedStep?.begunAt ?? userStartOf(world),
-  );
   const pods = subjectPods(context);
   const uids = new Set(pods.map(({ metadata }) => metadata.uid));
   const ips = new Set(pods.map(({ status }) => status?.podIP));
@@ -65,7 +79,7 @@ export function latestRequest(context: FormContext): TracedRequest | undefined {
   for (const request of [...requests.byClient.values(), requests.lastProbe ?? []]
     .flat()
     .flatMap(withUpstream)) {
-    if (request.at < (latest?.at ?? since)) continue;
+    if (request.at < (latest?.at ?? since) || !isWanted(exchangeOf(request))) continue;
     const {
       start,
       packet: { hops },
@@ -85,7 +99,7 @@ export function latestRequest(context: FormContext): TracedRequest | undefined {
   return latest;
 }
 
-const exchangeOf = ({ call, lookups }: TracedRequest): Exchange =>
+export const exchangeOf = ({ call, lookups }: TracedRequest): Exchange =>
   call ?? (lookups.at(-1) as Exchange);
 
 export function readPacket(request: TracedRequest, { observer }: FormContext): PacketFacts {

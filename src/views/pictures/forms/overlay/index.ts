@@ -5,6 +5,7 @@ import { say } from '../../../../lib/picture/words/overlay.ts';
 import { ipOf } from '../../../diagrams/request-path/services.ts';
 import type { Form } from '../../form.ts';
 import { arrangeIdle, arrangePacket } from './arrange.ts';
+import { drawDevices } from './devices/index.ts';
 import { idleSides, isOnPodNetwork, latestRequest, type PacketFacts, readPacket } from './facts.ts';
 
 const widths = ['wide', 'medium', 'narrow'] as const;
@@ -40,6 +41,7 @@ export const overlay: Form = {
     return isOnPodNetwork(object as Pod) || latestRequest(context) !== undefined;
   },
   draw(context) {
+    if (context.path === 'devices') return drawDevices(context);
     const styles = widths.map((width) => ({ context, width }));
     const request = latestRequest(context);
     if (request === undefined) {
