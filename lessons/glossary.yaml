@@ -1787,3 +1787,76 @@ apparmor-profile:
   zh:
     name: AppArmor 配置文件
     definition: 一组有名字的 AppArmor 规则，必须先在节点上加载，容器才能使用。
+veth-pair:
+  en:
+    name: veth pair
+    definition: Two virtual network devices that are joined like the ends of a cable. One is a Pod's eth0, and the other is on its node.
+  zh:
+    name: veth 对
+    definition: 像网线两端一样连在一起的两个虚拟网络设备，一端是 Pod 的 eth0，另一端在节点上。
+linux-bridge:
+  en:
+    name: Linux bridge
+    definition: A virtual switch in a node's kernel. It passes packets between the devices that are attached to it.
+  zh:
+    name: Linux 网桥
+    definition: 节点内核里的虚拟交换机，在接入它的设备之间转发数据包。
+neighbour-table:
+  en:
+    name: neighbour table
+    definition: A list of IP addresses in the local network, each with its MAC address. ARP fills it, and ip neigh prints it.
+  zh:
+    name: 邻居表
+    definition: 记录本地网络中各个 IP 地址及其 MAC 地址的表，由 ARP 填写，用 ip neigh 查看。
+routing-table:
+  en:
+    name: routing table
+    definition: The list that gives a device and a next hop for each range of addresses. The most specific range wins.
+  zh:
+    name: 路由表
+    definition: 为每个地址段指定出口设备和下一跳的表，范围最小的匹配项优先。
+forwarding-database:
+  en:
+    name: forwarding database
+    forms: [FDB]
+    definition: A device's list of MAC addresses, each with the port or the node that leads to it.
+  zh:
+    name: 转发数据库
+    forms: [FDB]
+    definition: 设备保存的 MAC 地址表，记录每个地址要经过哪个端口或哪个节点才能到达。
+vxlan:
+  en:
+    name: VXLAN
+    definition: A protocol that carries a packet inside a UDP packet. flannel uses it on port 8472.
+  zh:
+    name: VXLAN
+    definition: 把数据包装在 UDP 数据包里传输的协议。flannel 使用 8472 端口。
+iptables-chain:
+  en:
+    name: iptables chain
+    definition: A named list of rules for packets in the kernel. They are tried in order, and a rule can jump to another chain.
+  zh:
+    name: iptables 链
+    definition: 内核中一组有名字的数据包规则，按顺序匹配，规则可以跳转到另一条链。
+destination-nat:
+  en:
+    name: DNAT
+    forms: [destination NAT]
+    definition: Destination network address translation. A node replaces a packet's destination, such as a ClusterIP, with another address.
+  zh:
+    name: DNAT
+    definition: 目的地址转换：节点把数据包的目的地址（例如 ClusterIP）换成另一个地址。
+conntrack:
+  en:
+    name: connection tracking
+    definition: The kernel's table of connections. It repeats the first packet's address changes for later packets, and reverses them for replies.
+  zh:
+    name: 连接跟踪
+    definition: 内核里的连接表。后续数据包按它重复第一个数据包的地址转换，响应则按它还原。
+masquerading:
+  en:
+    name: masquerading
+    definition: Source NAT to the address of the device through which a packet leaves.
+  zh:
+    name: 地址伪装
+    definition: 一种源地址转换：把源地址换成数据包出口设备的地址。

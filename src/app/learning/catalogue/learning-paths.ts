@@ -46,6 +46,7 @@ export const COURSE_PATHS = [
       'security-and-extensions',
       'operate-a-cluster',
       'inside-the-control-plane',
+      'follow-a-packet',
       HARDENING_COURSE,
       'write-your-own',
     ],

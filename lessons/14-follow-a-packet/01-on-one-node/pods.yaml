@@ -1,0 +1,22 @@
+apiVersion: v1
+kind: Pod
+metadata:
+  name: client
+spec:
+  nodeName: worker-1
+  containers:
+    - name: tools
+      image: nicolaka/netshoot
+      command: [sleep, infinity]
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: server
+  labels:
+    app: server
+spec:
+  nodeName: worker-1
+  containers:
+    - name: web
+      image: traefik/whoami
