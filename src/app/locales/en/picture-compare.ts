@@ -34,6 +34,7 @@ export const messages: Wording<CompareWords> = {
   state: 'state',
   stored: 'stored as',
   served: 'served',
+  succeeded: 'succeeded',
   failed: 'failed',
   work: 'work for one page',
   'mean-time': 'mean response time',

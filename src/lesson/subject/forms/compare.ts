@@ -32,6 +32,7 @@ export const valueWords = [
   'state',
   'stored',
   'served',
+  'succeeded',
   'failed',
   'work',
   'mean-time',

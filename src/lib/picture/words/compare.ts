@@ -33,6 +33,7 @@ export interface CompareWords {
   state: [];
   stored: [];
   served: [];
+  succeeded: [];
   failed: [];
   work: [];
   'mean-time': [];
