@@ -186,8 +186,6 @@ rejects:
 waive:
   G4 grant-access/drop-3: The command only shows where the answer comes from.
   G4 grant-access/drop-4: The command only shows where the answer comes from.
-  G4 pods-and-secrets/drop: The command only shows the refusal.
-  G4 cluster-wide/drop-3: The command only tests the permission.
   G4 cluster-wide/wrong-name: The names are only suggested.
   G4 cluster-wide/wrong-name-2: The names are only suggested.
   G4 cluster-wide/wrong-namespace: A ClusterRole has no namespace.
