@@ -83,16 +83,13 @@ export function arrangeKustomize(cards: readonly Card[], context: FormContext): 
         return box('card', [title, added !== '' && text('caption', shorten(added, 36))], {
           id,
           names: [name],
-          keepsSize: frames.length === 1,
+          keepsSize: true,
           padding: [8, 3],
           gap: 0,
         });
       });
-      const cells = boxes.map((each) =>
-        each.type === 'group' ? { ...each, keepsSize: true } : each,
-      );
       return {
-        root: grid(frames.length, [...cells, ...frames.map(({ root }) => root)], { gap: [14, 22] }),
+        root: grid(frames.length, [...boxes, ...frames.map(({ root }) => root)], { gap: [14, 22] }),
         links,
       };
     }),
