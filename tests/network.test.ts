@@ -322,7 +322,7 @@ it('flannel tells its Node, its subnet file, and the kernel', () => {
     ].join('\n'),
   );
   expect(c.run(1, undefined, 'bridge fdb show dev flannel.1', 10)).toContain(
-    `${mac} dev flannel.1 dst 192.168.56.13 self permanent\n`,
+    `${mac} dst 192.168.56.13 self permanent\n`,
   );
   expect(c.run(1, undefined, 'iptables-save -t nat', 10)).toContain(
     '-A FLANNEL-POSTRTG -s 10.244.0.0/16 ! -d 224.0.0.0/4 -m comment --comment "flanneld masq" -j MASQUERADE --random-fully',

@@ -38,12 +38,12 @@ function addressParts(rule: IptablesRule): string[] {
 function matchParts(rule: IptablesRule): string[] {
   const parts: string[] = [];
   if (rule.comment !== undefined) parts.push(`-m comment --comment ${quoted(rule.comment)}`);
-  if (rule.destinationPort !== undefined) {
-    parts.push(`-m ${rule.protocol ?? 'tcp'} --dport ${rule.destinationPort}`);
-  }
   if (rule.isFromLocal) parts.push('-m addrtype --src-type LOCAL');
   if (rule.isToLocal !== undefined)
     parts.push(`-m addrtype ${rule.isToLocal ? '' : '! '}--dst-type LOCAL`);
+  if (rule.destinationPort !== undefined) {
+    parts.push(`-m ${rule.protocol ?? 'tcp'} --dport ${rule.destinationPort}`);
+  }
   if (rule.mark !== undefined) {
     const { value, mask, isNot } = rule.mark;
     parts.push(`-m mark ${isNot ? '! ' : ''}--mark ${hex(value)}/${hex(mask)}`);

@@ -16,11 +16,11 @@ export interface Station {
   readonly pod?: Pod | undefined;
   /** For a Pod, its eth0. */
   readonly device?: Device | undefined;
-  /** What happened to the packet here. Empty if it did not get here. */
+  /** The packet's hops here. Empty if it did not get here. */
   readonly hops: Hop[];
 }
 
-type Place = Omit<Station, 'id'>;
+type StationFacts = Omit<Station, 'id'>;
 type DevicesOf = (machine: string) => MachineDevices;
 
 const noDevices: MachineDevices = { host: [], pods: [] };
@@ -45,14 +45,14 @@ export async function queryDevices(
   return (machine) => found.get(machine) ?? noDevices;
 }
 
-function podPlace(pod: Pod, machine: string, devicesOf: DevicesOf): Place {
+function podPlace(pod: Pod, machine: string, devicesOf: DevicesOf): StationFacts {
   const device = devicesOf(machine).pods.find(({ addresses }) =>
     addresses.some(({ ip }) => ip === pod.status?.podIP),
   );
   return { machine, name: '', pod, device, hops: [] };
 }
 
-function devicePlace(name: string, machine: string, devicesOf: DevicesOf): Place {
+function devicePlace(name: string, machine: string, devicesOf: DevicesOf): StationFacts {
   const device = devicesOf(machine).host.find((each) => each.name === name);
   return { machine, name, device, hops: [] };
 }
@@ -61,23 +61,23 @@ const placesNamed = (
   names: readonly (string | undefined)[],
   machine: string,
   devicesOf: DevicesOf,
-): Place[] => names.flatMap((name) => (name ? devicePlace(name, machine, devicesOf) : []));
+): StationFacts[] => names.flatMap((name) => (name ? devicePlace(name, machine, devicesOf) : []));
 
 /** Returns a Pod, its veth and its bridge. */
-function placesOfPod(pod: Pod, { observer }: FormContext, devicesOf: DevicesOf): Place[] {
+function placesOfPod(pod: Pod, { observer }: FormContext, devicesOf: DevicesOf): StationFacts[] {
   const own = podPlace(pod, observer.machineOf(pod), devicesOf);
   const [veth] = placesNamed([own.device?.peer?.device], own.machine, devicesOf);
   return [own, ...placesNamed([veth?.name, veth?.device?.master], own.machine, devicesOf)];
 }
 
 /** Returns the devices through which Pod traffic leaves a machine. */
-function exitOf(machine: string, devicesOf: DevicesOf): Place[] {
+function exitOf(machine: string, devicesOf: DevicesOf): StationFacts[] {
   const tunnel = devicesOf(machine).host.find(({ kind }) => kind === 'vxlan');
   return placesNamed([tunnel?.name, 'eth0'], machine, devicesOf);
 }
 
 /** Numbers the stations, and merges a device with the same one before it. */
-const asWay = (places: readonly Place[]): Station[] =>
+const asWay = (places: readonly StationFacts[]): Station[] =>
   places
     .filter(({ name, machine }, index) => {
       const previous = places[index - 1];
@@ -96,7 +96,7 @@ export function usualWay(context: FormContext, devicesOf: DevicesOf): Station[] 
   const home = observer.machineOf(last);
   if (outside === undefined && first === last) return asWay(end);
   const entry = machines.find((machine) => observer.nodeOn(machine)) ?? home;
-  const start: Place[] =
+  const start: StationFacts[] =
     outside === undefined
       ? placesOfPod(first, context, devicesOf)
       : [{ machine: outside, name: '', hops: [] }, devicePlace('eth0', entry, devicesOf)];
@@ -106,9 +106,9 @@ export function usualWay(context: FormContext, devicesOf: DevicesOf): Station[] 
   return asWay([...start, ...across, ...end]);
 }
 
-function passedPlaces(request: TracedRequest, devicesOf: DevicesOf): Place[] {
+function passedPlaces(request: TracedRequest, devicesOf: DevicesOf): StationFacts[] {
   const { packet, arrival } = exchangeOf(request);
-  const places: Place[] = [];
+  const places: StationFacts[] = [];
   for (const hop of packet.hops) {
     const { machine, where, device } = hop;
     const previous = places.at(-1);
@@ -131,7 +131,7 @@ export function wayOf(
   devicesOf: DevicesOf,
 ): Station[] {
   const passed = passedPlaces(request, devicesOf);
-  const last = passed.at(-1) as Place;
+  const last = passed.at(-1) as StationFacts;
   const lastHop = last.hops.at(-1) as Hop;
   const existing = request.cluster.of('Pod');
   const pods = subjectPods(context).filter(
