@@ -44,6 +44,8 @@ export const messages: Wording<FilesWords> = {
   none: 'none',
   noFirewall: 'all',
   now: 'now',
+  'needs-on': 'a node needs it on',
+  'needs-off': 'a node needs it off',
   atBoot: 'after a reboot',
   packages: 'packages',
   held: 'held',

@@ -44,6 +44,8 @@ export const messages: Wording<FilesWords> = {
   none: '无',
   noFirewall: '全部',
   now: '现在',
+  'needs-on': '节点要求开启',
+  'needs-off': '节点要求关闭',
   atBoot: '重启后',
   packages: '软件包',
   held: '已锁定',

@@ -44,6 +44,8 @@ export interface FilesWords {
   noFirewall: [];
   now: [];
   atBoot: [];
+  'needs-on': [];
+  'needs-off': [];
   packages: [];
   held: [];
   imagesFrom: [count: number];

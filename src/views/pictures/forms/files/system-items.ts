@@ -70,11 +70,10 @@ export function serviceCard(
 }
 
 /** The values that a node needs. */
-const required: Partial<Record<SettingName, RegExp>> = {
-  swap: /off/,
-  forwarding: /on/,
-  br_netfilter: /on/,
-  selinux: /permissive|disabled/,
+const required: Partial<Record<SettingName, 'on' | 'off'>> = {
+  swap: 'off',
+  forwarding: 'on',
+  br_netfilter: 'on',
 };
 
 export function settingCard(sheet: Sheet, { id, system }: Machine, name: SettingName): Group {
@@ -90,9 +89,9 @@ export function settingCard(sheet: Sheet, { id, system }: Machine, name: Setting
   };
   const needed = sheet.has('required') && !sheet.context.hidesCauses ? required[name] : undefined;
   const toneOf = (value = ''): Tone | undefined =>
-    needed && (needed.test(value) ? 'ready' : 'failed');
+    needed && (value === needed ? 'ready' : 'failed');
   const verdict = (value = ''): Item | undefined =>
-    needed && text('name', needed.test(value) ? '✓' : '✗', { tone: toneOf(value) });
+    needed && text('name', value === needed ? '✓' : '✗', { tone: toneOf(value) });
   const isChanged = now !== before;
   const mark = isChanged
     ? sheet.mark('setting', sheet.context.world.now, say('settingChanged'))
@@ -111,8 +110,9 @@ export function settingCard(sheet: Sheet, { id, system }: Machine, name: Setting
           }),
           verdict(now),
         ],
-        { minWidth: showsBoot ? minWidth + 30 : 0 },
+        { minWidth: isNarrow ? 0 : minWidth + (showsBoot ? 30 : 0) },
       ),
+      !showsBoot && !isNarrow && needed && text('caption', say(`needs-${needed}`)),
       showsBoot &&
         line([
           text('caption', say('atBoot')),
