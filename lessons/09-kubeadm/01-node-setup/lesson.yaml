@@ -18,6 +18,7 @@ names:
   worker: 'machines["worker-1"]'
 steps:
   - id: a-runtime
+    subject: {show: files, of: [machine/control-plane, machine/worker-1, machine/worker-2], fields: [containerd, enabled], numbers: []}
     goals:
       - {id: containerd-runs, cel: '"containerd" in box.daemons'}
     hints:
@@ -26,6 +27,13 @@ steps:
         when: 'machines.exists(m, m != "control-plane" && "containerd" in machines[m].daemons)'
     wait: 20s
   - id: three-tools
+    subject:
+      show: files
+      files:
+        - 'control-plane:/etc/apt/sources.list.d/kubernetes.list#pkgs.k8s.io'
+        - 'control-plane:/var/lib/kubelet/config.yaml'
+      fields: [lines, packages, kubelet, errors]
+      numbers: []
     predict:
       id: what-the-kubelet-does
       done: '"kubelet" in box.packages && box.units["kubelet"] != "inactive"'
@@ -46,6 +54,7 @@ steps:
         when: 'typed.exists(t, t.matches("install.* kube")) && !typed.exists(t, t.contains("sources.list")) && !("kubeadm" in box.packages)'
     wait: 20s
   - id: three-switches
+    subject: {show: files, of: machine/control-plane, fields: [swap, forwarding, br_netfilter, required], numbers: []}
     goals:
       - {id: no-swap, cel: '!box.hasSwap'}
       - {id: forwards, cel: 'box.isForwarding'}
@@ -54,6 +63,7 @@ steps:
       - {id: silence-is-good}
     wait: 10s
   - id: off-and-on
+    subject: {show: files, of: machine/control-plane, fields: [containerd, swap, forwarding, br_netfilter, required], numbers: []}
     predict:
       id: what-is-left
       done: 'box.boots > start.box.boots'
@@ -69,6 +79,14 @@ steps:
       - {id: a-few-seconds}
     wait: 30s
   - id: for-good
+    subject:
+      show: files
+      files:
+        - 'control-plane:/etc/fstab#swap'
+        - 'control-plane:/etc/sysctl.d/k8s.conf'
+        - 'control-plane:/etc/modules-load.d/k8s.conf'
+      fields: [lines, swap, forwarding, br_netfilter, at-boot, required]
+      numbers: []
     goals:
       - {id: wakes-without-swap, cel: '!box.atBoot.hasSwap'}
       - {id: wakes-forwarding, cel: 'box.atBoot.isForwarding'}
@@ -78,6 +96,13 @@ steps:
       - {id: by-hand-again, when: 'box.isOn && box.atBoot.hasSwap && !box.hasSwap'}
     wait: 30s
   - id: your-turn
+    subject:
+      show: files
+      of: machine/worker-1
+      files: ['worker-1:/etc/fstab#swap', 'worker-1:/etc/sysctl.d/k8s.conf', 'worker-1:/etc/modules-load.d/k8s.conf']
+      fields: [lines, packages, containerd, swap, forwarding, br_netfilter, at-boot, required]
+      laterFields: [files]
+      numbers: []
     edition: 2
     setup:
       run:
@@ -176,3 +201,5 @@ rejects:
       run: ['ssh worker-1 echo br_netfilter > /etc/modules-load.d/k8s.conf']
       fails: [runtime, software, boots-without-swap, boots-forwarding, boots-with-the-module]
       hint: written-on-the-laptop
+waive:
+  G19 subject three-tools: The missing file is why the kubelet crashes.

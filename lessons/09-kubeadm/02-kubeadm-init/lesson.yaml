@@ -14,6 +14,16 @@ names:
   mirror: 'allPods.filter(p, p.metadata.name == "status-control-plane")'
 steps:
   - id: papers
+    subject:
+      show: files
+      files:
+        - 'control-plane:/etc/kubernetes/pki/ca.crt'
+        - 'control-plane:/etc/kubernetes/pki/ca.key'
+        - 'control-plane:/etc/kubernetes/pki/apiserver.crt'
+        - 'control-plane:/etc/kubernetes/admin.conf#server:#client-certificate'
+        - 'control-plane:/etc/kubernetes/scheduler.conf#server:#client-certificate'
+      fields: [lines, kinds, kubeadm, phases]
+      numbers: []
     goals:
       - {id: checked, cel: '"preflight" in box.kubeadm.done'}
       - {id: certificates, cel: '"certs" in box.kubeadm.done'}
@@ -26,6 +36,7 @@ steps:
         when: 'box.kubeadm.problem.contains("phase kubeconfig") && !("certs" in box.kubeadm.done)'
     wait: 10s
   - id: a-folder
+    subject: {show: files, files: ['control-plane:/etc/kubernetes/manifests'], fields: [kubelet, static-pods], numbers: []}
     diagnosis: on-request
     predict:
       id: without-a-list
@@ -43,6 +54,7 @@ steps:
       - {id: look-into-it}
     wait: 30s
   - id: a-memory
+    subject: {show: files, files: ['control-plane:/etc/kubernetes/manifests'], fields: [kubelet, static-pods, node], numbers: []}
     diagnosis: on-request
     goals:
       - {id: etcd-runs, cel: '"etcd" in box.daemons'}
@@ -53,6 +65,11 @@ steps:
         when: 'typed.exists(t, t.contains("restart")) && !("etcd/local" in box.kubeadm.done)'
     wait: 60s
   - id: entries
+    subject:
+      show: files
+      of: [machine/control-plane, secrets -n kube-system, cm/kubelet-config -n kube-system, ds/kube-proxy -n kube-system, deploy/coredns -n kube-system]
+      fields: [kubeadm, phases]
+      numbers: []
     diagnosis: on-request
     goals:
       - {id: a-token, assert: {kind: ConfigMap, metadata: {name: cluster-info, namespace: kube-public}}}
@@ -67,6 +84,12 @@ steps:
       answer: [certificates, kubelet, api-server, add-ons]
     wait: 10s
   - id: no-scheduler
+    subject:
+      show: files
+      files: ['control-plane:/etc/kubernetes/manifests']
+      fields: [kubelet, static-pods]
+      laterFields: [mirror-pods]
+      numbers: []
     diagnosis: on-request
     goals:
       - id: it-stays-away
@@ -82,6 +105,13 @@ steps:
       - {id: they-run-on, when: 'box.units["kubelet"] == "inactive"'}
     wait: 30s
   - id: your-turn
+    subject:
+      show: files
+      of: machine/control-plane
+      files: ['control-plane:/etc/kubernetes/manifests']
+      fields: [kubelet, all-static-pods, mirror-pods]
+      laterFields: [files]
+      numbers: []
     edition: 2
     setup:
       run: ['mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config']

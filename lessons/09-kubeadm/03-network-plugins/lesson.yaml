@@ -15,6 +15,14 @@ names:
   node: 'nodes'
 steps:
   - id: let-me-in
+    subject:
+      show: files
+      files:
+        - 'control-plane:/etc/kubernetes/admin.conf#server:#client-certificate'
+        - '.kube/config#server:#client-certificate'
+      fields: [lines]
+      laterFields: [node]
+      numbers: []
     diagnosis: on-request
     goals:
       - {id: kubectl-works, history: {used: [kubectl get nodes]}}
@@ -23,6 +31,7 @@ steps:
       - {id: not-with-sudo, when: 'typed.exists(t, t.startsWith("sudo kubectl"))'}
     wait: 5s
   - id: who-waits
+    subject: {show: files, of: [machine/control-plane, pods -n kube-system], fields: [node], laterFields: [address], numbers: []}
     diagnosis: on-request
     reveal: [coredns]
     goals:
@@ -32,6 +41,11 @@ steps:
       - {id: the-column}
     wait: 5s
   - id: a-network
+    subject:
+      show: files
+      of: [machine/control-plane, pods -n kube-flannel, pods -n kube-system -l k8s-app=kube-dns, pod/web]
+      fields: [node, address]
+      numbers: []
     diagnosis: on-request
     reveal: [coredns, kube-flannel]
     predict:
@@ -52,6 +66,7 @@ steps:
       - {id: nothing-is-stuck, when: 'typed.exists(t, t.matches(" restart|reboot|delete po.*(kube-system|dns)")) && !("kube-flannel" in ns)'}
     wait: 40s
   - id: staff-only
+    subject: {show: files, of: [machine/control-plane, pod/web], fields: [node, taints], numbers: []}
     diagnosis: on-request
     goals:
       - {id: web-runs, assert: {kind: Pod, metadata: {name: web}, status: {phase: Running}}}
@@ -61,6 +76,12 @@ steps:
       - {id: no-more-masters, when: 'typed.exists(t, t.contains("io/master"))'}
     wait: 30s
   - id: one-file
+    subject:
+      show: files
+      of: pod/web
+      files: ['control-plane:/etc/cni/net.d', 'control-plane:/root/*.conflist']
+      fields: [node, address]
+      numbers: []
     predict:
       id: what-web-does
       done: 'node.status.conditions.exists(c, c.type == "Ready" && c.status == "False")'
@@ -77,6 +98,13 @@ steps:
       - {id: now-and-then}
     wait: 30s
   - id: your-turn
+    subject:
+      show: files
+      of: [machine/control-plane, pods -n kube-flannel, pod/web]
+      files: ['kube-flannel.yml#"Network"']
+      fields: [lines, node, address]
+      laterFields: [files]
+      numbers: []
     edition: 2
     setup:
       run:

@@ -20,6 +20,7 @@ names:
   token: 'allSecrets.filter(s, s.type == "bootstrap.kubernetes.io/token").map(s, fromBase64(s.data["token-id"]))'
 steps:
   - id: with-a-token
+    subject: {show: files, of: [machine/worker-1, secrets -n kube-system], fields: [kubeadm, errors, node], numbers: []}
     predict:
       id: who-says-no
       done: 'newcomer.kubeadm.outcome != ""'
@@ -35,6 +36,15 @@ steps:
       - {id: nobody-is-fetched, when: 'machines["control-plane"].kubeadm.command == "join"'}
     wait: 10s
   - id: a-fingerprint
+    subject:
+      show: files
+      of: machine/worker-1
+      files:
+        - 'control-plane:/etc/kubernetes/pki/ca.crt'
+        - 'worker-1:/etc/kubernetes/pki/ca.crt'
+        - 'worker-1:/var/lib/kubelet/pki/kubelet-client-current.pem'
+      fields: [kinds, kubeadm, kubelet, node]
+      numbers: []
     goals:
       - id: worker-is-ready
         cel: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
@@ -50,6 +60,11 @@ steps:
       answer: [check, trust, kubelet, certificate, node]
     wait: 60s
   - id: and-a-third
+    subject:
+      show: files
+      of: [machine/worker-1, machine/worker-2, pods -n kube-flannel, pods -n kube-system -l k8s-app=kube-proxy]
+      fields: [kubeadm, node]
+      numbers: []
     reveal: [kube-flannel, kube-proxy]
     goals:
       - id: three-are-ready
@@ -65,6 +80,13 @@ steps:
       - {id: a-second-cluster, when: 'machines["worker-2"].kubeadm.command == "init"'}
     wait: 40s
   - id: tear-it-up
+    subject:
+      show: files
+      of: [machine/worker-1, secret/bootstrap-token-harbor -n kube-system]
+      files: ['worker-1:/var/lib/kubelet/pki/kubelet-client-current.pem']
+      fields: [kinds, kubelet, node]
+      laterFields: [files]
+      numbers: []
     predict:
       id: without-a-token
       done: 'newcomer.boots > start.newcomer.boots'
@@ -82,6 +104,7 @@ steps:
       - {id: token-first}
     wait: 30s
   - id: your-turn
+    subject: {show: files, of: [machine/worker-2, secrets -n kube-system], fields: [kubeadm, kubelet, node], numbers: []}
     edition: 2
     setup:
       run:

@@ -20,6 +20,7 @@ names:
   box: 'machines["control-plane"]'
 steps:
   - id: it-says-so
+    subject: {show: files, of: machine/control-plane, fields: [kubeadm, errors], laterFields: [forwarding, required], numbers: []}
     goals:
       - {id: cause-is-gone, cel: 'box.isForwarding'}
     hints:
@@ -29,6 +30,12 @@ steps:
       - {id: only-written, when: 'typed.exists(t, t.matches("(>|tee).*/etc/sysctl"))'}
     wait: 10s
   - id: in-riddles
+    subject:
+      show: files
+      files: ['control-plane:/etc/containerd/config.toml#disabled_plugins']
+      fields: [containerd, kubeadm, phases, errors]
+      laterFields: [lines]
+      numbers: []
     goals:
       - {id: checks-pass, cel: 'box.hasCri && "preflight" in box.kubeadm.done'}
     hints:
@@ -39,6 +46,7 @@ steps:
         when: 'box.hasCri && box.kubeadm.problem.contains("unknown service") && typed[size(typed) - 1].contains("kubeadm init")'
     wait: 10s
   - id: only-a-warning
+    subject: {show: files, of: machine/control-plane, fields: [kubeadm, phases], laterFields: [kubelet], numbers: []}
     predict:
       id: how-far
       done: '"kubelet-start" in box.kubeadm.done'
@@ -55,6 +63,13 @@ steps:
       - {id: four-minutes}
     wait: 10s
   - id: ask-the-kubelet
+    subject:
+      show: files
+      of: machine/control-plane
+      files: ['control-plane:/etc/fstab#swap']
+      fields: [lines, kubeadm, kubelet, all-static-pods]
+      laterFields: [files, swap, required]
+      numbers: []
     diagnosis: on-request
     goals:
       - {id: kubelet-lives, cel: '"kubelet" in box.daemons && "kube-apiserver" in box.daemons'}
@@ -71,6 +86,15 @@ steps:
       answer: journal
     wait: 20s
   - id: your-turn
+    subject:
+      show: files
+      of: machine/control-plane
+      files:
+        - 'control-plane:/etc/default/kubelet#--max'
+        - 'control-plane:/etc/kubernetes/manifests/kube-apiserver.yaml#--etcd-server'
+      fields: [lines, kubelet, all-static-pods]
+      laterFields: [files]
+      numbers: []
     edition: 2
     setup:
       run:
@@ -96,7 +120,7 @@ steps:
     wait: 40s
 solutions:
   from-the-top:
-    it-says-so: ['ssh control-plane sysctl -w net.ipv4.ip_forward=1']
+    it-says-so: ['ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16', 'ssh control-plane sysctl -w net.ipv4.ip_forward=1']
     in-riddles:
       - 'ssh control-plane "containerd config default > /etc/containerd/config.toml && systemctl restart containerd"'
       - 'ssh control-plane kubeadm init phase preflight'
@@ -160,3 +184,5 @@ rejects:
       run: ['ssh control-plane kubeadm reset -f']
       fails: [kubelet-is-back, api-server-is-back, limit-is-set, data-is-kept]
       hint: reset-deletes-data
+waive:
+  G4 it-says-so/drop: The failed attempt only shows the error, which a learner may know without it.

@@ -20,6 +20,12 @@ names:
   flannel: 'allPods.filter(p, p.metadata.namespace == "kube-flannel" && p.spec.nodeName == "worker-2")'
 steps:
   - id: since-friday
+    subject:
+      show: files
+      of: [machine/worker-1, secrets -n kube-system]
+      files: ['join.txt#--token']
+      fields: [lines, kubeadm, errors, node]
+      numbers: []
     goals:
       - id: first-is-in
         cel: 'machines["worker-1"].kubeadm.outcome in ["done"] && no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
@@ -29,6 +35,12 @@ steps:
       - {id: not-the-fingerprint, when: 'typed.exists(t, t.contains("unsafe-skip"))'}
     wait: 40s
   - id: a-twin
+    subject:
+      show: files
+      of: [machine/worker-1, machine/worker-2]
+      fields: [kubeadm, errors, node]
+      laterFields: [hostname]
+      numbers: []
     goals:
       - id: second-is-in
         cel: 'no["worker-2"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
@@ -39,6 +51,7 @@ steps:
       - {id: the-wrong-twin, when: '!("worker-1" in no)'}
     wait: 40s
   - id: try-it-out
+    subject: {show: files, of: [machine/worker-1, machine/worker-2, pods], fields: [node], numbers: []}
     predict:
       id: how-many-run
       done: '"web" in deploy'
@@ -57,6 +70,13 @@ steps:
       - {id: one-each}
     wait: 15s
   - id: follow-the-trail
+    subject:
+      show: files
+      of: [machine/worker-2, '{flannel}', pods]
+      files: ['worker-2:/etc/modules-load.d/k8s.conf']
+      fields: [lines, node]
+      laterFields: [files, br_netfilter, required]
+      numbers: []
     diagnosis: on-request
     goals:
       - id: it-runs-there
@@ -68,6 +88,12 @@ steps:
         when: '!start.pods.all(p, p.metadata.name in po) && !("br_netfilter" in machines["worker-2"].modules)'
     wait: 2m
   - id: your-turn
+    subject:
+      show: files
+      of: machine/worker-1
+      fields: [kubeadm, node]
+      laterFields: [containerd, enabled, forwarding, br_netfilter, at-boot, required]
+      numbers: []
     edition: 2
     setup:
       run:

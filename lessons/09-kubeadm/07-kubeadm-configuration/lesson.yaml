@@ -19,6 +19,7 @@ names:
   stored: 'fromYaml(allConfigmaps.byName("kube-system", "kubeadm-config").data["ClusterConfiguration"])'
 steps:
   - id: pull-from-a-mirror
+    subject: {show: files, files: ['control-plane:kubeadm.yaml#imageRepository#kubernetesVersion'], fields: [lines, images], numbers: []}
     goals:
       - id: mirror-is-set
         cel: 'fromYaml(box.files["/root/kubeadm.yaml"]).exists(d, has(d.imageRepository) && d.imageRepository in ["registry.aliyuncs.com/google_containers", "k8s.m.daocloud.io"])'
@@ -31,6 +32,7 @@ steps:
         when: 'fromYaml(box.files["/root/kubeadm.yaml"]).exists(d, has(d.imageRepository) && d.imageRepository == "registry.aliyuncs.com")'
     wait: 3s
   - id: the-pause-image
+    subject: {show: files, files: ['control-plane:/etc/containerd/config.toml#pause:'], fields: [lines, containerd, images], numbers: []}
     goals:
       - id: pause-from-the-mirror
         cel: 'box.files["/etc/containerd/config.toml"].matches("(registry.aliyuncs.com/google_containers|k8s.m.daocloud.io)/pause:")'
@@ -38,6 +40,12 @@ steps:
       - {id: replace-and-restart}
     wait: 3s
   - id: try-the-defaults
+    subject:
+      show: files
+      files: ['control-plane:kubeadm.yaml#advertiseAddress#^name:#^token:']
+      fields: [kubeadm, all-static-pods, errors]
+      laterFields: [lines]
+      numbers: []
     predict:
       id: does-it-work
       done: '"kubelet-start" in box.kubeadm.done || box.kubeadm.outcome == "failed"'
@@ -53,6 +61,12 @@ steps:
       - {id: stop-waiting}
     wait: 12s
   - id: your-turn
+    subject:
+      show: files
+      files: ['control-plane:kubeadm.yaml#advertiseAddress#^name:#^token:#podSubnet#^value:']
+      fields: [kubeadm, node]
+      laterFields: [lines]
+      numbers: []
     goals:
       - {id: cluster-runs, cel: '"addon" in box.kubeadm.done && "control-plane" in no'}
       - id: pod-range

@@ -21,6 +21,11 @@ names:
   worker: 'machines["worker-1"]'
 steps:
   - id: install-with-dnf
+    subject:
+      show: files
+      files: ['control-plane:/etc/yum.repos.d/kubernetes.repo#^[#exclude']
+      fields: [lines, packages, kubelet, enabled]
+      numbers: []
     predict:
       id: what-the-kubelet-does
       done: '"kubelet" in box.packages'
@@ -37,6 +42,11 @@ steps:
       - {id: no-apt, when: 'typed.exists(t, t.matches("apt(-get)? "))'}
     wait: 3s
   - id: selinux-and-the-kubelet
+    subject:
+      show: files
+      files: ['control-plane:/etc/selinux/config#^SELINUX=']
+      fields: [lines, selinux, at-boot, kubelet, enabled]
+      numbers: []
     goals:
       - {id: permissive-now, cel: 'box.selinux.matches("(?i)permissive|disabled")'}
       - {id: permissive-at-boot, cel: 'box.files["/etc/selinux/config"].matches("\nSELINUX=(permissive|disabled)")'}
@@ -47,6 +57,11 @@ steps:
         when: 'box.units["kubelet"] == "activating" && !("/etc/systemd/system/multi-user.target.wants/kubelet.service" in box.files)'
     wait: 3s
   - id: open-the-ports
+    subject:
+      show: files
+      files: ['control-plane:/etc/firewalld/zones/public.xml#<port']
+      fields: [lines, firewalld, ports, at-boot]
+      numbers: []
     goals:
       - {id: cluster-created, cel: '"addon" in box.kubeadm.done'}
       - id: ports-saved
@@ -57,6 +72,7 @@ steps:
       - {id: firewall-is-off, when: 'box.isOn && box.units["firewalld"] == "inactive"'}
     wait: 3s
   - id: your-turn
+    subject: {show: files, of: machine/worker-1, fields: [kubelet, enabled, selinux, ports, at-boot, node], numbers: []}
     setup:
       files: [prepare.sh]
       run: ['ssh worker-1 bash -s < prepare.sh']

@@ -21,6 +21,7 @@ names:
   dead: 'machines.filter(m, !machines[m].isOn)'
 steps:
   - id: a-dead-leader
+    subject: nodes
     diagnosis: on-request
     predict:
       id: who-leads
@@ -41,6 +42,7 @@ steps:
       - {id: not-the-leader, when: 'dead != null && machines[start.leader].isOn'}
     wait: 5s
   - id: business-as-usual
+    subject: nodes
     diagnosis: on-request
     goals:
       - {id: it-is-written, cel: 'members in [2] && nodes.exists(n, "mood" in n.metadata.labels)'}
@@ -48,6 +50,7 @@ steps:
       - {id: a-moment}
     wait: 5s
   - id: the-last-one
+    subject: nodes
     diagnosis: on-request
     predict:
       id: all-alone
@@ -64,6 +67,7 @@ steps:
       - {id: plug-first}
     wait: 5s
   - id: a-majority
+    subject: nodes
     goals:
       - {id: somebody-leads, cel: 'machines.exists(m, machines[m].raft.role == "leader") && members >= 2'}
     hints:
@@ -77,6 +81,7 @@ steps:
       answer: one
     wait: 20s
   - id: your-turn
+    subject: nodes
     edition: 2
     setup:
       run:
