@@ -13,13 +13,14 @@ setup:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'
   until: 'deploy["web"].status.readyReplicas == 2'
 names:
+  localPod: 'pods.filter(p, p.spec.nodeName == "worker-1")'
   installer: 'allPods.filter(p, p.metadata.namespace == "kube-flannel" && p.spec.nodeName == "worker-1")'
   firstIsReady: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
 steps:
   - id: stop-the-runtime
     subject:
       show: files
-      of: [machine/worker-1, machine/worker-2, pods -l app=web]
+      of: ['{localPod}']
       files: ['worker-1:/var/lib/kubelet/config.yaml#containerRuntimeEndpoint']
       fields: [lines, containerd, kubelet, node]
       numbers: []

@@ -70,6 +70,7 @@ steps:
       of: [deploy/web, deploy/web --cluster member1, deploy/web --cluster member2]
       rows:
         - [&image {field: 'spec.template.spec.containers[0].image', as: image}, *image, *image]
+      fields: [old]
     setup: {files: [override.yaml]}
     open: override.yaml
     goals:

@@ -202,7 +202,7 @@ function arrange(facts: Facts, axis: 'x' | 'y', isBrief = false): Arrangement {
         verdictText(hasPassed, say(hasPassed ? passed : 'blocked')),
       isBrief,
     ),
-    ...(!hasDns && hasPassed !== undefined && { tone: hasPassed ? 'ready' : 'failed' }),
+    ...(!hasDns && hasPassed !== undefined && ({ tone: hasPassed ? 'ready' : 'failed' } as const)),
   }));
   const right = [
     server && podItem(server, context, serverLine, isBrief),

@@ -14,7 +14,7 @@ import { allOf, missingBox, namespaceText, tight, verdictText } from './shared.t
 const options = { ...tight, id: 'proxy', keepsSize: true };
 
 function controllerBox(pod: Pod, routes: readonly RouteFacts[], context: FormContext): Group {
-  const { fields } = context;
+  const { fields, observer } = context;
   const { tone, word } = podState(pod, context);
   const [ingressClass] = fields.has('class') ? allOf('IngressClass', context) : [];
   const ports = allOf<Service>('Service', context)
@@ -25,6 +25,9 @@ function controllerBox(pod: Pod, routes: readonly RouteFacts[], context: FormCon
     .flatMap(({ object, isUsed }) => (isUsed ? ((object as Ingress).spec.tls ?? []) : []))
     .map(({ secretName = '' }) => secretName)
     .find(() => fields.has('tls'));
+  const secretUid = routes
+    .map(({ object }) => observer.cluster.find('Secret', secret ?? '', object.metadata.namespace))
+    .find(Boolean)?.metadata.uid;
   const items = [
     text('title', say('controller'), { names: ['ingress-controller'] }),
     ports.length > 0 && text('caption', 'Pod ingress-nginx'),
@@ -32,7 +35,8 @@ function controllerBox(pod: Pod, routes: readonly RouteFacts[], context: FormCon
     ...ports.map(({ name, nodePort }) => text('value', `${name} nodePort ${nodePort}`)),
     secret !== undefined &&
       text('title', say('tlsEnds'), { tone: 'accent', names: ['tls-termination'] }),
-    secret !== undefined && row([text('caption', 'Secret'), text('name', secret)]),
+    secret !== undefined &&
+      row([text('caption', 'Secret'), text('name', secret)], { key: secretUid }),
     tone !== 'ready' && word,
   ];
   return box('pod', items, { ...options, key: pod.metadata.uid, tone });

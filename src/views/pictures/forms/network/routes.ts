@@ -167,7 +167,10 @@ function arrange(facts: Facts, width: 'wide' | 'medium' | 'narrow'): Arrangement
     ...(hasProxy ? [{ from: 'client', to: 'proxy', ...wayOf(request && true) }] : []),
     ...routes
       .flatMap((route) => linksOf(route, facts, width === 'narrow' ? 'y' : 'x'))
-      .filter(({ from }) => hasProxy || from !== 'proxy'),
+      // From above, a link to a later route would cross the first.
+      .filter(
+        ({ from }, index) => from !== 'proxy' || (hasProxy && (width !== 'narrow' || index === 0)),
+      ),
   ];
   if (width === 'wide') return { root: row([client, proxy, rules, backends], { gap: 52 }), links };
   if (width === 'medium')
