@@ -21,7 +21,7 @@ export interface RequestProgress {
 
 /** A report is not hashed. `User` and `Attributes` are the server's types for the user and the action. */
 export interface RequestReport<User, Attributes> {
-  /** Of the cluster's own requests, only those that admission refused are reported. */
+  /** The cluster's own requests are reported only if admission refused them. */
   readonly type: 'api-report' | 'admission-refusal';
   readonly id: number;
   /** Undefined for a path that is no resource. */

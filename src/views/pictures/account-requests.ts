@@ -13,7 +13,7 @@ export type Verdict = 'unauthorized' | 'forbidden' | 'refused' | 'allowed';
 export interface JudgedRequest {
   readonly at: Ms;
   readonly user: User;
-  /** What it attempted. For `kubectl auth can-i`, what it asked about. */
+  /** The attempted action. For `kubectl auth can-i`, the one that it asked about. */
   readonly attributes: AccessAttributes;
   readonly verdict: Verdict;
   readonly isReview: boolean;

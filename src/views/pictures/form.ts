@@ -18,7 +18,7 @@ export interface Outline {
   readonly namespace?: string | undefined;
 }
 
-/** What the form `compare` reads. */
+/** The values that the form `compare` reads. */
 export interface Comparison {
   readonly rows: ComparedRows;
   /** The expressions of the lesson's names. */

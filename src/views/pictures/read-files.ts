@@ -15,7 +15,7 @@ export interface SubjectFile extends FileTarget {
   readonly objects: readonly ApiObject[];
 }
 
-/** What an entry of `files` has on one machine, or in one container. */
+/** The files that an entry of `files` names on one machine, or in one container. */
 export interface FoundFiles extends FileReadings {
   readonly target: SubjectFile;
   readonly machine: string;

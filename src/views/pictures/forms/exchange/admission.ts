@@ -1,4 +1,4 @@
-/** What admission plugins and webhooks said about a request. */
+/** The verdicts of admission plugins and webhooks on a request. */
 import type { ApiReport } from '../../../../k8s/apiserver/active-request.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import { text } from '../../../../lib/picture/items.ts';

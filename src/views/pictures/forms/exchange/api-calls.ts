@@ -14,7 +14,7 @@ import { componentCalls, componentOf, reactionMs, watchEvent, type Write } from 
 import type { LoggedRequest } from './message-log.ts';
 import {
   apiServer,
-  type Call,
+  type RequestMessage,
   caption,
   kubeletParty,
   type Message,
@@ -119,7 +119,7 @@ function innerMessages({ at, report, object }: Request, context: FormContext): M
 }
 
 /** A request that simply succeeded has its status on its own arrow. */
-function callOf(request: Request, from: Party, context: FormContext): Call {
+function callOf(request: Request, from: Party, context: FormContext): RequestMessage {
   const { at, report, write } = request;
   const { fields, hidesCauses } = context;
   const { status, body, warnings, isDryRun, attributes } = report;
@@ -179,7 +179,7 @@ function eventBefore(
   { at, program, object }: Request,
   to: Party,
   { observer }: FormContext,
-): Call[] {
+): RequestMessage[] {
   const { uid, name, resourceVersion, ownerReferences } = object.metadata;
   const recent = observer.messageLog.events.filter(
     (each) =>
@@ -199,7 +199,7 @@ function eventBefore(
   return event && program ? [watchEvent(event.at, to, event.type, event.object)] : [];
 }
 
-export function apiCalls(context: FormContext): Call[] {
+export function apiCalls(context: FormContext): RequestMessage[] {
   const { observer, changes, fields } = context;
   const isTopic = topicOf(context);
   const writes = changes.ofType('write');
@@ -224,7 +224,7 @@ export function apiCalls(context: FormContext): Call[] {
       const at = write?.at ?? logged.at;
       return { ...logged, at, write, object: write?.record.object ?? objectOf(logged, context) };
     });
-  const reported = requests.flatMap((request): Call[] => {
+  const reported = requests.flatMap((request): RequestMessage[] => {
     const from = isDrawn(request, isTopic(request.object), context) && senderOf(request, context);
     if (!from) return [];
     const cause = fields.has('watch') && request.write ? eventBefore(request, from, context) : [];

@@ -8,7 +8,7 @@ import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/exchange.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, isDeleted, partOf, podState } from '../../object-items.ts';
-import { type Call, caption, type Message, type Party } from './messages.ts';
+import { type RequestMessage, caption, type Message, type Party } from './messages.ts';
 
 /** The heights in pixels that the rows may take, and the widths at which a label wraps. */
 const heights = [300, 265, 225, 185, 140];
@@ -95,7 +95,7 @@ function objectCards(parties: readonly Party[], context: FormContext): Group[] {
 }
 
 /** Returns the index of the first call that is drawn. The last one always is. */
-function firstThatFits(calls: readonly Call[], width: number, height: number): number {
+function firstThatFits(calls: readonly RequestMessage[], width: number, height: number): number {
   let used = 0;
   const first = calls.findLastIndex(({ messages }) => {
     for (const message of messages) used += 19 * linesOf(message, width).length + 9;
@@ -113,7 +113,7 @@ interface Cut {
 }
 
 function arrange(
-  calls: readonly Call[],
+  calls: readonly RequestMessage[],
   standing: readonly Party[],
   context: FormContext,
   { first, width, isBare }: Cut,
@@ -180,7 +180,7 @@ function arrange(
 
 /** @param standing the parties that are drawn until there is a message. */
 export function arrangeCalls(
-  calls: readonly Call[],
+  calls: readonly RequestMessage[],
   standing: readonly Party[],
   context: FormContext,
 ): Arrangement[] {

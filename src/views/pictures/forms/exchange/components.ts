@@ -10,7 +10,7 @@ import type { FormContext } from '../../form.ts';
 import { webhookCalls } from './admission.ts';
 import {
   apiServer,
-  type Call,
+  type RequestMessage,
   caption,
   kubeletParty,
   type Message,
@@ -105,7 +105,12 @@ function podOutcome(before: Pod, pod: Pod): Text[] | undefined {
     : undefined;
 }
 
-export const watchEvent = (at: number, to: Party, type: string, object: ApiObject): Call => ({
+export const watchEvent = (
+  at: number,
+  to: Party,
+  type: string,
+  object: ApiObject,
+): RequestMessage => ({
   at,
   messages: [
     {
@@ -125,13 +130,13 @@ export function componentCalls(
   writes: readonly Write[],
   reported: ReadonlySet<Write>,
   context: FormContext,
-): Call[] {
+): RequestMessage[] {
   const { fields, changes, observer } = context;
   const told = writes.filter((write) => labelOf(write).length > 0);
   const sent = new Map<Write, Set<string>>();
 
   /** A component learns of another's write to an object, its owner or its sibling by a watch. */
-  function causeOf(at: number, party: Party, object: ApiObject, user?: string): Call[] {
+  function causeOf(at: number, party: Party, object: ApiObject, user?: string): RequestMessage[] {
     const cause = told.findLast(
       ({ record, ...write }) =>
         write.at < at && record.user !== user && areRelated(record.object, object),
@@ -144,7 +149,7 @@ export function componentCalls(
     return [watchEvent(at, party, type, cause.record.object)];
   }
 
-  const written = told.flatMap((write): Call[] => {
+  const written = told.flatMap((write): RequestMessage[] => {
     const { at, record } = write;
     if (reported.has(write)) return [];
     const asked = webhookCalls(record.request, at, context);
@@ -167,7 +172,7 @@ export function componentCalls(
       { at, messages: [{ from, to: apiServer, label }, ...rest] },
     ];
   });
-  const started = changes.ofType('container').flatMap(({ at, record }): Call[] => {
+  const started = changes.ofType('container').flatMap(({ at, record }): RequestMessage[] => {
     const pod = told.findLast((write) => write.record.object.metadata.uid === record.uid);
     if (!fields.has('kubelet') || record.state !== 'running' || record.attempt > 0 || !pod)
       return [];
@@ -178,13 +183,15 @@ export function componentCalls(
       { at, messages: [{ from, label }] },
     ];
   });
-  const restarts = observer.messageLog.daemons.flatMap(({ at, name, isRunning }): Call[] => {
-    const [from, field] =
-      name === 'kube-scheduler' ? [scheduler, 'scheduler'] : [manager, 'controllers'];
-    const label = [
-      isRunning ? caption(say('started'), 'ready') : caption(say('stopped'), 'failed'),
-    ];
-    return at >= changes.start && fields.has(field) ? [{ at, messages: [{ from, label }] }] : [];
-  });
+  const restarts = observer.messageLog.daemons.flatMap(
+    ({ at, name, isRunning }): RequestMessage[] => {
+      const [from, field] =
+        name === 'kube-scheduler' ? [scheduler, 'scheduler'] : [manager, 'controllers'];
+      const label = [
+        isRunning ? caption(say('started'), 'ready') : caption(say('stopped'), 'failed'),
+      ];
+      return at >= changes.start && fields.has(field) ? [{ at, messages: [{ from, label }] }] : [];
+    },
+  );
   return [...written, ...started, ...restarts];
 }

@@ -9,7 +9,7 @@ import { arrangeCalls } from './arrange.ts';
 import { manager, scheduler } from './components.ts';
 import {
   apiServer,
-  type Call,
+  type RequestMessage,
   mergeCalls,
   type Party,
   programParty,
@@ -44,7 +44,7 @@ function withPreviousStep(context: FormContext): FormContext {
 }
 
 /** Returns the calls, and the parties that are drawn until there is one. */
-function exchangeOf(context: FormContext): readonly [Call[], Party[]] {
+function exchangeOf(context: FormContext): readonly [RequestMessage[], Party[]] {
   if (context.path === 'stop') return [stopCalls(context), stopParties(context)];
   if (context.path !== 'request') return [apiCalls(context), apiParties(context)];
   const pods = subjectPods(context).slice(0, context.fields.has('namespace') ? 2 : 3);

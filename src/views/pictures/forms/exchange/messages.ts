@@ -31,7 +31,7 @@ export interface Message {
 }
 
 /** A request with all that followed until its answer. It is drawn or left out as a whole. */
-export interface Call {
+export interface RequestMessage {
   readonly at: Ms;
   /** The uid of the object that it stored. */
   readonly key?: string | undefined;
@@ -88,8 +88,8 @@ const burstMs = 3_000;
 const pauseMs = 10_000;
 
 /** Sorts calls by time, and counts those that look alike on the first arrow of one of them. */
-export function mergeCalls(calls: readonly Call[]): Call[] {
-  const merged: { call: Call; look: string; count: number; lastAt: Ms }[] = [];
+export function mergeCalls(calls: readonly RequestMessage[]): RequestMessage[] {
+  const merged: { call: RequestMessage; look: string; count: number; lastAt: Ms }[] = [];
   for (const call of calls.toSorted((a, b) => a.at - b.at)) {
     const look = JSON.stringify(call.messages);
     const same = merged.findLast((each) => each.look === look);

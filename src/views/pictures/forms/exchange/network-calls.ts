@@ -16,7 +16,7 @@ import {
 import type { FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
 import {
-  type Call,
+  type RequestMessage,
   caption,
   machineParty,
   type Party,
@@ -44,7 +44,7 @@ function receiverOf({ arrival, start }: Exchange, context: FormContext): Party {
   return machineParty(arrival?.hop.machine ?? ip);
 }
 
-function lookupCall(from: Party, lookup: Exchange, now: number): Call {
+function lookupCall(from: Party, lookup: Exchange, now: number): RequestMessage {
   const { name, answer, isFound } = lookupOf(lookup);
   const server = ipOf(lookup.start.dst);
   const isCoreDns = lookup.arrival?.pod?.metadata.name.startsWith('coredns') === true;
@@ -78,7 +78,7 @@ function verdictOf(request: Pick<TracedRequest, 'lookups' | 'call'>, now: number
 }
 
 /** Returns the first line of a response in plain text. */
-function bodyOf({ reply }: Exchange, from: Party, to: Party): Call[] {
+function bodyOf({ reply }: Exchange, from: Party, to: Party): RequestMessage[] {
   if (!reply || !isHttpResponse(reply.payload)) return [];
   const [line = ''] = reply.payload.body.split('\n');
   if (!/^\w/.test(line)) return [];
@@ -86,7 +86,7 @@ function bodyOf({ reply }: Exchange, from: Party, to: Party): Call[] {
   return [{ at: reply.at, messages: [{ from, to, label, isReply: true }] }];
 }
 
-function callsOf(request: TracedRequest, from: Party, context: FormContext): Call[] {
+function callsOf(request: TracedRequest, from: Party, context: FormContext): RequestMessage[] {
   const { fields, world } = context;
   const { lookups, call } = request;
   // A resolver asks for both kinds of address.
@@ -109,7 +109,7 @@ function callsOf(request: TracedRequest, from: Party, context: FormContext): Cal
   ];
 }
 
-export function networkCalls(context: FormContext): Call[] {
+export function networkCalls(context: FormContext): RequestMessage[] {
   const { observer, changes, objects, machines } = context;
   const isTopic = topicOf(context);
   const addresses = objects.flatMap((object) =>

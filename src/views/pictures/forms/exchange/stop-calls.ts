@@ -4,7 +4,7 @@ import { say } from '../../../../lib/picture/words/exchange.ts';
 import type { FormContext } from '../../form.ts';
 import { shortImage } from '../../object-items.ts';
 import { subjectPods } from '../../pod-history.ts';
-import { type Call, caption, kubeletParty, type Party, value } from './messages.ts';
+import { type RequestMessage, caption, kubeletParty, type Party, value } from './messages.ts';
 
 const visitors: Party = { id: 'visitors', role: 'helper', lines: [text('title', say('visitors'))] };
 
@@ -29,7 +29,7 @@ export function stopParties(context: FormContext): Party[] {
     ]);
 }
 
-export function stopCalls(context: FormContext): Call[] {
+export function stopCalls(context: FormContext): RequestMessage[] {
   const { changes, observer } = context;
   const uids = new Set(subjectPods(context).map(({ metadata }) => metadata.uid));
   const records = changes.ofType('container').filter(({ record }) => uids.has(record.uid));
@@ -42,7 +42,7 @@ export function stopCalls(context: FormContext): Call[] {
   const { at } = own.find(({ record }) => record.state === 'stopping') ?? last;
   const exit = own.find(({ record }) => record.state === 'exited');
   const [kubelet, container] = [kubeletParty(machine, 'user'), containerParty(image, uid)];
-  const calls: Call[] = [
+  const calls: RequestMessage[] = [
     { at, messages: [{ from: kubelet, to: container, label: [value('SIGTERM')] }] },
   ];
 

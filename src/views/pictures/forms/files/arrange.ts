@@ -7,7 +7,7 @@ import { say } from '../../../../lib/picture/words/files.ts';
 import { heading, partOf, podState } from '../../object-items.ts';
 import { changeOf, filesIn } from '../../read-files.ts';
 import { fileId } from './file-items.ts';
-import type { Place } from './places.ts';
+import type { FileHost } from './places.ts';
 import { apiServerBox, mirrorCard, mirrorOf, objectCard, staticPodId } from './pod-items.ts';
 import { drawnStaticPods, isMachine, type Row, rowsOf } from './rows.ts';
 import { line, type Sheet } from './sheet.ts';
@@ -19,7 +19,7 @@ export interface Shape {
   readonly isWide: boolean;
 }
 
-export function arrange(sheet: Sheet, places: readonly Place[], shape: Shape): Arrangement {
+export function arrange(sheet: Sheet, places: readonly FileHost[], shape: Shape): Arrangement {
   const boxes = [
     ...places.map((place) => placeBox(sheet, place, shape)),
     ...storedObjects(sheet, places),
@@ -38,7 +38,7 @@ export function arrange(sheet: Sheet, places: readonly Place[], shape: Shape): A
   return { root, links: links.filter(({ from, to }) => ids.has(from) && ids.has(to)) };
 }
 
-function placeBox(sheet: Sheet, place: Place, { isWide }: Shape): Group {
+function placeBox(sheet: Sheet, place: FileHost, { isWide }: Shape): Group {
   const { context, density } = sheet;
   const { id, pod, machine } = place;
   const title = pod ? podTitle(sheet, pod, place) : machineTitle(sheet, place);
@@ -71,7 +71,7 @@ function placeBox(sheet: Sheet, place: Place, { isWide }: Shape): Group {
   );
 }
 
-const podTitle = ({ context, density }: Sheet, pod: Pod, { container }: Place): Group =>
+const podTitle = ({ context, density }: Sheet, pod: Pod, { container }: FileHost): Group =>
   line([
     heading(pod),
     podState(pod, context).word,
@@ -81,7 +81,7 @@ const podTitle = ({ context, density }: Sheet, pod: Pod, { container }: Place): 
       text('caption', say('container', container)),
   ]);
 
-function machineTitle(sheet: Sheet, { machine, system }: Place): Group {
+function machineTitle(sheet: Sheet, { machine, system }: FileHost): Group {
   const { isOn = true, bootedAt = -1 } = system ?? {};
   const hasRebooted = isOn && bootedAt >= sheet.context.changes.start;
   return line([
@@ -97,7 +97,7 @@ function machineTitle(sheet: Sheet, { machine, system }: Place): Group {
 }
 
 /** The mirror Pods, and the subject's objects that no place has drawn. */
-function storedObjects(sheet: Sheet, places: readonly Place[]): Group[] {
+function storedObjects(sheet: Sheet, places: readonly FileHost[]): Group[] {
   const { context, density } = sheet;
   const machines = places.filter(isMachine);
   const mirrors = machines.flatMap((machine) =>
@@ -133,8 +133,8 @@ function storedObjects(sheet: Sheet, places: readonly Place[]): Group[] {
 }
 
 /** Links each new file to one with the same text in the place next to it. */
-export function copiesIn(places: readonly Place[]): Link[] {
-  const filesOf = (place: Place | undefined) =>
+export function copiesIn(places: readonly FileHost[]): Link[] {
+  const filesOf = (place: FileHost | undefined) =>
     place?.files.flatMap(({ reading }) => filesIn(reading).map((file) => ({ place, file }))) ?? [];
   return places.flatMap((place, index) =>
     filesOf(place).flatMap(({ file }): Link[] => {

@@ -5,16 +5,16 @@ import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { changeOf, type FileReading, filesIn } from '../../read-files.ts';
 import { chooseLines, contentOf, excerpt, type Line, shortPath } from './lines.ts';
-import type { NamedFile, Place } from './places.ts';
+import type { NamedFile, FileHost } from './places.ts';
 import { card, line, type Sheet } from './sheet.ts';
 import { isSecretVolume } from './volume-items.ts';
 
-export const fileId = (place: Place, path: string): string => `${place.id}:${path}`;
+export const fileId = (place: FileHost, path: string): string => `${place.id}:${path}`;
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 export const hasChanged = (reading: FileReading): boolean => filesIn(reading).some(changeOf);
 
 /** @param isList whether a folder's files are one below the other, so that an arrow can leave each. */
-export function fileItem(sheet: Sheet, place: Place, file: NamedFile, isList: boolean): Group {
+export function fileItem(sheet: Sheet, place: FileHost, file: NamedFile, isList: boolean): Group {
   const { reading, keys } = file;
   const label = shortPath(file.label, sheet.density.lineLength);
   if ((reading.now ?? reading.before)?.kind !== 'folder')
@@ -48,7 +48,7 @@ export function fileItem(sheet: Sheet, place: Place, file: NamedFile, isList: bo
   );
 }
 
-function fileCard(sheet: Sheet, place: Place, file: NamedFile, isNamed: boolean): Group {
+function fileCard(sheet: Sheet, place: FileHost, file: NamedFile, isNamed: boolean): Group {
   const { reading, label, keys } = file;
   const { path, now, before, modifiedAt } = reading;
   const part = { id: fileId(place, path), names: [path, label, baseName(path)] };

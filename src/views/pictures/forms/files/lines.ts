@@ -95,7 +95,7 @@ export function chooseLines(
   return isWhole ? all : all.filter(({ change }) => change);
 }
 
-/** Of a log with a JSON object on each line: the fields of the last one that has each `field=value`. */
+/** Returns the fields of a JSON log's last line that has each `field=value`. */
 function lastEntryOf(log: string, keys: readonly string[]): string[] {
   const fields = keys.map((key) => key.split('='));
   for (const line of log.trimEnd().split('\n').toReversed()) {

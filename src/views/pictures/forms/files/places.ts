@@ -11,7 +11,7 @@ export interface NamedFile {
   readonly keys: readonly string[];
 }
 
-export interface Place {
+export interface FileHost {
   readonly id: string;
   readonly machine: string;
   /** Set for a container. */
@@ -22,10 +22,10 @@ export interface Place {
   readonly files: NamedFile[];
 }
 
-export async function placesOf(context: FormContext): Promise<Place[]> {
+export async function placesOf(context: FormContext): Promise<FileHost[]> {
   const { world, observer, changes, machines, files = [] } = context;
-  const places = new Map<string, Place>();
-  const placeOf = (machine: string, pod?: Pod, container?: string): Place => {
+  const places = new Map<string, FileHost>();
+  const placeOf = (machine: string, pod?: Pod, container?: string): FileHost => {
     const id = pod ? `${pod.metadata.uid}/${container ?? ''}` : `machine/${machine}`;
     const place = places.get(id) ?? { id, machine, pod, container, system: undefined, files: [] };
     places.set(id, place);

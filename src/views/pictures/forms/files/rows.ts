@@ -6,7 +6,7 @@ import type { Observer } from '../../../observer/observer.ts';
 import { type FileReading, filesIn } from '../../read-files.ts';
 import { fileId, fileItem, hasChanged } from './file-items.ts';
 import { kubeadmCard } from './kubeadm-card.ts';
-import type { NamedFile, Place } from './places.ts';
+import type { NamedFile, FileHost } from './places.ts';
 import {
   nodeCard,
   objectCard,
@@ -72,7 +72,7 @@ const arrow = (from: string, to: string, file: FileReading): Link => ({
   axis: 'x',
 });
 
-export const isMachine = (place: Place): place is Machine => place.system?.isOn === true;
+export const isMachine = (place: FileHost): place is Machine => place.system?.isOn === true;
 
 /** Returns the static Pods to draw: those of the drawn manifests, and those that read a drawn file. */
 export const drawnStaticPods = (sheet: Sheet, machine: Machine): StaticPod[] =>
@@ -155,7 +155,7 @@ function withStaticPods(sheet: Sheet, machine: Machine, [kubelet]: readonly Plan
   return [{ files: [...(kubelet?.files ?? []), ...files], draw, linksOf }];
 }
 
-function containerPlans(sheet: Sheet, place: Place): Plan[] {
+function containerPlans(sheet: Sheet, place: FileHost): Plan[] {
   const providers = place.files.map(({ reading }) => providerCard(sheet, place, reading.path));
   return [...new Map(providers.map((each) => [each?.id, each])).values()].flatMap((provider) => {
     if (provider === undefined) return [];
@@ -168,7 +168,7 @@ function containerPlans(sheet: Sheet, place: Place): Plan[] {
 }
 
 /** Returns the rows that fit the density, and the number of the others. */
-export function rowsOf(sheet: Sheet, place: Place): { rows: Row[]; more: number } {
+export function rowsOf(sheet: Sheet, place: FileHost): { rows: Row[]; more: number } {
   const read = isMachine(place) ? machinePlans(sheet, place) : containerPlans(sheet, place);
   const unread = place.files.filter((file) => !read.some(({ files }) => files.includes(file)));
   const all: Plan[] = [...unread.map((file) => ({ files: [file] })), ...read];

@@ -4,11 +4,11 @@ import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { causeOf, excerpt, wrap } from './lines.ts';
-import type { Place } from './places.ts';
+import type { FileHost } from './places.ts';
 import { card, line, type Sheet } from './sheet.ts';
 import type { SettingName, StaticPodReading, SystemReading } from './system-reader.ts';
 
-export interface Machine extends Place {
+export interface Machine extends FileHost {
   readonly system: SystemReading;
 }
 

@@ -5,7 +5,7 @@ import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { shorten, shortImage } from '../../object-items.ts';
-import type { Place } from './places.ts';
+import type { FileHost } from './places.ts';
 import { card, line, type Sheet } from './sheet.ts';
 
 type Volume = NonNullable<Pod['spec']['volumes']>[number];
@@ -13,12 +13,15 @@ type Volume = NonNullable<Pod['spec']['volumes']>[number];
 export const isInside = (path: string, folder: string): boolean =>
   `${path}/`.startsWith(folder.replace(/\/?$/, '/'));
 
-const containerOf = ({ pod, container }: Place): Container | undefined =>
+const containerOf = ({ pod, container }: FileHost): Container | undefined =>
   [...(pod?.spec.containers ?? []), ...(pod?.spec.initContainers ?? [])].find(
     ({ name }) => name === container,
   );
 
-function mountOf(place: Place, path: string): { volume: Volume; isReadOnly: boolean } | undefined {
+function mountOf(
+  place: FileHost,
+  path: string,
+): { volume: Volume; isReadOnly: boolean } | undefined {
   const [mount] = (containerOf(place)?.volumeMounts ?? [])
     .filter(({ mountPath }) => isInside(path, mountPath))
     .toSorted((a, b) => b.mountPath.length - a.mountPath.length);
@@ -31,7 +34,7 @@ function mountOf(place: Place, path: string): { volume: Volume; isReadOnly: bool
   };
 }
 
-export function isSecretVolume(place: Place, path: string): boolean {
+export function isSecretVolume(place: FileHost, path: string): boolean {
   const { secret, projected, csi } = mountOf(place, path)?.volume ?? {};
   return (secret ?? projected ?? csi) !== undefined;
 }
@@ -45,7 +48,7 @@ function sourceOf({ name, ...sources }: Volume): [kind: string, name: string] {
 }
 
 /** Returns undefined if the subject's fields do not ask for it. */
-export function providerCard(sheet: Sheet, place: Place, path: string): Group | undefined {
+export function providerCard(sheet: Sheet, place: FileHost, path: string): Group | undefined {
   const [mount, container] = [mountOf(place, path), containerOf(place)];
   const draw = (kind: string, name: string, isReadOnly: boolean, label: Phrase = kind): Group =>
     card(

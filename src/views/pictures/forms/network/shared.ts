@@ -1,4 +1,4 @@
-/** What the forms about requests share: the step's requests, and a few items. */
+/** The parts that the forms about requests share: the step's requests, and a few items. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Pod, Service } from '../../../../api/types.gen.ts';
 import type { Ms } from '../../../../kernel/index.ts';

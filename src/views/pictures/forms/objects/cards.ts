@@ -141,7 +141,7 @@ function readCard(
 /** Returns `operator` for `system:serviceaccount:shop:operator`. */
 export const shortActor = (actor: string): string => actor.replace(/^system:.*:|^system:/, '');
 
-/** Of a value with several lines, such as a file in a ConfigMap, keeps only the lines that differ. */
+/** Keeps only the lines that differ in a value with several, such as a file in a ConfigMap. */
 function changedLines(
   before: string | undefined,
   after: string | undefined,
