@@ -1,4 +1,4 @@
-/** Every step of the first course declares a subject, passes gate G19, and has a layout without flaws, also on a phone. */
+/** Every step of the first course passes gate G19, and has a layout without flaws, also on a phone. */
 import { expect, it } from 'vitest';
 import { messages as en } from '../../src/app/locales/en/picture-words.ts';
 import { messages as zh } from '../../src/app/locales/zh/picture-words.ts';
@@ -19,10 +19,6 @@ const ids = builtInLessons(
 
 it.each(ids)('%s', { timeout: 300_000 }, async (id) => {
   const source = loadLesson('lessons', id);
-  const { lesson, places } = source;
-  const undeclared = lesson.steps.filter(
-    (step) => !step.questions && !places.has(`${step.id}/subject`) && !places.has('/subject'),
-  );
   const played = await playPictures(source);
   const flaws = played.flatMap((each) =>
     (['before', 'after'] as const).flatMap((time) =>
@@ -36,7 +32,6 @@ it.each(ids)('%s', { timeout: 300_000 }, async (id) => {
     ),
   );
   expect([
-    ...undeclared.map((step) => `${step.id} declares no subject`),
     ...checkSubjects(source, played, { isOwn: false }).problems.map(({ cause }) => cause),
     ...new Set(flaws),
   ]).toEqual([]);

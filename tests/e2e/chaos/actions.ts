@@ -3,6 +3,7 @@ import { advance } from '../page.ts';
 import { useCloseUp } from './close-up.ts';
 import { addChapter } from './files.ts';
 import { askForHelp, pointAtName, useStandIn } from './help.ts';
+import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
 import { compareWithCopy } from './same-view.ts';
@@ -63,6 +64,7 @@ export const actions: Readonly<Record<string, Action>> = {
     run: (user, variant) => typing.editFile(user, variant === 'save'),
   },
   point: { weight: 1, run: pointAtName },
+  gap: { weight: 1, run: fillGap },
   'toggle-editor': { weight: 3, run: typing.toggleEditor },
   vim: { weight: 4, variants: ['leave', 'leave', 'save'], run: editWith('vim') },
   'kubectl-edit': { weight: 2, variants: ['leave', 'save'], run: editWith('kubectl') },

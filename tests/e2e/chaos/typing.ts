@@ -31,7 +31,7 @@ export const readTerminal = (user: User): Promise<Terminal> =>
 export const isAtPrompt = ({ text }: Terminal): boolean => /\$(echow\d+x)?$/.test(text);
 
 /** Gets an empty prompt in the active terminal, which may be running a command or an editor. */
-async function reachPrompt(user: User): Promise<void> {
+export async function reachPrompt(user: User): Promise<void> {
   await user.showPane('console');
   let turns = 0;
   await user.until('the console answers', async () => {
