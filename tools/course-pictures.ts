@@ -11,7 +11,20 @@ const file = 'src/app/learning/catalogue/course-pictures.gen.json';
 
 /** Each course's lesson and step. It must not be a last task, whose picture shows the answer. */
 const steps: Readonly<Record<string, readonly [string, string]>> = {
-  'a-cluster-that-heals-itself': ['nobody-lives-here', 'ring-the-bell'],
+  'a-cluster-that-heals-itself': ['nobody-lives-here', 'an-address-that-stays'],
+  'containers-and-clouds': ['containers-and-vms', 'find-the-process'],
+  'kubectl-every-day': ['namespaces', 'create-a-namespace'],
+  'configure-and-release': ['gitops', 'release'],
+  'dns-and-networking': ['ingress', 'add-https'],
+  'storage-and-scheduling': ['affinity-and-taints', 'taint-a-node'],
+  'security-and-extensions': ['certificates-and-users', 'approve-it'],
+  'inside-the-control-plane': ['how-the-scheduler-decides', 'bind-by-hand'],
+  'build-one-yourself': ['eleven-steps', 'a-folder'],
+  'operate-a-cluster': ['upgrade-a-cluster', 'upgrade-the-control-plane'],
+  'keep-it-running': ['rollout-without-errors', 'plain-rollout'],
+  'write-your-own': ['own-webhook', 'register-it'],
+  'harden-a-cluster': ['least-privilege-token', 'use-the-token'],
+  'follow-a-packet': ['packet-between-nodes', 'capture-on-the-wire'],
 };
 
 async function take(lesson: string, step: string): Promise<Picture> {
