@@ -18,7 +18,7 @@ steps:
   - id: find-the-other-end
     subject: {show: overlay, of: [pod/client, pod/server], path: devices, fields: [index]}
     goals:
-      - {id: listed-both, history: {used: [kubectl exec client, ssh worker-1]}}
+      - {id: listed-both, history: {used: [kubectl exec client, ssh worker-1, ip link]}}
       - {id: name-the-master, needs: [listed-both], answer: {type: text, cel: 'answer.trim() == "cni0"'}}
     hints:
       - {id: match-the-number}
@@ -76,6 +76,7 @@ steps:
     hints:
       - {id: walk-the-way}
       - {id: look-at-the-states}
+      - {id: name-with-at, when: 'typed.exists(t, t.matches("link set .*@if"))'}
       - {id: pod-deleted, when: '!("stock" in po) || po["stock"].metadata.uid != start.po["stock"].metadata.uid'}
     wait: 20s
 solutions:
@@ -121,5 +122,7 @@ rejects:
     find-the-other-end: {run: ['ip link'], fails: [listed-both, name-the-master], hint: on-the-laptop}
   ping-from-the-laptop:
     leave-the-subnet: {run: ['ping -c 1 192.168.56.11'], fails: [pinged-the-node, new-neighbour], hint: ping-from-the-pod}
+  name-with-at:
+    your-turn: {run: ['ssh worker-1 sudo ip link set veth91621060@if2 up'], fails: [stock-answers], hint: name-with-at}
   new-pod:
     your-turn: {run: ['kubectl delete pod stock', 'kubectl apply -f stock.yaml'], fails: [stock-answers, same-pod], hint: pod-deleted}

@@ -30,7 +30,7 @@ steps:
       answer: pod
     goals:
       - {id: server-answered, cel: 'requests.exists(r, r.from == "client" && r.pod == "server" && r.status == 200)'}
-      - {id: listed-routes, history: {used: [ssh worker-1]}}
+      - {id: listed-routes, history: {used: [ssh worker-1, ip route]}}
       - {id: next-hop, needs: [listed-routes], answer: {type: text, cel: 'answer.trim() == hop'}}
     hints:
       - {id: after-via}
@@ -39,7 +39,7 @@ steps:
   - id: find-the-node
     subject: {show: overlay, of: [pod/client, pod/server], path: devices, fields: [earlier, route], laterFields: [neighbour, fdb], numbers: [route, neighbour, fdb]}
     goals:
-      - {id: read-both, history: {used: [ip neigh, bridge fdb]}}
+      - {id: read-both, history: {used: [ssh worker-1, ip neigh, bridge fdb]}}
       - {id: node-address, needs: [read-both], answer: {type: text, cel: 'answer.trim() == "192.168.56.12"'}}
     hints:
       - {id: follow-the-mac}
@@ -50,6 +50,9 @@ steps:
       - {id: captured, history: {used: [tcpdump eth0, ping]}}
     hints:
       - {id: card-and-port}
+      - id: other-device
+        when: 'typed.exists(t, t.matches("tcpdump .*i *(flannel|cni0|veth|any)")) && !typed.exists(t, t.matches("tcpdump .*eth0 "))'
+        lasting: true
     quiz:
       id: what-to-allow
       options: [udp, icmp, tcp]
@@ -68,7 +71,9 @@ steps:
       - {id: route-is-back, needs: [request-failed], request: {to: pod/server, from: pod/client}}
     hints:
       - {id: same-device}
-      - {id: wrong-device, when: 'typed.exists(t, t.matches("route add .* dev (eth0|cni0)"))'}
+      - id: wrong-device
+        when: 'typed.exists(t, t.matches("route (add|replace) .* dev (eth0|cni0)")) && !typed.exists(t, t.matches("route replace .* dev flannel[.]1"))'
+        lasting: true
     wait: 15s
   - id: your-turn
     subject: {show: overlay, of: [pod/checkout, pod/stock], path: devices, fields: [packet], laterFields: [drop], numbers: [packet, drop]}
@@ -108,10 +113,10 @@ solutions:
     delete-the-route:
       - 'ssh worker-1 sudo ip route del {subnet}'
       - 'kubectl exec client -- curl -sS -m 2 {address}'
-      - 'ssh worker-1 sudo ip route add {subnet} via {hop} dev flannel.1 onlink'
+      - 'ssh worker-1 sudo ip route replace {subnet} via {hop} dev flannel.1 onlink'
     your-turn:
       - {answer: name-the-node, type: worker-2}
-      - 'ssh worker-2 sudo ip route add {home} via {back} dev flannel.1 onlink'
+      - 'ssh worker-2 sudo ip route replace {home} via {back} dev flannel.1 onlink'
   restart-flannel:
     find-the-route:
       - 'kubectl exec client -- wget -qO- {address}'
@@ -128,13 +133,30 @@ solutions:
     delete-the-route:
       - 'ssh worker-1 sudo ip route del {subnet}'
       - 'kubectl exec client -- curl -sS -m 2 {address}'
-      - 'ssh worker-1 sudo ip route replace {subnet} via {hop} dev flannel.1 onlink'
+      - 'ssh worker-1 sudo ip route add {subnet} via {hop} dev flannel.1 onlink'
     your-turn:
       - {answer: name-the-node, type: worker-2}
       - 'kubectl delete pod -n kube-flannel --field-selector spec.nodeName=worker-2'
 rejects:
   routes-of-the-pod:
     find-the-route: {run: ['kubectl exec client -- ip route'], fails: [server-answered, listed-routes, next-hop], hint: the-pods-routes}
+  capture-in-the-tunnel:
+    capture-on-the-wire:
+      run:
+        - 'ssh worker-1 sudo tcpdump -tn -i flannel.1 -c 2 udp port 8472  # terminal 2'
+        - {wait: 2s}
+        - 'kubectl exec client -- ping -c 1 {address}'
+      fails: [captured]
+      hint: other-device
+  route-exists:
+    delete-the-route:
+      run:
+        - 'ssh worker-1 sudo ip route del {subnet}'
+        - 'kubectl exec client -- curl -sS -m 2 {address}'
+        - 'ssh worker-1 sudo ip route add {subnet} via {hop} dev eth0 onlink'
+        - 'ssh worker-1 sudo ip route add {subnet} via {hop} dev flannel.1 onlink'
+      fails: [route-is-back]
+      hint: wrong-device
   route-to-the-bridge:
     delete-the-route:
       run:

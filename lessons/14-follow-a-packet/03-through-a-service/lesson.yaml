@@ -31,7 +31,7 @@ steps:
   - id: follow-the-jumps
     subject: {show: overlay, of: [pod/client, deploy/web], path: devices, fields: [earlier], laterFields: [rules, packet, route], numbers: [rules, packet, route]}
     goals:
-      - {id: listed-the-service, history: {used: [iptables nat]}}
+      - {id: listed-the-service, history: {used: [iptables nat KUBE-SVC-LOLE4ISW44XBNF3G]}}
       - id: name-an-endpoint
         needs: [listed-the-service]
         answer: {type: text, cel: 'podsOf(deploy["web"]).exists(p, answer.trim() in [p.status.podIP, p.status.podIP + ":80"])'}
@@ -52,7 +52,7 @@ steps:
       answer: service
     goals:
       - {id: asked-again, cel: 'requests.exists(r, r.from == "client" && r.service == "web" && r.status == 200)'}
-      - {id: listed-the-entry, history: {used: [conntrack -L]}}
+      - {id: listed-the-entry, history: {used: [conntrack -L 10.96.0.50]}}
     hints:
       - {id: two-minutes}
     wait: 5s
@@ -61,7 +61,7 @@ steps:
     goals:
       - {id: no-endpoints, cel: 'deploy["web"].spec.replicas == 0'}
       - {id: request-failed, cel: 'requests.exists(r, r.from == "client" && r.status == 0 && r.service == "web")'}
-      - {id: listed-the-filter, history: {used: [iptables filter]}}
+      - {id: listed-the-filter, history: {used: [iptables filter KUBE-SERVICES]}}
     hints:
       - {id: scale-then-ask}
     wait: 10s
@@ -84,6 +84,7 @@ steps:
       - {id: was-it-translated}
       - {id: last-device}
       - {id: read-the-filter}
+      - {id: other-number, when: 'typed.exists(t, t.matches("iptables .*-D FORWARD [2-9]"))'}
       - {id: pod-deleted, when: '!("stock" in po) || po["stock"].metadata.uid != start.po["stock"].metadata.uid'}
     wait: 20s
 solutions:
@@ -92,7 +93,7 @@ solutions:
       - 'kubectl exec client -- curl -s 10.96.0.50'
       - 'ssh worker-1 sudo iptables -t nat -S KUBE-SERVICES'
     follow-the-jumps:
-      - 'ssh worker-1 sudo iptables -t nat -S | grep default/web'
+      - 'ssh worker-1 sudo iptables -t nat -n -L KUBE-SVC-LOLE4ISW44XBNF3G'
       - {answer: name-an-endpoint, type: '{endpoint}'}
     follow-the-reply:
       - 'kubectl exec client -- curl -s 10.96.0.50'
@@ -113,14 +114,14 @@ solutions:
       - {answer: name-an-endpoint, type: '{endpoint}:80'}
     follow-the-reply:
       - 'kubectl exec client -- curl -s web'
-      - 'ssh worker-1 sudo conntrack -L -p tcp --dport 80'
+      - 'ssh worker-1 sudo conntrack -L -p tcp -d 10.96.0.50'
     remove-the-endpoints:
       - 'kubectl scale deployment web --replicas=0'
       - {wait: 5s}
       - 'kubectl exec client -- curl -sS -m 2 10.96.0.50'
-      - 'ssh worker-1 sudo iptables -t filter -S'
+      - 'ssh worker-1 sudo iptables -t filter -n -L KUBE-SERVICES'
     your-turn:
-      - 'ssh worker-2 sudo iptables -D FORWARD -d $(kubectl get pod stock -o jsonpath=''{.status.podIP}'') -p tcp --dport 80 -j DROP'
+      - 'ssh worker-2 sudo iptables -D FORWARD -d $(kubectl get pod stock -o jsonpath=''{.status.podIP}'')/32 -p tcp -m tcp --dport 80 -j DROP'
 rejects:
   from-the-laptop:
     find-the-rule: {run: ['curl -m 2 10.96.0.50'], fails: [service-answered, listed-the-chain], hint: not-from-the-laptop}
@@ -129,5 +130,7 @@ rejects:
       run: ['ssh worker-1 sudo iptables -S KUBE-SVC-LOLE4ISW44XBNF3G']
       fails: [listed-the-service, name-an-endpoint]
       hint: table-is-missing
+  second-rule:
+    your-turn: {run: ['ssh worker-2 sudo iptables -D FORWARD 2'], fails: [stock-answers], hint: other-number}
   new-pod:
     your-turn: {run: ['kubectl delete pod stock', 'kubectl apply -f stock.yaml'], fails: [same-pod], hint: pod-deleted}

@@ -36,10 +36,11 @@ steps:
     subject: {show: overlay, of: [machine/laptop, machine/worker-1, deploy/web], path: devices, fields: [earlier, masquerade], laterFields: [conntrack, reply], numbers: [masquerade, conntrack, reply]}
     goals:
       - {id: asked-again, cel: 'requests.exists(r, r.service == "web" && r.host in ["worker-1", "192.168.56.11"] && r.status == 200)'}
-      - {id: listed-the-entry, history: {used: [conntrack -L]}}
+      - {id: listed-the-entry, history: {used: [conntrack -L 30080]}}
       - {id: reply-goes-to, needs: [listed-the-entry], answer: {type: text, cel: 'answer.trim() == tunnel'}}
     hints:
       - {id: second-half}
+      - {id: port-of-the-pod, when: 'typed.exists(t, t.matches("conntrack .*--dport 80( |$)"))'}
     wait: 5s
   - id: call-the-pods-node
     subject: {show: overlay, of: [machine/laptop, machine/worker-2, deploy/web], path: devices, fields: [], laterFields: [masquerade, packet], numbers: [masquerade, packet]}
@@ -86,6 +87,7 @@ steps:
     hints:
       - {id: search-the-filter}
       - {id: why-no-pod}
+      - {id: allow-new-pods}
       - {id: address-is-lost, when: 'svc["shop"].spec.externalTrafficPolicy == "Cluster"'}
     wait: 30s
 solutions:
@@ -108,14 +110,14 @@ solutions:
       - 'kubectl uncordon worker-1'
       - 'kubectl scale deployment shop --replicas=3'
       - {wait: 20s}
-      - 'curl -s -m 2 worker-1:30081'
+      - 'curl -m 2 worker-1:30081'
   replace-a-pod:
     enter-at-a-node-port:
       - 'curl -s 192.168.56.11:30080'
       - 'ssh worker-1 sudo iptables -t nat -n -L KUBE-NODEPORTS'
     find-the-masquerade:
       - 'curl -s 192.168.56.11:30080'
-      - 'ssh worker-1 sudo conntrack -L -s 192.168.56.2'
+      - 'ssh worker-1 sudo conntrack -L -s 192.168.56.2 -p tcp --dport 30080'
       - {answer: reply-goes-to, type: '{tunnel}'}
     call-the-pods-node:
       - 'curl -s 192.168.56.12:30080'
@@ -128,10 +130,15 @@ solutions:
       - 'kubectl uncordon worker-1'
       - 'kubectl delete $(kubectl get pods -l app=shop -o name | head -n 1)'
       - {wait: 20s}
-      - 'curl -s -m 2 192.168.56.11:30081'
+      - 'curl -m 2 192.168.56.11:30081'
 rejects:
   port-80:
     enter-at-a-node-port: {run: ['curl -s worker-1'], fails: [through-worker-1, listed-node-ports], hint: port-is-missing}
+  port-of-the-pod:
+    find-the-masquerade:
+      run: ['curl -s worker-1:30080', 'ssh worker-1 sudo conntrack -L -p tcp --dport 80']
+      fails: [listed-the-entry, reply-goes-to]
+      hint: port-of-the-pod
   internal-policy:
     keep-the-address:
       run: ['kubectl patch service web -p ''{"spec":{"internalTrafficPolicy":"Local"}}''', 'curl -s worker-2:30080']

@@ -52,8 +52,9 @@ export const messages: Wording<OverlayWords> = {
   routed: (device) => `A route sent it through ${device}.`,
   lookedUp: (ip) => `The MAC address of ${ip} was looked up.`,
   foundNode: (ip) => `That MAC address is on the node ${ip}.`,
-  destinationChanged: (machine) => `Rules on ${machine} replaced its destination.`,
-  sourceChanged: (machine) => `A rule on ${machine} replaced its source.`,
+  destinationChanged: (machine) => `Rules on ${machine} replaced the packet’s destination.`,
+  wentOn: (from, to) => `The changed packet went from ${from} to ${to}.`,
+  sourceChanged: (machine) => `A rule on ${machine} replaced the packet’s source.`,
   tracked: (machine) => `${machine} recorded the connection.`,
   replyCame: 'The reply came back.',
 };

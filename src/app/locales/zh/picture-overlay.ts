@@ -52,8 +52,9 @@ export const messages: Wording<OverlayWords> = {
   routed: (device) => `一条路由让它从 ${device} 发出。`,
   lookedUp: (ip) => `查找了 ${ip} 的 MAC 地址。`,
   foundNode: (ip) => `这个 MAC 地址在节点 ${ip} 上。`,
-  destinationChanged: (machine) => `${machine} 上的规则改写了它的目的地址。`,
-  sourceChanged: (machine) => `${machine} 上的规则改写了它的源地址。`,
+  destinationChanged: (machine) => `${machine} 上的规则改写了数据包的目的地址。`,
+  wentOn: (from, to) => `改写后的数据包从 ${from} 发往 ${to}。`,
+  sourceChanged: (machine) => `${machine} 上的规则改写了数据包的源地址。`,
   tracked: (machine) => `${machine} 记录了这个连接。`,
   replyCame: '响应返回了。',
 };

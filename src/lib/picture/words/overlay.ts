@@ -52,6 +52,7 @@ export interface OverlayWords {
   lookedUp: [ip: string];
   foundNode: [ip: string];
   destinationChanged: [machine: string];
+  wentOn: [from: string, to: string];
   sourceChanged: [machine: string];
   tracked: [machine: string];
   replyCame: [];

@@ -131,11 +131,14 @@ const natLabel = ({ where }: Hop): Phrase =>
 export function packetEntry(hops: readonly Hop[], sender: string): Entry {
   const lines = addressLines(hops, natLabel);
   const isUnchanged = lines.length === 1 && hops.length > 1 && hops.at(-1)?.where === 'socket';
+  const changed = lines.length > 1 ? hops.at(-1) : undefined;
   return {
     field: 'packet',
     title: say('packet'),
     lines: isUnchanged ? lines.map((line) => ({ ...line, label: say('unchanged') })) : lines,
-    sentence: say('sent', sender, hops[0]?.dst ?? ''),
+    sentence: changed
+      ? say('wentOn', ipOf(changed.src), changed.dst)
+      : say('sent', sender, hops[0]?.dst ?? ''),
   };
 }
 
