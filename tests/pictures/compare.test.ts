@@ -36,8 +36,8 @@ const greeting = [
 
 test('a changed field keeps its old value, and differs from the variable', async () => {
   expect(await print(greeting)).toMatchInlineSnapshot(`
-    "ConfigMap shop, not created yet, data.GREETING, —
-    not created yet, variable GREETING, —"
+    "ConfigMap shop, does not exist, data.GREETING, —
+    does not exist, variable GREETING, —"
   `);
   harness.run(
     'kubectl create configmap shop --from-literal=GREETING=hello',
@@ -63,10 +63,9 @@ test('a changed field keeps its old value, and differs from the variable', async
 });
 
 test('a Secret is compared, but not drawn', async () => {
-  const decoded = 'fromBase64(secrets.byName("db").data["PASSWORD"])';
   const rows = [
     [
-      { of: 'secret/db', cel: decoded, label: 'PASSWORD' },
+      { of: 'secret/db', field: 'data.PASSWORD', label: 'PASSWORD' },
       { of: 'deploy/web', env: 'PASSWORD' },
     ],
   ];

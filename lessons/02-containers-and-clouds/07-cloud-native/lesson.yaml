@@ -20,7 +20,8 @@ steps:
   - id: many-projects
     subject:
       of: [pod/kube-apiserver-control-plane -n kube-system, pod/etcd-control-plane -n kube-system, deploy/coredns -n kube-system, ds/kube-flannel-ds -n kube-flannel]
-      fields: [image]
+      fields: []
+      laterFields: [image]
     goals:
       - {id: etcd-version, answer: {type: text, cel: 'answer.trim().matches("^v?3[.][0-9]+") && allPods.exists(p, p.spec.containers[0].image.contains("/etcd:" + answer.trim().replace("v", "")))'}}
     hints:

@@ -21,8 +21,8 @@ export interface OtherObject {
 /** Returns the objects to add to a drawing that has these keys: the failing ones first, then the newest. */
 export type OthersBeside = (drawn: ReadonlySet<string>) => OtherObject[];
 
-/** A line that only applies a manifest from the internet. The picture names its objects only if a Pod fails. */
-const installsAddOn = /^kubectl (apply|create) [^;&|\n]*-f https:\/\/\S+$/;
+/** A line that installs an add-on or a cluster. The picture names its objects only if a Pod fails. */
+const installs = /^kubectl (apply|create) [^;&|\n]*-f https:\/\/\S+$|\bminikube +start\b/;
 
 export function otherObjects(
   progress: Progress,
@@ -30,23 +30,15 @@ export function otherObjects(
   context: FormContext,
 ): OthersBeside {
   const { objects, changeLog, cluster, actions } = context.observer;
-  // What `minikube start` creates is part of the cluster.
-  const installed = new Set(
-    actions
-      .since(0)
-      .flatMap(({ text, written }) => (/\bminikube +start\b/.test(text) ? written : [])),
-  );
-  const created = [...changeLog.createdByUser].filter(
-    ([uid, at]) => isInStep(at, progress) && !installed.has(uid),
-  );
+  const created = [...changeLog.createdByUser].filter(([, at]) => isInStep(at, progress));
   if (created.length === 0) return () => [];
   const expected = new Set(
     namedTargetsOf(progress.lesson)
       .flatMap((target) => step.scene.resolve(target))
       .map(({ uid }) => uid),
   );
-  const addOns = new Set(
-    actions.since(0).flatMap(({ text, written }) => (installsAddOn.test(text) ? written : [])),
+  const installed = new Set(
+    actions.since(0).flatMap(({ text, written }) => (installs.test(text) ? written : [])),
   );
   // Such as the ServiceAccount in a Deployment's manifest.
   const companions = new Set(
@@ -81,7 +73,7 @@ export function otherObjects(
       const [failingPod] = failing;
       const isRepresented =
         isFolded ||
-        addOns.has(uid) ||
+        installed.has(uid) ||
         isDrawn(object) ||
         ownerReferences.some((owner) => drawn.has(owner.uid)) ||
         (expected.has(uid) && own.some(isDrawn));

@@ -5,6 +5,7 @@ export const messages: Wording<CompareWords> = {
   title: 'Comparison',
   none: 'none',
   empty: 'empty',
+  missing: 'does not exist',
   notRunning: 'not running',
   machine: 'machine',
   laptop: 'your laptop',

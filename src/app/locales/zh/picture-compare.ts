@@ -5,6 +5,7 @@ export const messages: Wording<CompareWords> = {
   title: '对比',
   none: '无',
   empty: '空',
+  missing: '不存在',
   notRunning: '未运行',
   machine: '机器',
   laptop: '你的笔记本电脑',

@@ -4,6 +4,7 @@ export interface CompareWords {
   title: [];
   none: [];
   empty: [];
+  missing: [];
   notRunning: [];
   machine: [];
   laptop: [];

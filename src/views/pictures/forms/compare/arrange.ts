@@ -2,7 +2,7 @@
 import type { Pod } from '../../../../api/types.gen.ts';
 import { box, column, grid, type Items, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Frame, Group, Item } from '../../../../lib/picture/picture.ts';
-import { say } from '../../../../lib/picture/words/all-forms.ts';
+import { say } from '../../../../lib/picture/words/compare.ts';
 import type { FormContext } from '../../form.ts';
 import { idOf, partOf, podState } from '../../object-items.ts';
 import { barOf, captionOf, type Cell, headingOf, signBetween, valueOf } from './cells.ts';
@@ -186,7 +186,7 @@ class BlockDrawing {
       [
         ...headingOf(holder, length, direction === 'across' && length <= 14),
         state && state.tone !== 'ready' && state.word,
-        outline && text('caption', say('notCreated')),
+        outline && text('caption', say('missing')),
       ],
       { gap: 0 },
     );

@@ -89,7 +89,9 @@ async function find(
 /** Returns a field of the first document that has it. Several values are joined. */
 function fieldOf(documents: readonly unknown[], path = ''): Found {
   const fields = documents
-    .map((document) => (isObject(document) ? readFields(document, [asManifestPath(path)]) : []))
+    .map((document) =>
+      isObject(document) ? readFields(decoded(document), [asManifestPath(path)]) : [],
+    )
     .find(({ length }) => length > 0);
   return {
     // A label's value has its key, which the path already names.
@@ -103,6 +105,12 @@ function fieldOf(documents: readonly unknown[], path = ''): Found {
     isSecret: fields?.some(({ type }) => type === 'secret') === true,
   };
 }
+
+/** A Secret's value must equal that of a file or a variable, which is not in base64. */
+const decoded = (document: { readonly kind?: unknown }): { readonly kind?: unknown } =>
+  document.kind === 'Secret'
+    ? ({ ...document, data: secretData(document as Secret) } as Secret)
+    : document;
 
 function textOf(value: unknown): string | undefined {
   if (value === undefined || value === null) return undefined;
