@@ -50,9 +50,8 @@ steps:
       - {id: captured, history: {used: [tcpdump eth0, ping]}}
     hints:
       - {id: card-and-port}
-      - id: other-device
-        when: 'typed.exists(t, t.matches("tcpdump .*i *(flannel|cni0|veth|any)")) && !typed.exists(t, t.matches("tcpdump .*eth0 "))'
-        lasting: true
+      # A ping solves the step at once if the right capture runs.
+      - {id: other-device, when: 'typed.exists(t, t.matches("tcpdump .*i *(flannel|cni0|veth|any)|(^| )ping "))'}
     quiz:
       id: what-to-allow
       options: [udp, icmp, tcp]
