@@ -90,6 +90,8 @@
       ? (lesson.words?.recap?.commands ?? [])
       : [],
   );
+  /** On a phone, the next goal needs that room, so the button follows the task. */
+  const hasCommandsInFoot = $derived(commands.length > 0 && !isNarrow());
   let areCommandsOpen = $state(false);
   const nextLabel = $derived.by(() => {
     if (lesson.isChallenge) return challengeMessages.current.more;
@@ -163,6 +165,17 @@
   });
 </script>
 
+{#snippet commandsButton()}
+  <Button
+    class="commands"
+    variant="outlined"
+    aria-expanded={areCommandsOpen}
+    onclick={() => (areCommandsOpen = !areCommandsOpen)}
+  >
+    {messages.current.commands}
+  </Button>
+{/snippet}
+
 <ScrollingText keepsThird={isGuessPinned} bind:this={scroller}>
   <VersionNote />
   {#if lesson.stepIndex === 0 && !isSolved}<NewSteps />{/if}
@@ -196,6 +209,7 @@
   {/if}
   {#if lesson.view?.troubleAt}<LessonFault />{/if}
   {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
+  {#if commands.length > 0 && !hasCommandsInFoot}<div>{@render commandsButton()}</div>{/if}
   {#if areCommandsOpen && commands.length > 0}<LessonCommands {commands} />{/if}
   {#if lesson.isSandbox}<DiagnosisNote />{/if}
   {#if cue && !lifecycle.isInPast}
@@ -212,21 +226,12 @@
   class="dock"
   class:asking={isGuessPinned}
   class:cornered={isHelpInCorner}
-  class:with-commands={commands.length > 0}
+  class:with-commands={hasCommandsInFoot}
 >
   {#if step.predict && isGuessPinned}<Prediction question={step.predict} isPinned />
   {:else if hasGoals}<Goals words={step} isExplained={hasOutcome} />{/if}
   <div class="foot" bind:this={foot}>
-    {#if commands.length > 0}
-      <Button
-        class="commands"
-        variant="outlined"
-        aria-expanded={areCommandsOpen}
-        onclick={() => (areCommandsOpen = !areCommandsOpen)}
-      >
-        {messages.current.commands}
-      </Button>
-    {/if}
+    {#if hasCommandsInFoot}{@render commandsButton()}{/if}
     {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
     {#if lesson.isPreparing}
       <p class="busy" {@attach readOnce}>{messages.current.preparingStep}</p>
