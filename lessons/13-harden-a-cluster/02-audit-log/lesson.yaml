@@ -33,9 +33,7 @@ steps:
       show: compare
       of: machine/control-plane
       rows:
-        - - label: ConfigMap banner
-            in: api-server
-            cel: 'size(configmaps.filter(c, c.metadata.name == "banner"))'
+        - [{of: cm/banner, field: data.text}]
         - - label: Events (banner)
             in: api-server
             later: true
