@@ -9,8 +9,10 @@ import { pictureRooms } from '../src/lib/picture/rooms.ts';
 
 const file = 'src/app/learning/catalogue/course-pictures.gen.json';
 
-/** Each course's lesson and step. It must not be a last task, whose picture shows the answer. */
-const steps: Readonly<Record<string, readonly [string, string]>> = {
+/** A step must not be a last task, whose picture shows the answer. The room decides how much is drawn. */
+type Choice = readonly [lesson: string, step: string, room?: keyof typeof pictureRooms];
+
+const steps: Readonly<Record<string, Choice>> = {
   'a-cluster-that-heals-itself': ['nobody-lives-here', 'an-address-that-stays'],
   'containers-and-clouds': ['containers-and-vms', 'find-the-process'],
   'kubectl-every-day': ['namespaces', 'create-a-namespace'],
@@ -24,14 +26,14 @@ const steps: Readonly<Record<string, readonly [string, string]>> = {
   'keep-it-running': ['rollout-without-errors', 'plain-rollout'],
   'write-your-own': ['own-webhook', 'register-it'],
   'harden-a-cluster': ['least-privilege-token', 'use-the-token'],
-  'follow-a-packet': ['packet-between-nodes', 'capture-on-the-wire'],
+  'follow-a-packet': ['packet-on-one-node', 'ask-for-the-mac-address', 'full'],
 };
 
-async function take(lesson: string, step: string): Promise<Picture> {
+async function take([lesson, step, room = 'shared']: Choice): Promise<Picture> {
   const [played] = await playPictures(loadLesson('lessons', lesson), step);
   if (played === undefined) throw new Error(`${lesson} has no step ${step} with a picture`);
   const { after } = played;
-  const { arrangement } = layOutPicture(after, pictureRooms.shared, en);
+  const { arrangement } = layOutPicture(after, pictureRooms[room], en);
   // The numbers belong to the step's explanation.
   return {
     ...after,
@@ -45,8 +47,8 @@ const stored = existsSync(file)
   ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, Picture>)
   : {};
 const lines: string[] = [];
-for (const [course, [lesson, step]] of Object.entries(steps)) {
+for (const [course, choice] of Object.entries(steps)) {
   const kept = named.length > 0 && !named.includes(course) ? stored[course] : undefined;
-  lines.push(`"${course}": ${JSON.stringify(kept ?? (await take(lesson, step)))}`);
+  lines.push(`"${course}": ${JSON.stringify(kept ?? (await take(choice)))}`);
 }
 writeFileSync(file, `{\n${lines.join(',\n')}\n}\n`);
