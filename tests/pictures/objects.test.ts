@@ -159,7 +159,14 @@ test.each([
     `printf 'a\\nb\\n' > f; kubectl create cm file --from-file=f; kubectl patch cm file -p '{"data":{"f":"a\\nc\\n"}}'`,
     ['ConfigMap/file'],
     { fields: ['summary', 'actors'] },
-    /\(was b\) → c.*kubectl patch.*created by kubectl create/,
+    /\(was b\) → c.*kubectl patch\n/,
+  ],
+  [
+    'an unchanged object shows who created it',
+    'kubectl create cm untouched',
+    ['ConfigMap/untouched'],
+    { fields: ['actors'] },
+    /created by kubectl create/,
   ],
   [
     'a Helm release has its values, but no password',
