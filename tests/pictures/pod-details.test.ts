@@ -65,12 +65,12 @@ test('an ephemeral container sees the processes of its target', async () => {
     "Pod api
       container api, image whoami, Running
         its own processes, PID 1  /whoami
-      ephemeral container debugger, image busybox, Completed, exit code 0
+      new ephemeral container debugger, image busybox, Completed, exit code 0
         shared processes, PID 1  /whoami, ps
       listens on port 80
     container api → listens on port 80
-    ephemeral container debugger → listens on port 80
-    ephemeral container debugger → container api: --target
+    new ephemeral container debugger → listens on port 80
+    new ephemeral container debugger → container api: --target
     1. The ephemeral container debugger started in the running Pod."
   `);
 });

@@ -44,8 +44,8 @@ export function otherObjects(
   const companions = new Set(
     actions
       .since(0)
-      .flatMap(({ type, written }) =>
-        type === 'line' && written.some((uid) => expected.has(uid)) ? written : [],
+      .flatMap(({ text, written }) =>
+        / -[fk] /.test(text) && written.some((uid) => expected.has(uid)) ? written : [],
       ),
   );
   const pods = podsByOwner(cluster.of<Pod>('Pod').values(), objects);
