@@ -134,7 +134,11 @@ test('the catalogue opens with one next step, which follows the chosen path', as
   const paths = page.getByRole('navigation', { name: 'Choose a path' });
   await expect(next).toHaveAttribute('href', '#lesson=what-is-kubernetes');
   await expect(paths.getByRole('link')).toHaveCount(5);
-  await expect(paths).toBeInViewport({ ratio: 1 });
+  const cards = page.getByRole('region', { name: 'Courses' }).getByRole('button');
+  await expect(cards.first()).toBeInViewport({ ratio: 1 });
+  await expect(cards.first().locator('svg')).toContainText('ClusterIP');
+  await cards.filter({ hasText: 'Follow a packet' }).click();
+  await expect(page.getByRole('heading', { name: 'Follow a packet' })).toBeInViewport();
 
   await paths.getByRole('link', { name: 'Run clusters' }).press('Enter');
   await expect(page).toHaveTitle('Run clusters · Kubarium');
@@ -150,6 +154,6 @@ test('the catalogue opens with one next step, which follows the chosen path', as
   await page.setViewportSize({ width: 390, height: 750 });
   await page.reload();
   await expect(next).toHaveAttribute('href', '#lesson=only-a-computer');
-  await expect(paths).toBeInViewport({ ratio: 1 });
+  await expect(cards.first()).toBeInViewport({ ratio: 1 });
   expect(errors).toEqual([]);
 });
