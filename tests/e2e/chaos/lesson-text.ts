@@ -16,6 +16,6 @@ export async function fillGap(user: User): Promise<void> {
   await user.showPane('console');
   await user.playUntil('the console answers', async () => {
     const { text } = await readTerminal(user);
-    return text.includes(`${word}:Nosuchfile`) || `it shows: ${text.slice(-100)}`;
+    return new RegExp(`${word}.?:Nosuchfile`).test(text) || `it shows: ${text.slice(-100)}`;
   });
 }
