@@ -50,7 +50,7 @@ test('a review rates its drills, survives a reload, and is part of the progress 
       .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
   await page.getByRole('link', { name: 'Catalogue' }).click();
   await importProgress(Buffer.from(JSON.stringify(earlier)));
-  await page.locator('a.strong[href="#review"]').click();
+  await page.locator('.catalogue .hero a[href="#review"]').click();
   await expect(page.getByText(/^\d drills, about [2-5] minutes$/)).toBeVisible();
   const count = await page.locator('.daily li').count();
   await button(page, 'Start').click();
