@@ -19,8 +19,6 @@ setup:
     - {path: base/kustomization.yaml, from: base.yaml}
 names:
   settings: 'configmaps.filter(c, c.metadata.name.startsWith("settings"))'
-  changedSettings: 'configmaps.filter(c, c.data["GREETING"] == "bonjour")'
-  stagingSettings: 'allConfigmaps.filter(c, c.metadata.namespace == "staging" && c.data["GREETING"] == "test")'
   production: 'allDeployments.filter(d, d.metadata.namespace == "production")'
 steps:
   - id: apply-a-folder
@@ -35,7 +33,7 @@ steps:
     wait: 20s
   - id: change-a-setting
     subject:
-      of: [deploy/shop, '{settings}', '{changedSettings}']
+      of: [deploy/shop, configmaps]
       fields: [spec.template.spec.containers.envFrom.configMapRef.name, data.GREETING, pods]
       numbers: []
     open: base/kustomization.yaml
@@ -57,7 +55,7 @@ steps:
     wait: 10s
   - id: write-an-overlay
     subject:
-      of: [deploy/shop, deploy/shop -n staging, '{stagingSettings}']
+      of: [deploy/shop, deploy/shop -n staging, configmaps -n staging]
       path: kustomize
       fields: [image, .data]
       numbers: []
