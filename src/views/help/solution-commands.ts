@@ -56,7 +56,7 @@ export function nearSolution(situation: Situation, isAsked = false): HelpMessage
   );
   if (typed.length === 1 && pairs.some((pair) => compareCommands(...pair) === 'same'))
     return undefined;
-  const difference = [
+  const differences = [
     ...pairs,
     ...solutionCommands(situation).map((each) => [last.line, each] as const),
   ]
@@ -65,8 +65,10 @@ export function nearSolution(situation: Situation, isAsked = false): HelpMessage
       (pair) =>
         compareCommands(...pair) ?? otherVerb(...pair) ?? (last.hasFailed && missingStart(...pair)),
     )
-    .filter((each) => typeof each === 'object')
-    .find((each) => matters(each, stated, mayTeach));
+    .filter((each) => typeof each === 'object');
+  const difference = differences.find(
+    (each) => matters(each, stated, mayTeach) && !belongsToAnother(each, differences),
+  );
   return (
     difference && {
       is: 'difference',
@@ -77,6 +79,14 @@ export function nearSolution(situation: Situation, isAsked = false): HelpMessage
     }
   );
 }
+
+/** Whether the part that differs is right in another command, all of whose parts were typed. */
+const belongsToAnother = (
+  { extra: [part] }: CommandDifference,
+  all: readonly CommandDifference[],
+): boolean =>
+  part !== undefined &&
+  all.some(({ missing, extra, form }) => !form && missing.length === 0 && !extra.includes(part));
 
 /**
  * Whether a difference is more than a free choice, such as a name.
