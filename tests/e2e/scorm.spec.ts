@@ -166,6 +166,7 @@ test('a lesson continues from the data that a platform stored for 63f09cf5', asy
   await expect(lesson.locator('.reader li.solved')).toHaveCount(2);
   // That release stored the learner's work under this profile.
   await expect(lesson.owner()).toHaveAttribute('src', /profile=scorm-ada&resume=#/);
+  await lesson.getByRole('button', { name: 'Whole cluster' }).click();
   await expect(
     lesson.locator('[data-tree]', { hasText: /^\s*Pod web-nginx.*1\/1 Running/ }),
   ).toHaveCount(3);
