@@ -6,6 +6,7 @@ import {
   collectErrors,
   consoleText,
   openLesson,
+  reloadHeld,
   run,
   untilFinished,
 } from './page.ts';
@@ -37,6 +38,8 @@ test('a gap runs what the learner enters, and the last task offers the commands'
   await press(page, '.with-gaps button');
   await expect(gap).toBeFocused();
   await gap.fill('shop');
+  await reloadHeld(page);
+  await expect(gap).toHaveValue('shop');
   await untilFinished(page, () => gap.press('Enter'));
   expect(await consoleText(page)).toContain('Could not resolve host: login.shop');
   await expect(gap).toHaveValue('shop');

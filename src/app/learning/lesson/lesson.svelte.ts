@@ -87,9 +87,7 @@ class OpenLesson {
   #hintCounts = $state.raw<Readonly<Record<string, number>>>({});
   /** The ids of the requested diagnoses, by lesson and step. */
   #diagnoses = $state.raw<Readonly<Record<string, readonly string[]>>>({});
-  readonly #stepKey = $derived(`${world.lessonId}/${this.view?.step}`);
-  /** The answers that are typed but not sent, by step and goal. They outlast a look at another step. */
-  readonly answerDrafts = new Map<string, string>();
+  readonly stepKey = $derived(`${world.lessonId}/${this.view?.step}`);
   #names: Record<string, string> = {};
 
   /** Loads the session's lesson. */
@@ -148,7 +146,6 @@ class OpenLesson {
     this.#hintCounts = {};
     this.#diagnoses = {};
     this.#names = {};
-    this.answerDrafts.clear();
   }
 
   /** The manifest that the step is about. Questions that name the previous step's file keep it. */
@@ -328,12 +325,12 @@ class OpenLesson {
 
   /** The ids of the diagnoses that were requested in this step, the latest last. */
   get diagnoses(): readonly string[] {
-    return this.#diagnoses[this.#stepKey] ?? [];
+    return this.#diagnoses[this.stepKey] ?? [];
   }
 
   addDiagnosis(id: string): void {
     const others = this.diagnoses.filter((each) => each !== id);
-    this.#diagnoses = { ...this.#diagnoses, [this.#stepKey]: [...others, id] };
+    this.#diagnoses = { ...this.#diagnoses, [this.stepKey]: [...others, id] };
   }
 
   skip(): void {

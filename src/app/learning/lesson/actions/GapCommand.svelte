@@ -1,11 +1,13 @@
 <script lang="ts">
   /** A command with gaps that the learner fills in. It runs whatever they enter. */
+  import { untrack } from 'svelte';
   import { parseTerminalComment } from '../../../../lib/terminal/terminal-name.ts';
   import { fillGaps } from '../../../../worker/for-lessons.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
   import WrappedCode from '../../../ui/WrappedCode.svelte';
   import type { Action } from '../../../workspace/actions/actions.ts';
   import { shell } from '../../../workspace/console/console.svelte.ts';
+  import { readDraft, writeDraft } from '../input-drafts.ts';
   import { lesson } from '../lesson.svelte.ts';
   import { messages } from '../messages.ts';
   import './action.css';
@@ -23,7 +25,10 @@
   const MIN_CHARACTERS = 7;
 
   let form: HTMLFormElement;
-  const entries = $state<string[]>([]);
+  const draftKey = (at: number): string => `${lesson.stepKey}/${aroundGaps.join('')}/${at}`;
+  const entries = $state(
+    untrack(() => aroundGaps.slice(1).map((_, at) => readDraft(draftKey(at)))),
+  );
 
   const named = $derived(aroundGaps.map((part) => lesson.fillNames(part)));
   const end = $derived(parseTerminalComment(named.at(-1) ?? ''));
@@ -39,8 +44,10 @@
   function run(event: SubmitEvent): void {
     event.preventDefault();
     const empty = [...form.querySelectorAll('input')].find(({ value }) => value.trim() === '');
-    if (empty) empty.focus();
-    else if (!isWaiting) onact({ id: 'lesson', text: command, command, terminal: end.terminal });
+    empty?.focus();
+    if (empty || isWaiting) return;
+    for (const at of entries.keys()) writeDraft(draftKey(at), '');
+    onact({ id: 'lesson', text: command, command, terminal: end.terminal });
   }
 </script>
 
@@ -65,6 +72,7 @@
           disabled={isOff}
           style:width="calc({Math.max(MIN_CHARACTERS, entries[at]?.length ?? 0)}ch + 8px)"
           bind:value={entries[at]}
+          oninput={({ currentTarget }) => writeDraft(draftKey(at), currentTarget.value)}
         />{/if}{/each}
   </code>
   {#if !isPreview}

@@ -7,19 +7,20 @@
   import { selection } from '../../../state/selection.svelte.ts';
   import { world } from '../../../state/world.svelte.ts';
   import Button from '../../../ui/Button.svelte';
+  import { readDraft, writeDraft } from '../input-drafts.ts';
   import { lesson } from '../lesson.svelte.ts';
   import { objectNameOf } from '../object-name.ts';
   import { messages } from '../messages.ts';
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
-  const draftKey = $derived(`${lesson.view?.step}/${goal.id}`);
-  let text = $derived(lesson.answerDrafts.get(draftKey) ?? '');
+  const draftKey = $derived(`${lesson.stepKey}/${goal.id}`);
+  let text = $derived(readDraft(draftKey));
   const isWaiting = $derived(!lifecycle.isInPast && lesson.view?.isShown !== true);
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    lesson.answerDrafts.delete(draftKey);
+    writeDraft(draftKey, '');
     if (text.trim() !== '') void world.move({ do: 'tell', goal: goal.id, answer: text.trim() });
   }
 
@@ -40,7 +41,7 @@
   <form onsubmit={submit}>
     <input
       bind:value={text}
-      oninput={({ currentTarget }) => lesson.answerDrafts.set(draftKey, currentTarget.value)}
+      oninput={({ currentTarget }) => writeDraft(draftKey, currentTarget.value)}
       aria-labelledby={labelledby}
       aria-invalid={goal.why?.is === 'wrong' && goal.answer === text.trim()}
       inputmode={goal.asks === 'number' ? 'decimal' : 'text'}
