@@ -38,6 +38,8 @@ test.each([
   ['route', 'far', /10.244.2.0\/24 via 10.244.2.0 dev flannel.1 onlink[^]*dev cni0/],
   ['neighbour fdb', 'far', /lladdr (\S+) PERMANENT[^]*\1 dev flannel.1 dst 192.168.56.12/],
   ['outer', 'far', /192.168.56.11 > 192.168.56.12.8472.*10.244.1.2 > 10.244.2.3/],
+  ['direction reply', 'near', /request P reply Out[^]*request Out reply P/],
+  ['direction reply', 'far', /request In reply Out[^]*request Out reply In/],
   ['index', 'far', /eth0@if(\d+)[^]*\1: veth\w+@if2/],
 ])('draws %s for a ping to %s', async (fields, pod, expected) => {
   ping(pod);
@@ -55,6 +57,14 @@ test('draws the rules, the flow and the reply of a ClusterIP', async () => {
   expect(picture).toMatch(/-A KUBE-SERVICES -d 10.96.0.50.*-A KUBE-SVC.*-A KUBE-SEP.*-j DNAT/);
   expect(picture).toMatch(/after conntrack 10.96.0.50:80 > 10.244.1.2/);
   expect(picture).toMatch(/request src=10.244.1.2 dst=10.96.0.50 .* reply src=10.244./);
+});
+
+test('draws the rules of a Service’s chain that did not match only with `chain`', async () => {
+  world.inClient('wget -qO- 10.96.0.50');
+  const mark =
+    /-A KUBE-SERVICES.*-A KUBE-SVC\S+ ! -s 10.244.0.0.*KUBE-MARK-MASQ.*-j KUBE-SEP.*DNAT/;
+  expect(await print('rules chain')).toMatch(mark);
+  expect(await print('rules')).not.toMatch(mark);
 });
 
 test('draws the mark and the masquerade of a node port', async () => {

@@ -41,7 +41,7 @@ steps:
       - {id: request-first}
     wait: 5s
   - id: watch-it-pass
-    subject: {show: overlay, of: [pod/client, pod/server], path: devices, fields: [packet, reply], numbers: [packet, reply]}
+    subject: {show: overlay, of: [pod/client, pod/server], path: devices, fields: [packet, reply, direction], numbers: [packet, reply]}
     goals:
       - {id: captured, history: {used: [tcpdump, ping]}}
       - {id: count-the-devices, needs: [captured], answer: {type: number, cel: 'answer == 2'}}

@@ -29,7 +29,7 @@ steps:
       - {id: not-from-the-laptop, when: 'typed.exists(t, t.matches("^curl .*10[.]96[.]0[.]50"))'}
     wait: 5s
   - id: follow-the-jumps
-    subject: {show: overlay, of: [pod/client, deploy/web], path: devices, fields: [earlier], laterFields: [rules, packet, route], numbers: [rules, packet, route]}
+    subject: {show: overlay, of: [pod/client, deploy/web], path: devices, fields: [earlier], laterFields: [rules, chain, packet], numbers: [rules, packet]}
     goals:
       - {id: listed-the-service, history: {used: [iptables nat KUBE-SVC-LOLE4ISW44XBNF3G]}}
       - id: name-an-endpoint

@@ -3,6 +3,9 @@ import type { FdbEntry, Neighbour, Route } from './device.ts';
 
 export type Protocol = 'tcp' | 'udp' | 'icmp';
 
+/** A packet's direction at a device. `P` comes in for another MAC address, as on a bridge. */
+export type Direction = 'In' | 'Out' | 'P';
+
 /** The kind of a packet. PROBE is a TCP keep-alive, which asks for an ACK. */
 export type PacketKind =
   | 'SYN'
@@ -84,6 +87,8 @@ export interface HopDetail {
   readonly stoppedBy?: string | undefined;
   /** The device on the packet's way that is down. */
   readonly downDevice?: string | undefined;
+  /** On a veth of the host: the direction that a capture there gives. */
+  readonly direction?: Direction;
 }
 
 export interface IcmpErrorInfo {

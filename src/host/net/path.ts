@@ -196,9 +196,10 @@ export class PacketPath {
     const { host } = this.stack;
     const nextHop = route.via ?? packet.dst;
     const neighbour = pod.learn(nextHop, arpAnswer(this.stack, pod, nextHop) ?? '', route.device);
-    this.hop(packet, 'veth', veth, '', { neighbour, downDevice: this.downVethOf(pod) });
+    const direction = (route.via ?? host.isLocal(nextHop)) ? 'In' : 'P';
+    this.hop(packet, 'veth', veth, '', { neighbour, downDevice: this.downVethOf(pod), direction });
     this.capture(packet, pod.name, route.device, 'Out');
-    this.capture(packet, 'host', veth, (route.via ?? host.isLocal(nextHop)) ? 'In' : 'P');
+    this.capture(packet, 'host', veth, direction);
     if (!isAttached(host, pod)) return this.drop(packet, 'the veth is on no bridge');
     if (host.devices.get(veth)?.hasProxyArp) return this.input(packet, veth);
     // Only the bridge's own address is a gateway.
@@ -301,7 +302,7 @@ export class PacketPath {
     }
     if (!isBridged) this.stack.host.learn(packet.dst, device.mac, bridge);
     this.hop(packet, 'bridge', bridge, device.mac);
-    this.hop(packet, 'veth', device.peer.device, '');
+    this.hop(packet, 'veth', device.peer.device, '', { direction: 'Out' });
     // A packet that goes from port to port passes the bridge only once.
     if (!isBridged) this.capture(packet, 'host', bridge, 'Out');
     this.enterPod(pod, packet, device.peer.device);
@@ -311,7 +312,7 @@ export class PacketPath {
     const pod = this.stack.podAt(packet.dst);
     if (pod?.devices.get('eth0')?.peer?.device !== veth || !isAttached(this.stack.host, pod))
       return this.drop(packet, `${veth} leads nowhere`);
-    this.hop(packet, 'veth', veth, '');
+    this.hop(packet, 'veth', veth, '', { direction: 'Out' });
     this.enterPod(pod, packet, veth);
   }
 

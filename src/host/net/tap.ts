@@ -1,5 +1,5 @@
 /** Packet capture at a device, for tcpdump. */
-import type { Packet } from './packet.ts';
+import type { Direction, Packet } from './packet.ts';
 
 /** A packet seen at one device. Later hops modify `packet`, so copy it to keep it. */
 export interface CapturedPacket {
@@ -7,8 +7,7 @@ export interface CapturedPacket {
   /** The network namespace that the device is in. */
   readonly namespace: string;
   readonly device: string;
-  /** `P` is a packet that comes in for another MAC address, as on a bridge. */
-  readonly direction: 'In' | 'Out' | 'P';
+  readonly direction: Direction;
   /** The outer addresses, if the packet is encapsulated in VXLAN. */
   readonly tunnel?: { readonly src: string; readonly dst: string } | undefined;
 }

@@ -49,6 +49,7 @@ import {
 import {
   type MachineDevices,
   readDevices,
+  readNatChain,
 } from '../pictures/forms/overlay/devices/device-reader.ts';
 import { readServiceRule, type RuleQuery } from '../pictures/forms/service/rule-reader.ts';
 import { type FirewallRule, readFirewall } from '../pictures/forms/machines/firewall-reader.ts';
@@ -72,6 +73,7 @@ export type MachineQuery =
   | { readonly type: 'health' }
   | { readonly type: 'usage' }
   | { readonly type: 'devices' }
+  | { readonly type: 'nat-chain'; readonly name: string }
   | { readonly type: 'component'; readonly name: string }
   | {
       readonly type: 'config-values';
@@ -103,6 +105,7 @@ export interface MachineDetails extends ShellDetails {
   readonly health?: MachineHealth;
   readonly usage?: UsageSample;
   readonly devices?: MachineDevices;
+  readonly natChain?: readonly string[];
   readonly availability?: ImageAvailability | undefined;
   readonly builtImages?: readonly string[];
   readonly run?: ContainerRun | undefined;
@@ -137,6 +140,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, usage: sampleUsage(machine) };
     case 'devices':
       return { ...noDetails, devices: readDevices(machine) };
+    case 'nat-chain':
+      return { ...noDetails, natChain: readNatChain(machine, request.name) };
     case 'component':
       return component(machine, request.name);
     case 'config-values':

@@ -19,7 +19,7 @@ const entries = [
 export const tunnelFields: readonly string[] = ['ttl', 'protocol'];
 
 export const overlay: FormKeys = {
-  fields: [...tunnelFields, 'index', 'earlier', ...entries],
+  fields: [...tunnelFields, 'index', 'direction', 'chain', 'earlier', ...entries],
   defaultFields: tunnelFields,
   paths: ['tunnel', 'devices'],
   moments: ['sent', 'wrapped', 'wire', 'unwrapped', 'arrived', 'dropped', ...entries],

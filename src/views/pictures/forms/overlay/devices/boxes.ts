@@ -3,6 +3,7 @@ import { box, column, grid, type Items, row, text } from '../../../../../lib/pic
 import type { Group, Text, Tone } from '../../../../../lib/picture/picture.ts';
 import { say } from '../../../../../lib/picture/words/overlay.ts';
 import { linkName } from '../../../../../shell/commands/net/ip/format.ts';
+import type { Hop } from '../../../../diagrams/request-path/tracker.ts';
 import type { FormContext } from '../../../form.ts';
 import { heading, shorten } from '../../../object-items.ts';
 import type { Entry, Line } from './entries.ts';
@@ -14,6 +15,7 @@ export interface Scene {
   readonly entries: readonly Entry[];
   /** The stations that the reply passed. */
   readonly replyWay: ReadonlySet<Station>;
+  readonly replyHops?: readonly Hop[] | undefined;
   /** Where the packet or its reply was dropped, if that may be shown. */
   readonly drop?: { readonly station: Station | undefined; readonly isReply: boolean } | undefined;
   /** Whether the packet got no reply, for a cause that is hidden. */
@@ -26,6 +28,23 @@ export const addressOf = ({ machine }: Station, { context }: Scene): string =>
 export function toneOf(station: Station, { way, drop }: Scene): Tone | undefined {
   if (station === drop?.station) return 'failed';
   return station.hops.length === 0 && way.some(({ hops }) => hops.length > 0) ? 'quiet' : undefined;
+}
+
+/** Draws the directions that `tcpdump -i any` gives the packet and its reply on a veth. */
+function directionsOn({ machine, name, hops }: Station, { replyHops = [] }: Scene): Group | false {
+  const parts = (
+    [
+      ['request', hops],
+      ['reply', replyHops],
+    ] as const
+  ).flatMap(([label, all]) => {
+    const { direction } =
+      all.find((hop) => hop.machine === machine && hop.device === name && hop.detail?.direction)
+        ?.detail ?? {};
+    const tone = label === 'reply' ? 'ready' : 'accent';
+    return direction ? [text('caption', say(label)), text('name', direction, { tone })] : [];
+  });
+  return parts.length > 0 && row(parts);
 }
 
 function deviceLines(station: Station, scene: Scene): Items {
@@ -43,6 +62,7 @@ function deviceLines(station: Station, scene: Scene): Items {
       ip !== undefined && text('value', ip, { tone: name === 'eth0' ? 'node' : 'network' }),
     ]),
     isLookedUp && text('value', device?.mac ?? '', { tone: 'accent' }),
+    fields.has('direction') && directionsOn(station, scene),
   ];
 }
 
@@ -85,14 +105,15 @@ function wrap(whole: string, length: number): string[][] {
   return lines;
 }
 
-function lineBox({ text: whole, marked }: Line, length: number, tone: Tone): Group {
+function lineBox({ text: whole, marked, isUnmatched }: Line, length: number, tone: Tone): Group {
   const rows = wrap(whole, length).map((words, index) => {
     const parts: Text[] = [];
     let plain: string[] = [];
     for (const word of [...words, undefined]) {
       if (word !== undefined && !marked.includes(word)) plain.push(word);
       else {
-        if (plain.length > 0) parts.push(text('value', plain.join(' ')));
+        if (plain.length > 0)
+          parts.push(text('value', plain.join(' '), isUnmatched ? { tone: 'quiet' } : {}));
         if (word !== undefined) parts.push(text('name', word, { tone, names: [word] }));
         plain = [];
       }

@@ -1,7 +1,8 @@
-/** Reads the network devices of a machine and of its Pods. It runs in the machine's thread. */
+/** Reads the network devices of a machine and of its Pods, and its rules. It runs in the machine's thread. */
 import type { Machine } from '../../../../../host/index.ts';
 import type { Device } from '../../../../../host/net/device.ts';
 import { stackOf } from '../../../../../host/net/index.ts';
+import { ruleLine } from '../../../../../host/net/iptables-save.ts';
 
 export interface MachineDevices {
   readonly host: readonly Device[];
@@ -17,4 +18,10 @@ export function readDevices(machine: Machine): MachineDevices {
       each === host ? [] : (each.devices.get('eth0') ?? []),
     ),
   };
+}
+
+/** Returns a chain of the table `nat`, as `iptables -S` prints it. */
+export function readNatChain(machine: Machine, chain: string): string[] {
+  const { rules = [] } = stackOf({ machine }).filter.tables.chain('nat', chain) ?? {};
+  return rules.map((rule) => ruleLine({ chain, rule }));
 }

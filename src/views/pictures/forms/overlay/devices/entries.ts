@@ -12,6 +12,8 @@ export interface Line {
   readonly text: string;
   /** The words that decide what happens next. */
   readonly marked: readonly string[];
+  /** Whether it is a rule that the packet did not match. */
+  readonly isUnmatched?: boolean;
 }
 
 /** Some lines of one tool's output, or the addresses of a packet. */
@@ -43,6 +45,16 @@ function ruleLine(rule: string): Line {
   return lineOf(short, '-j', '--to-destination');
 }
 
+/** Puts the rules of a Service's whole chain in the place of those that matched. */
+function ruleLines(matched: readonly string[], chain: readonly string[]): Line[] {
+  const at = matched.findIndex((rule) => chain.includes(rule));
+  if (at < 0) return matched.map(ruleLine);
+  const rest = matched.slice(at).filter((rule) => !chain.includes(rule));
+  return [...matched.slice(0, at), ...chain, ...rest].map((rule) =>
+    matched.includes(rule) ? ruleLine(rule) : { ...ruleLine(rule), marked: [], isUnmatched: true },
+  );
+}
+
 const nameOf = ({ pod, machine }: Station): string => pod?.metadata.name ?? machine;
 
 /** Returns the entries of one hop. `sender` is the first station. */
@@ -50,6 +62,7 @@ function entriesOfHop(
   { detail = {}, where, machine }: Hop,
   station: Station,
   sender: Station,
+  chain: readonly string[],
 ): Entry[] {
   const { route, neighbour, fdb, natRules = [] } = detail;
   const entries: Entry[] = [];
@@ -73,7 +86,7 @@ function entriesOfHop(
       ? natRules.slice(-1)
       : natRules.filter((rule, index) => index > 0 || !rule.includes(' -j KUBE-'));
     const sentence = say(isSource ? 'sourceChanged' : 'destinationChanged', machine);
-    add(isSource ? 'masquerade' : 'rules', 'iptables -t nat -S', shown.map(ruleLine), sentence);
+    add(isSource ? 'masquerade' : 'rules', 'iptables -t nat -S', ruleLines(shown, chain), sentence);
   }
   return entries;
 }
@@ -208,22 +221,27 @@ export function briefEntries(entries: readonly Entry[]): Entry[] {
     );
   return firstOfEachField(entries).map((entry) => ({
     ...entry,
-    lines: entry.lines.map((line) => ({
-      ...line,
-      text: brief(line.text),
-      marked: line.marked.map(brief),
-    })),
+    lines: entry.lines
+      .filter(({ isUnmatched, text }) => !isUnmatched || text.includes('-j KUBE-SEP'))
+      .map((line) => ({ ...line, text: brief(line.text), marked: line.marked.map(brief) })),
   }));
 }
 
 export const firstOfEachField = (entries: readonly Entry[]): Entry[] =>
   entries.filter(({ field }, index) => entries.findIndex((each) => each.field === field) === index);
 
-/** Returns all entries in the order of their use. The packet's addresses follow its last change. */
-export function entriesOf(exchange: Exchange, way: readonly Station[]): Entry[] {
+/**
+ * Returns all entries in the order of their use. The packet's addresses follow its last change.
+ * @param chain the rules of a chain that is to be drawn whole.
+ */
+export function entriesOf(
+  exchange: Exchange,
+  way: readonly Station[],
+  chain: readonly string[],
+): Entry[] {
   const sender = way[0] as Station;
   const used = way.flatMap((station) =>
-    station.hops.flatMap((hop) => entriesOfHop(hop, station, sender)),
+    station.hops.flatMap((hop) => entriesOfHop(hop, station, sender, chain)),
   );
   const count =
     used.findLastIndex(({ field }) => /^(pod-route|arp|rules|masquerade)$/.test(field)) + 1;

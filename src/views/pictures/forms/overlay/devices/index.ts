@@ -22,6 +22,23 @@ const replyWayOf = ({ firstReply }: Exchange, way: readonly Station[]): Station[
     ),
   );
 
+/** The room for a Service's chain: its mark, and two endpoints. */
+const maxChainLength = 3;
+
+/** Reads the `KUBE-SVC` chain that a packet passed, if there is room for all of its rules. */
+async function queryServiceChain(
+  { packet }: Exchange,
+  { world }: FormContext,
+): Promise<readonly string[]> {
+  for (const { machine, detail } of packet.hops) {
+    const [name] = /KUBE-SVC-\w+/.exec(detail?.natRules?.join() ?? '') ?? [];
+    if (name === undefined) continue;
+    const rules = (await world.queryMachine(machine, { type: 'nat-chain', name }))?.natChain ?? [];
+    return rules.length <= maxChainLength ? rules : [];
+  }
+  return [];
+}
+
 async function sceneOf(request: TracedRequest | undefined, context: FormContext): Promise<Scene> {
   const { fields, hidesCauses, observer } = context;
   const devicesOf = await queryDevices(context, request);
@@ -41,7 +58,8 @@ async function sceneOf(request: TracedRequest | undefined, context: FormContext)
   const way = wayOf(request, context, devicesOf).filter(
     ({ machine, name }) => name === '' || observer.nodeOn(machine),
   );
-  const entries = entriesOf(exchange, way).filter(({ field }) => fields.has(field));
+  const chain = fields.has('chain') ? await queryServiceChain(exchange, context) : [];
+  const entries = entriesOf(exchange, way, chain).filter(({ field }) => fields.has(field));
   const dropped = [packet, firstReply].find((each) => each?.drop);
   const drop = dropped && reason !== undefined ? dropEntry(dropped, way, reason) : undefined;
   const hasReplyWay = fields.has('reply') || (drop && !packet.drop);
@@ -49,6 +67,7 @@ async function sceneOf(request: TracedRequest | undefined, context: FormContext)
     context,
     way,
     entries: drop ? [...entries, drop] : entries,
+    replyHops: hasReplyWay ? firstReply?.hops : undefined,
     replyWay: new Set(hasReplyWay ? replyWayOf(exchange, way) : []),
     drop: drop && { station: drop.station, isReply: packet.drop === undefined },
   };
