@@ -90,6 +90,13 @@ describe('in one cluster', () => {
     `);
   });
 
+  it('keeps only the failing objects of earlier steps if room is short', async () => {
+    const { arrangements = [] } = (await queryPicture(learner.observed, {}))?.picture ?? {};
+    const smallest = JSON.stringify(arrangements.at(-1));
+    expect(smallest).toContain('-n shop');
+    expect(smallest).not.toMatch(/"more"|"Secret"/);
+  });
+
   it('keeps the deleted object of a name, and adds the later fields', async () => {
     learner.begin('s4');
     const uid = learner.state.find('Pod', 'solo', 'default')?.metadata.uid;

@@ -20,7 +20,8 @@ export interface UserAction {
 }
 
 const maxActions = 200;
-const maxWritten = 100;
+/** Enough for `minikube start`, or an add-on's manifest. */
+const maxWritten = 500;
 
 export class UserActions {
   readonly commands = new CommandHistory();

@@ -16,6 +16,8 @@ export interface OtherObject {
   readonly object: ApiObject;
   /** The object itself, or one of its Pods. */
   readonly failingPod: Pod | undefined;
+  /** Whether it is from an earlier step, and does not fail. */
+  readonly mayGiveWay: boolean;
 }
 
 /** Returns the objects to add to a drawing that has these keys: the failing ones first, then the newest. */
@@ -51,7 +53,8 @@ export function otherObjects(
   const pods = podsByOwner(cluster.of<Pod>('Pod').values(), objects);
   const candidates = created.toReversed().flatMap(([uid, at]) => {
     const object = objects.get(uid);
-    const isFolded = at <= step.begunAt && (expected.has(uid) || companions.has(uid));
+    const isEarlier = at <= step.begunAt;
+    const isFolded = isEarlier && (expected.has(uid) || companions.has(uid));
     if (
       object === undefined ||
       isReleaseSecret(object) ||
@@ -61,6 +64,7 @@ export function otherObjects(
     const own = pods.get(uid) ?? [];
     return {
       object,
+      isEarlier,
       isFolded,
       own,
       failing: own.filter((pod) => podState(pod, context).tone === 'failed'),
@@ -68,7 +72,8 @@ export function otherObjects(
   });
   return (drawn) => {
     const isDrawn = ({ metadata }: ApiObject): boolean => drawn.has(metadata.uid);
-    const others = candidates.flatMap(({ object, isFolded, own, failing }): OtherObject[] => {
+    const others = candidates.flatMap((candidate): OtherObject[] => {
+      const { object, isEarlier, isFolded, own, failing } = candidate;
       const { uid, ownerReferences = [] } = object.metadata;
       const [failingPod] = failing;
       const isRepresented =
@@ -77,8 +82,10 @@ export function otherObjects(
         isDrawn(object) ||
         ownerReferences.some((owner) => drawn.has(owner.uid)) ||
         (expected.has(uid) && own.some(isDrawn));
-      if (!isRepresented) return [{ object, failingPod }];
-      return failingPod && !failing.some(isDrawn) ? [{ object: failingPod, failingPod }] : [];
+      if (!isRepresented) return [{ object, failingPod, mayGiveWay: isEarlier && !failingPod }];
+      return failingPod && !failing.some(isDrawn)
+        ? [{ object: failingPod, failingPod, mayGiveWay: false }]
+        : [];
     });
     return [...new Map(others.map((other) => [other.object, other])).values()].toSorted(
       (a, b) => Number(!a.failingPod) - Number(!b.failingPod),

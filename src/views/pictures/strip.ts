@@ -32,14 +32,19 @@ export function withStrip(
 ): Arrangement[] {
   return arrangements.flatMap(({ root, links }) => {
     const items = itemsIn(root);
-    const others = othersBeside(new Set(items.flatMap(({ key }) => key ?? [])));
+    const all = othersBeside(new Set(items.flatMap(({ key }) => key ?? [])));
     const outlines = context.outlines.filter(
       (outline) => !items.some(({ id }) => id === idOf(outline)),
     );
-    if (others.length + outlines.length === 0) return { root, links };
+    if (all.length + outlines.length === 0) return { root, links };
     // The ids of shapes derive from that of their root, and must not change with the strip.
     const drawing = { ...root, id: root.id ?? 'root', keepsSize: true };
-    return places.map(({ isBeside, isStacked, maxObjects }) => {
+    const staying = all.filter(({ mayGiveWay }) => !mayGiveWay);
+    const choices = (staying.length < all.length ? [all, staying] : [all]).flatMap((others) =>
+      places.map((place) => ({ ...place, others })),
+    );
+    return choices.map(({ others, isBeside, isStacked, maxObjects }) => {
+      if (others.length + outlines.length === 0) return { root, links };
       const count = others.length > maxObjects ? Math.min(maxObjects, maxOfMany) : others.length;
       const strip = (isStacked ? column : row)(
         [

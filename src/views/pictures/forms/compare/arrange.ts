@@ -200,7 +200,15 @@ class BlockDrawing {
     const id = usual === undefined || this.ids.has(usual) ? `${this.id}-${index}` : usual;
     this.ids.add(id);
     const heading = this.heading(holder);
-    const head = isFlat ? row(heading.items) : { ...heading, minHeight: headHeight };
+    // A narrow card has room for two parts of its heading on one line.
+    const perLine = this.options.length > 14 ? heading.items.length : 2;
+    const lines = [heading.items.slice(0, perLine), heading.items.slice(perLine)];
+    const head = isFlat
+      ? column(
+          lines.map((line) => line.length > 0 && row(line)),
+          { gap: 0 },
+        )
+      : { ...heading, minHeight: headHeight };
     const name = object?.metadata.name ?? machine;
     return box(frameOf(holder), [head, ...items], {
       id,

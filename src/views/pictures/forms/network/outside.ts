@@ -128,7 +128,12 @@ function podOnNode(pod: Pod, { visits, context }: Facts): Group {
   const lines = sender
     ? [text('caption', say('seesSender')), text('focus', ipOf(sender), { tone: 'accent' })]
     : [];
-  return podBox(pod, context, lines, { ...tight, keepsSize: true });
+  const isOff = context.observer.machines.get(context.observer.machineOf(pod))?.isOn === false;
+  return podBox(pod, context, lines, {
+    ...tight,
+    keepsSize: true,
+    ...(isOff && { tone: 'quiet' }),
+  });
 }
 
 function nodeBox(name: string, pods: readonly Pod[], facts: Facts): Group {
