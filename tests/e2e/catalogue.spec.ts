@@ -150,7 +150,7 @@ test('the catalogue opens with one next step, which follows the chosen path', as
 
   await page.evaluate(() => (location.hash = 'path=nowhere'));
   await expect(page.getByRole('heading', { name: 'There is no such path' })).toBeVisible();
-  await page.getByRole('link', { name: 'All paths' }).click();
+  await page.getByRole('link', { name: 'All courses and paths' }).click();
   await page.setViewportSize({ width: 390, height: 750 });
   await page.reload();
   await expect(next).toHaveAttribute('href', '#lesson=only-a-computer');

@@ -86,7 +86,7 @@ export const messages = {
     `${count(lessons, 'lesson')} · ${minutes < 60 ? `${minutes} min` : count(Math.round(minutes / 60), 'hour')}`,
   teachLength: 'A first assignment in 15 min',
   yourPath: 'Your path',
-  allPaths: 'All paths',
+  allPaths: 'All courses and paths',
   noSuchPath: 'There is no such path',
   nextOnPath: 'Next lesson of this path',
   startPath: 'Start this path',

@@ -75,7 +75,7 @@ export const messages: typeof english = {
     `${lessons} 节课 · ${minutes < 60 ? `${minutes} 分钟` : `${Math.round(minutes / 60)} 小时`}`,
   teachLength: '15 分钟做出第一份作业',
   yourPath: '当前路径',
-  allPaths: '全部路径',
+  allPaths: '全部课程和路径',
   noSuchPath: '没有这条学习路径',
   nextOnPath: '这条路径的下一课',
   startPath: '按这条路径学习',
