@@ -12,6 +12,7 @@ const choices: readonly Options[] = [
   { direction: 'across', columns: 1, length: 22 },
   { direction: 'down', columns: 1, length: 26 },
   { direction: 'across', columns: 1, length: 14 },
+  { direction: 'down', columns: 1, length: 16 },
   { direction: 'down', columns: 2, length: 14 },
   { direction: 'down', columns: 1, length: 14 },
 ];

@@ -7,6 +7,7 @@ import { entryBox, replyEndOf, type Scene, stationBox, toneOf } from './boxes.ts
 import type { Station } from './way.ts';
 
 const linkRoom = 21;
+const narrowLinkRoom = 19;
 
 /** The stations of each machine. One outside the cluster stands for its devices. */
 function legsOf(way: readonly Station[]): Station[][] {
@@ -38,7 +39,8 @@ const stack = (stations: readonly Station[], scene: Scene): Group =>
   column(
     [
       ...stations.flatMap((station, index) => [
-        index > 0 && column([], { grows: true, minHeight: linkRoom }),
+        index > 0 &&
+          column([], { grows: true, minHeight: scene.isNarrow ? narrowLinkRoom : linkRoom }),
         stationBox(station, scene),
       ]),
       stations.length === 1 && column([], { grows: true }),
@@ -133,6 +135,16 @@ export function arrangeDevices(scene: Scene, length: number, isRoomy: boolean): 
     far && nodeBox(far[0]?.machine ?? '', [stack(far.toReversed(), scene), foot('far-foot')]);
   const middle = column([{ ...cards, grows: true }, far && column([], { minHeight: 46 })]);
   return { root: row([left, middle, right], { gap: 20 }), links };
+}
+
+/** For a small room, while there are no entries: the devices of each node in one column. */
+export function arrangeColumns(whole: Scene): Arrangement {
+  const scene = { ...whole, isNarrow: true };
+  const [near = [], far] = legsOf(scene.way).slice(-2);
+  const nodes = (far ? [near, far.toReversed()] : [near]).map((stations) =>
+    nodeBox(stations[0]?.machine ?? '', [stack(stations, scene)]),
+  );
+  return { root: row(nodes, { gap: 6 }), links: wayLinks(scene, far?.[0], far === undefined) };
 }
 
 function stationName(station: Station, scene: Scene, isNarrow: boolean): Group {

@@ -20,6 +20,7 @@ export interface Scene {
   readonly drop?: { readonly station: Station | undefined; readonly isReply: boolean } | undefined;
   /** Whether the packet got no reply, for a cause that is hidden. */
   readonly isUnanswered?: boolean;
+  readonly isNarrow?: boolean;
 }
 
 export const addressOf = ({ machine }: Station, { context }: Scene): string =>
@@ -87,7 +88,7 @@ export function stationBox(station: Station, scene: Scene): Group {
     names: [pod?.metadata.name ?? (name || machine)],
     frame: pod ? 'pod' : name === '' ? 'machine' : 'card',
     tone: toneOf(station, scene) ?? (pod && 'ready'),
-    padding: [14, 0],
+    padding: [scene.isNarrow && !pod ? 5 : 14, 0],
     gap: 4,
   });
 }

@@ -5,7 +5,7 @@ import type { Exchange, TracedRequest } from '../../../../diagrams/request-path/
 import type { Drawing, FormContext } from '../../../form.ts';
 import { replyDropReason } from '../drop-reason.ts';
 import { exchangeOf, latestDropped, latestRequest, readPacket } from '../facts.ts';
-import { arrangeDevices, arrangeList } from './arrange.ts';
+import { arrangeColumns, arrangeDevices, arrangeList } from './arrange.ts';
 import type { Scene } from './boxes.ts';
 import { briefEntries, dropEntry, entriesOf, firstOfEachField, packetEntry } from './entries.ts';
 import { queryDevices, type Station, usualWay, wayOf } from './way.ts';
@@ -83,12 +83,16 @@ export async function drawDevices(context: FormContext): Promise<Drawing> {
       moments: [],
     };
   const brief = { ...scene, entries: briefEntries(scene.entries) };
+  const hasOnlyDevices =
+    scene.entries.length + scene.replyWay.size === 0 &&
+    scene.way.every(({ machine }) => context.observer.nodeOn(machine));
   const at = request ? exchangeOf(request).at : 0;
   return {
     arrangements: [
       ...(scene.way.length > 0
         ? [64, 54, 44].map((length) => arrangeDevices(scene, length, length > 44))
         : []),
+      ...(hasOnlyDevices ? [arrangeColumns(scene)] : []),
       arrangeList(scene, 70),
       arrangeList(brief, 47),
       arrangeList(brief, 47, scene.entries.length === 0),
