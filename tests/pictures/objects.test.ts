@@ -183,6 +183,13 @@ test.each([
     /identity[^]*Secret key new, stored as plain text/,
   ],
   [
+    'a directory leads to the namespace that it was applied to',
+    `mkdir base; echo 'configMapGenerator: [{name: made, options: {disableNameSuffixHash: true}}]' > base/kustomization.yaml; kubectl apply -k base`,
+    ['ConfigMap/made'],
+    { path: 'kustomize' },
+    /ConfigMap made[^]*directory base\/ → Namespace default: apply -k/,
+  ],
+  [
     'a clone has the commits of the server',
     'git clone https://git.example.com/team/shop.git',
     [],
