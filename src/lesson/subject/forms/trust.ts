@@ -1,7 +1,7 @@
 import type { FormKeys } from '../subject.ts';
 
 export const trust: FormKeys = {
-  fields: ['issuer', 'expiry', 'names', 'hash', 'requestor', 'authorization'],
+  fields: ['issuer', 'expiry', 'names', 'authorization'],
   defaultFields: ['issuer', 'expiry', 'names'],
   paths: ['issue', 'request'],
   moments: [

@@ -11,7 +11,6 @@ export interface TrustWords {
   authority: [];
   ca: [];
   context: [];
-  joinToken: [];
   neverSent: [];
   unreadable: [];
   empty: [];
@@ -20,7 +19,6 @@ export interface TrustWords {
   itself: [];
   validFor: [];
   lifetime: [];
-  requestedBy: [];
   storedOn: [];
   expired: [];
   years: [count: number];
@@ -35,8 +33,6 @@ export interface TrustWords {
   notSigned: [];
   presents: [];
   trusts: [];
-  distrusts: [];
-  requested: [];
   authentication: [];
   authorization: [];
   noRequest: [];

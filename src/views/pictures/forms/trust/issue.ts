@@ -120,10 +120,6 @@ function csrBox({ csr, request, issued, saved, times }: Issue, style: Style): Gr
           say('lifetime'),
           !!seconds && context.fields.has('expiry') && text('caption', durationOf(seconds * 1000)),
         ],
-        [
-          say('requestedBy'),
-          context.fields.has('requestor') && text('value', shorten(csr.spec.username ?? '')),
-        ],
       ]),
     ],
     { id: 'asked' },

@@ -4,9 +4,8 @@ import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item, Link, Part, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/trust.ts';
-import { type Certificate, encodeCertificate } from '../../../../lib/x509/certificate.ts';
+import type { Certificate } from '../../../../lib/x509/certificate.ts';
 import { issuerOf, isSelfSigned, validityOf } from '../../../../lib/x509/verify.ts';
-import { caHash } from '../../../../programs/kubeadm/commands/join-command.ts';
 import { shortList } from '../../account-requests.ts';
 import type { FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
@@ -46,7 +45,7 @@ export function durationOf(ms: number): Phrase {
   return hours > 1 ? say('hours', hours) : say('minutes', Math.ceil(ms / 60_000));
 }
 
-export function expiryText(notAfter: number, { world }: FormContext): Text {
+function expiryText(notAfter: number, { world }: FormContext): Text {
   const left = notAfter - world.epoch - world.now;
   return left > 0
     ? text('caption', durationOf(left))
@@ -119,7 +118,6 @@ export function authorityBox(
   file?: string,
   id = 'authority',
 ): Group {
-  const hash = style.context.fields.has('hash') && caHash(encodeCertificate(authority));
   return box(
     'card',
     [
@@ -128,7 +126,6 @@ export function authorityBox(
       }),
       text('name', shorten(authority.commonName, lengthOf(style))),
       file !== undefined && text('value', shorten(file)),
-      hash !== false && text('value', `${hash.slice(0, 13)}…`),
     ],
     { id, tone: 'node', keepsSize: true, padding: [12, 5] },
   );

@@ -1,26 +1,16 @@
-/** Which CA signed which certificates, and which objects use or trust them. */
+/** Which CA signed which certificates, and which Ingresses present them. */
 import type { ApiObject } from '../../../../api/object.ts';
-import type { Ingress, Secret } from '../../../../api/types.gen.ts';
-import { decodeBase64 } from '../../../../lib/formats/base64.ts';
+import type { Ingress } from '../../../../api/types.gen.ts';
 import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/trust.ts';
-import { type Certificate, decodeCertificates } from '../../../../lib/x509/certificate.ts';
+import type { Certificate } from '../../../../lib/x509/certificate.ts';
 import { isSelfSigned } from '../../../../lib/x509/verify.ts';
 import type { FormContext } from '../../form.ts';
 import { isDeleted, partOf, shorten } from '../../object-items.ts';
 import { clusterAuthority, type Document, type Documents, hasSigned } from './documents.ts';
-import {
-  arrow,
-  authorityBox,
-  documentBox,
-  expiryText,
-  newIn,
-  placeBox,
-  type Style,
-  table,
-} from './items.ts';
+import { arrow, authorityBox, documentBox, newIn, placeBox, type Style, table } from './items.ts';
 
 /** The certificates of one CA. Without one, those that signed themselves, or whose CA is not known. */
 interface Family {
@@ -54,49 +44,11 @@ export function readSigners({ all }: Documents, context: FormContext): Signers {
   };
 }
 
-/** Returns the CAs in the `caBundle` of an object's webhooks. */
-const bundleOf = (object: ApiObject): Certificate[] | undefined =>
-  (object as { webhooks?: { clientConfig?: { caBundle?: string } }[] }).webhooks?.flatMap(
-    ({ clientConfig }) => decodeCertificates(decodeBase64(clientConfig?.caBundle ?? '') ?? ''),
-  );
-
-/** Returns the box of an Ingress, a webhook configuration or a join token, and its arrows to certificates. */
+/** Returns the box of an Ingress, and its arrows to the certificates that it presents. */
 function userOf(object: ApiObject, shown: readonly Document[], { context }: Style) {
-  const part = partOf(object, context);
-  const card = (kind: Parameters<typeof text>[1], name: string, line?: Group | false): Group =>
-    box('card', [text('caption', kind), text('name', shorten(name)), line], {
-      ...part,
-      keepsSize: true,
-      ...(isDeleted(object, context) && { tone: 'quiet', removedIn: 'deleted' }),
-    });
   const { kind, metadata } = object;
-  if ((object as Secret).type === 'bootstrap.kubernetes.io/token') {
-    const end = Date.parse(decodeBase64((object as Secret).data?.['expiration'] ?? '') ?? '');
-    const line = table([[say('validFor'), !Number.isNaN(end) && expiryText(end, context)]]);
-    const id = metadata.name.replace('bootstrap-token-', '');
-    const links = shown
-      .filter(
-        (each) =>
-          (each.object as { spec?: { username?: string } } | undefined)?.spec?.username ===
-          `system:bootstrap:${id}`,
-      )
-      .map((each) => arrow(part.id, each.id, say('requested')));
-    return { box: card(say('joinToken'), `${id}.…`, line), links };
-  }
-  const bundle = bundleOf(object);
-  if (bundle) {
-    const last = shown.findLast(({ content }) => content);
-    const isTrusted = bundle.some((each) => last?.content && hasSigned(each, last.content));
-    const label = say(isTrusted ? 'trusts' : 'distrusts');
-    const names = bundle.map(({ commonName }) => commonName).join();
-    const line = table([['caBundle', text('value', names ? shorten(names, 16) : say('empty'))]]);
-    const links: Link[] =
-      last && (isTrusted || !context.hidesCauses)
-        ? [arrow(part.id, last.id, label, { isBroken: !isTrusted })]
-        : [];
-    return { box: card('Webhook', metadata.name, line), links };
-  }
   if (kind !== 'Ingress') return undefined;
+  const part = partOf(object, context);
   const entries = (object as Ingress).spec?.tls ?? [];
   const host = entries[0]?.hosts?.[0];
   const links = shown
@@ -108,7 +60,12 @@ function userOf(object: ApiObject, shown: readonly Document[], { context }: Styl
     )
     .map((each) => arrow(part.id, each.id, say('presents')));
   const line = table([['tls', text('value', host ? shorten(host) : say('empty'))]]);
-  return { box: card(kind, metadata.name, line), links };
+  const card = box('card', [text('caption', kind), text('name', shorten(metadata.name)), line], {
+    ...part,
+    keepsSize: true,
+    ...(isDeleted(object, context) && { tone: 'quiet', removedIn: 'deleted' }),
+  });
+  return { box: card, links };
 }
 
 /** A certificate on one line, for a CA with many. */
