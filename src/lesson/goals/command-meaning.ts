@@ -26,7 +26,11 @@ for (const { plural, kind, shortNames } of kinds.toReversed()) {
 export function normalizeCommand(args: readonly string[]): CommandMeaning | string {
   const [program = '', ...rest] = args;
   if (program !== 'kubectl')
-    return { words: args, flags: {}, asksForHelp: rest.includes('--help') };
+    return {
+      words: program === 'ip' ? withUsualObject(args) : args,
+      flags: {},
+      asksForHelp: rest.includes('--help'),
+    };
   try {
     const found = findCommand(rest);
     const table = { ...globalFlags, ...found.command?.help.flags };
@@ -42,6 +46,22 @@ export function normalizeCommand(args: readonly string[]): CommandMeaning | stri
     if (!(error instanceof CommandError)) throw error;
     return (error.message.split('\n')[0] ?? '').replace(/^error: /, '');
   }
+}
+
+/** The objects of `ip`, with their usual short names. It accepts any start of a name. */
+const ipObjects = [
+  ['address', 'addr'],
+  ['route', 'route'],
+  ['neighbor', 'neigh'],
+  ['neighbour', 'neigh'],
+  ['link', 'link'],
+] as const;
+
+/** Makes `ip n` and `ip neighbour` equal to `ip neigh`. */
+function withUsualObject(args: readonly string[]): readonly string[] {
+  const at = args.findIndex((word, index) => index > 0 && /^[a-z]/.test(word));
+  const [, usual] = ipObjects.find(([name]) => at > 0 && name.startsWith(args[at] ?? '')) ?? [];
+  return usual === undefined ? args : args.with(at, usual);
 }
 
 /** Expands `deploy/web` to `deployments`, `web`. Comma-separated types are split. */
