@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compareCommands } from './compare-commands.ts';
+import { compareCommands, otherVerb } from './compare-commands.ts';
 
 const scale = 'kubectl scale deployment web --replicas=5';
 const run = 'kubectl run web --image=nginx';
@@ -31,3 +31,8 @@ it.each(['kubectl delete pod web', 'kubectl run test --image=busybox', '', '"', 
   '“%s” is another command',
   (typed) => expect(compareCommands(typed, run)).toBeUndefined(),
 );
+
+it('does not correct a command that applies one of two files, or that prints a unit', () => {
+  expect(compareCommands('kubectl apply -f a', 'kubectl apply -f a -f b')).toBeUndefined();
+  expect(otherVerb('systemctl cat kubelet', 'systemctl restart kubelet')).toBeUndefined();
+});

@@ -42,6 +42,12 @@ export function compareCommands(
   const extra = without(own.parts, other.parts);
   if (missing.length === 0 && extra.every(({ name }) => name && !redirectingFlags.test(name)))
     return 'same';
+  // Files can be applied one at a time.
+  const isOneOfTheFiles =
+    extra.length === 0 &&
+    own.parts.some(({ name }) => name === 'filename') &&
+    missing.every(({ name }) => name === 'filename');
+  if (isOneOfTheFiles) return undefined;
   const changes = Math.max(missing.length, extra.length);
   if (changes > (other.parts.length - missing.length >= 3 ? 2 : 1)) return undefined;
   return { missing: textsOf(missing), extra: textsOf(extra) };
@@ -49,7 +55,7 @@ export function compareCommands(
 
 /** Verbs that often do the same work, or are steps towards each other. */
 const exchangeable =
-  /^(apply|create|replace|delete|edit|patch|get|describe|status|start|restart|enable)$/;
+  /^(apply|create|replace|delete|edit|patch|get|describe|cat|status|start|restart|enable)$/;
 
 /** Returns the difference of two lines with the same arguments, whose subcommands differ in one word. */
 export function otherVerb(typed: string, wanted: string): CommandDifference | undefined {
