@@ -51,7 +51,7 @@ it.each([
     /^$/,
   ],
   [
-    'different',
+    'clean',
     [fixNode, patchTemplate({ metadata: { labels: { tier: 'web' } } })],
     /labels.tier`: `web`/,
   ],

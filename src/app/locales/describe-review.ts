@@ -58,6 +58,7 @@ export function describeVerdict(
   words: ReviewMessages,
 ): string {
   if (verdict === 'workaround' && hasVisitors) return words.servedWorkaround;
+  if (verdict === 'side-effects' && isRepair) return words.completeWithEffects;
   return verdict === 'clean' && isRepair ? words.complete : words.verdicts[verdict];
 }
 

@@ -89,20 +89,14 @@ export interface RepairReview {
   readonly differences: readonly Difference[];
 }
 
-export type ReviewVerdict =
-  | 'unrepaired'
-  | 'workaround'
-  | 'not-lasting'
-  | 'side-effects'
-  | 'different'
-  | 'clean';
+export type ReviewVerdict = 'unrepaired' | 'workaround' | 'not-lasting' | 'side-effects' | 'clean';
 
 export function verdictOf(review: Omit<RepairReview, 'verdict'>): ReviewVerdict {
   if (review.isRepair && !review.isSymptomGone) return 'unrepaired';
   if (review.isRepair && !review.isCauseGone) return 'workaround';
   if (review.relapses.length > 0) return 'not-lasting';
-  if (review.sideEffects.length + review.violatedGoals.length > 0) return 'side-effects';
-  return review.differences.length > 0 ? 'different' : 'clean';
+  // A difference from the solution is no fault, so it does not change the verdict.
+  return review.sideEffects.length + review.violatedGoals.length > 0 ? 'side-effects' : 'clean';
 }
 
 export const effectText = ({ rule, subject, detail }: SideEffect): string =>

@@ -90,9 +90,6 @@
     color: var(--warning);
     font-weight: 650;
   }
-  .different {
-    color: var(--ink);
-  }
   .clean,
   .good {
     color: var(--ready);

@@ -44,10 +44,10 @@ export const messages = {
     workaround: 'The symptom is gone, but the cause remains.',
     'not-lasting': 'It works at first, but does not last.',
     'side-effects': 'Your work has side effects.',
-    different: 'It differs from our solution. Check that you meant each change.',
     clean: 'No side effects found.',
   },
   complete: 'A complete repair.',
+  completeWithEffects: 'The repair is complete, but has side effects.',
   servedWorkaround: 'Visitors are served, but the cause remains.',
   questions: {
     symptom: 'Is the symptom gone?',

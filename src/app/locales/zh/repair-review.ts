@@ -10,10 +10,10 @@ export const messages: typeof english = {
     workaround: '症状消失了，但原因还在。',
     'not-lasting': '起初正常，但不能持久。',
     'side-effects': '你的操作有副作用。',
-    different: '与参考解法不同。请确认每项改动都是有意的。',
     clean: '没有发现副作用。',
   },
   complete: '修复很完整。',
+  completeWithEffects: '修复已完成，但有副作用。',
   servedWorkaround: '访客已能正常访问，但原因还在。',
   questions: {
     symptom: '症状消失了吗？',
