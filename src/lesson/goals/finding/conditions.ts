@@ -15,7 +15,7 @@ import {
   withField,
 } from './subject.ts';
 import { callOf } from './syntax.ts';
-import { firstDifference, isMap, objectIn, printValue } from './values.ts';
+import { distinguish, firstDifference, isMap, objectIn, printValue } from './values.ts';
 
 type Sides = readonly [ASTNode, ASTNode];
 
@@ -125,8 +125,9 @@ export function compare(
     difference.path.reduce(withField, source),
     isSame ? 'same' : relation,
     wanted,
-    difference.actual,
-    difference.want,
+    ...(relation === '==' && wanted
+      ? distinguish(difference.actual, difference.want)
+      : ([difference.actual, difference.want] as const)),
   );
   const isConfidential = file !== undefined || sources.some(isSecretValue);
   return found?.is === 'value' && isConfidential ? { ...found, isConfidential } : found;

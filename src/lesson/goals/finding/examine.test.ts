@@ -56,6 +56,11 @@ it.each([
   ],
   ['quantity("1Gi") == quantity("1Gi").add(quantity("1Gi"))', { want: '2Gi', actual: '1Gi' }],
   ['size(pods) > 2', { subject: { kind: 'Pod', isCount: true }, want: '2', actual: '2' }],
+  [
+    'pods[0].metadata == {"name": dyn("db"), "note": dyn(null)}',
+    { want: '{"name":"db","note":null}', actual: '{"name":"db"}' },
+  ],
+  ['pods[0].spec.containers[0].image == "redis "', { want: '"redis "', actual: '"redis"' }],
 ])('finds why %s is false', (expression, finding) => {
   expect(examine(expression, new PartCompiler(), (name) => variables[name])).toMatchObject(finding);
 });

@@ -4,6 +4,8 @@ import type { ApiObject } from '../../../api/object.ts';
 import { formatQuantity } from '../../../api/quantity.ts';
 
 const maxLength = 400;
+/** The characters that two long texts keep before their first difference. */
+const shownBefore = 30;
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -33,6 +35,18 @@ function print(value: unknown): string {
     return text === '' ? [] : `${key}: ${text}`;
   });
   return name || (fields.length === 0 ? '' : `{${fields.join(', ')}}`);
+}
+
+/** Returns two unequal values, as JSON if they would be printed alike: as with a null, a blank or `"1"`. */
+export function distinguish(actual: unknown, want: unknown): readonly [unknown, unknown] {
+  if (printValue(actual) !== printValue(want)) return [actual, want];
+  const [one = '', other = ''] = [actual, want].map((value) =>
+    JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? Number(each) : each)),
+  );
+  if (one === other) return [actual, want];
+  const differsAt = one.split('').findIndex((sign, index) => sign !== other[index]);
+  const from = (differsAt < 0 ? one.length : differsAt) - shownBefore;
+  return from > 0 ? [`…${one.slice(from)}`, `…${other.slice(from)}`] : [one, other];
 }
 
 export interface Difference {
