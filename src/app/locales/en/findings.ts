@@ -180,6 +180,7 @@ export const findings = {
     case: (typed) => `Check the upper and lower case of ${typed}.`,
     excess: (typed) => `${typed} has more than the answer. Enter only the value itself.`,
     part: (typed) => `${typed} is only a part of the answer.`,
+    spelling: (typed) => `${typed} is close to the answer. Check its spelling.`,
     name: (_, owner) => `You named the ${owner}. ${otherAnswer}`,
     address: (typed, owner) => `${typed} is the IP address of the ${owner}. ${otherAnswer}`,
     image: (typed, owner) => `${typed} is an image of the ${owner}. ${otherAnswer}`,

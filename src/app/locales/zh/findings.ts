@@ -141,6 +141,7 @@ export const findings: FindingMessages = {
     case: (typed) => `请检查 ${typed} 的大小写。`,
     excess: (typed) => `${typed} 里有多余的内容，只填值本身就行。`,
     part: (typed) => `${typed} 只是答案的一部分。`,
+    spelling: (typed) => `${typed} 和答案很接近，请检查拼写。`,
     name: (_, owner) => `你填的是 ${owner} 的名称，这里问的不是它。`,
     address: (typed, owner) => `${typed} 是 ${owner} 的 IP 地址，这里问的不是它。`,
     image: (typed, owner) => `${typed} 是 ${owner} 使用的镜像，这里问的不是它。`,

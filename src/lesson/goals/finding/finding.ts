@@ -78,7 +78,7 @@ export interface AnswerFinding {
   readonly actual: string;
   /** How it differs from the right answer, or what it is in the cluster. */
   readonly meaning:
-    | ('case' | 'excess' | 'part')
+    | ('case' | 'excess' | 'part' | 'spelling')
     | ('name' | 'address' | 'image' | 'version' | 'value' | 'encoded');
   readonly subject?: Subject;
   /** The key of a value, or the image of a version. */

@@ -2,6 +2,7 @@
 import type { ASTNode } from '@marcbachmann/cel-js';
 import type { ConfigMap, Node, Pod, Secret, Service } from '../../../api/types.gen.ts';
 import { decodeBase64 } from '../../../lib/formats/base64.ts';
+import { mayMean } from '../../../lib/near-miss.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { CompiledExpression } from '../scope.ts';
 import type { AnswerFinding } from './finding.ts';
@@ -36,6 +37,7 @@ export function examineAnswer(
     ]),
   ];
   const lower = actual.toLowerCase();
+  const isOtherValue = meanings.some((each) => each.actual === actual);
   const slips = [
     ['case', [lower, ...known.filter((text) => text.toLowerCase() === lower)]],
     [
@@ -49,6 +51,7 @@ export function examineAnswer(
           text !== actual && wordsOf(text).includes(wordsOf(actual)) && text.includes(actual),
       ),
     ],
+    ['spelling', isOtherValue ? [] : known.filter((text) => mayMean(actual, text))],
   ] as const;
   const isAccepted = (text: string): boolean =>
     text !== '' && value((name) => (name === 'answer' ? text : frame.lookUp(name))) === true;

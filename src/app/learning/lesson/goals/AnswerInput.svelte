@@ -11,6 +11,7 @@
   import { lesson } from '../lesson.svelte.ts';
   import { objectNameOf } from '../object-name.ts';
   import { messages } from '../messages.ts';
+  import { cleanAnswer } from './clean-answer.ts';
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
@@ -21,7 +22,8 @@
   function submit(event: SubmitEvent): void {
     event.preventDefault();
     writeDraft(draftKey, '');
-    if (text.trim() !== '') void world.move({ do: 'tell', goal: goal.id, answer: text.trim() });
+    const answer = cleanAnswer(text);
+    if (answer !== '') void world.move({ do: 'tell', goal: goal.id, answer });
   }
 
   /** A selection in the cluster view is the answer, and does not open the inspector. */
@@ -43,7 +45,7 @@
       bind:value={text}
       oninput={({ currentTarget }) => writeDraft(draftKey, currentTarget.value)}
       aria-labelledby={labelledby}
-      aria-invalid={goal.why?.is === 'wrong' && goal.answer === text.trim()}
+      aria-invalid={goal.why?.is === 'wrong' && goal.answer === cleanAnswer(text)}
       inputmode={goal.asks === 'number' ? 'decimal' : 'text'}
       autocomplete="off"
       autocapitalize="off"
