@@ -1,6 +1,6 @@
 /** A simulated learner, who takes a lesson on a cluster and records what happens. */
 import type { ApiObject } from '../../api/object.ts';
-import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { Ms, TraceEntry, TraceSink } from '../../kernel/index.ts';
 import { parseTerminalComment, terminalName } from '../../lib/terminal/terminal-name.ts';
 import type { VisitRequest } from '../../programs/browser/browser.ts';
 import { actionText } from '../course.ts';
@@ -8,6 +8,7 @@ import type { Lesson, LessonMove, LessonView, Visitors } from '../lesson.ts';
 import { type SessionFile, sessionHeader } from '../../session/session-file.ts';
 import { type PlacedAction, namesIn, withNames } from '../read/index.ts';
 import { beginMove } from '../results/editions.ts';
+import { isMove, mergeEntries } from '../../session/timeline-entry.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
 import { Player, stillRunning } from '../../session/player.ts';
@@ -76,20 +77,20 @@ export class Learner {
   private stuck: { readonly action: number; readonly cause: string } | undefined;
 
   /**
-   * @param seedOffset added to the lesson's seed, to get a different cluster.
+   * @param start a number that is added to the lesson's seed, to get a different cluster; or a
+   * session of this release, which the learner continues.
    * @param observe also receives every entry of the trace.
    */
-  constructor(lesson: Lesson, seedOffset = 0, observe?: (entry: TraceEntry) => void) {
+  constructor(lesson: Lesson, start: number | SessionFile = 0, observe?: TraceSink) {
     this.lesson = lesson;
+    const { world, seed, epoch, book } =
+      typeof start === 'number' ? newWorld(lesson, start) : start;
     let take = (entry: TraceEntry): void => {
       this.mark(entry);
       this.cluster.apply(entry);
     };
     this.player = new Player({
-      world: lesson.world.name,
-      seed: lesson.world.seed + seedOffset,
-      epoch: defaultEpoch,
-      book: bookOfLesson(lesson.world),
+      ...{ world, seed, epoch, book },
       sink: (entry) => {
         observe?.(entry);
         take(entry);
@@ -102,6 +103,7 @@ export class Learner {
     for (const { files } of this.world.machines.values()) {
       files.watch((path) => (this.isSystemTouched ||= systemPath.test(path)));
     }
+    if (typeof start !== 'number') this.replay(start);
   }
 
   get world(): World {
@@ -312,7 +314,7 @@ export class Learner {
       const since = Math.max(this.changedAt, from);
       if (
         this.now >= since + minMs &&
-        this.now >= busyUntil(this.cluster, defaultEpoch, this.world.definition)
+        this.now >= busyUntil(this.cluster, this.world.plan.epoch, this.world.definition)
       )
         break;
       this.player.advance(Math.min(settlePollMs, from + maxMs - this.now));
@@ -339,6 +341,21 @@ export class Learner {
     this.evaluator.restart();
     this.prepared = undefined;
     this.world.watch(this.evaluator.watch);
+  }
+
+  /** The session already has the lesson's faults and requests, so they are not entered again. */
+  private replay({ inputs, lesson, until }: SessionFile): void {
+    for (const entry of mergeEntries(inputs, lesson?.moves)) {
+      if (entry.at > until) break;
+      if (!isMove(entry)) this.player.plan(entry);
+      else {
+        this.world.runUntil(Math.max(this.now, entry.at));
+        this.evaluator.advanceTo(this.now);
+        this.move(entry.move);
+      }
+    }
+    this.world.runUntil(Math.max(this.now, until));
+    this.catchUp();
   }
 
   private move(move: LessonMove): void {
@@ -382,5 +399,18 @@ export class Learner {
     if (requests.length > 0) this.player.advance(1);
   }
 }
+
+const newWorld = (
+  { world }: Lesson,
+  seedOffset: number,
+): Pick<SessionFile, 'world' | 'seed' | 'epoch' | 'book'> => {
+  const book = bookOfLesson(world);
+  return {
+    world: world.name,
+    seed: world.seed + seedOffset,
+    epoch: defaultEpoch,
+    ...(book && { book }),
+  };
+};
 
 const lastLine = (printed: string): string => printed.trim().split('\n').at(-1) ?? '';

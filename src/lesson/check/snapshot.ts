@@ -75,6 +75,14 @@ export function restoreSnapshot(learner: Learner, before: WorldSnapshot): boolea
   return true;
 }
 
+export const laptopFiles = (world: World): ReadonlyMap<string, string> =>
+  filesOf(laptopOf(world).files);
+
+/** Restores the texts of the laptop's files, and keeps the new ones. */
+export function restoreEditedFiles(world: World, before: ReadonlyMap<string, string>): void {
+  restoreFiles(laptopOf(world).files, new Map([...laptopFiles(world), ...before]));
+}
+
 const hollowNodesOffIn = ({ state }: Learner): string => [...state.hollowNodesOff].join();
 
 /** Restores power and cables. Returns whether the same daemons are running again. */
@@ -250,7 +258,7 @@ function stateOf(object: ApiObject, status: JsonObject): Json {
 }
 
 /** Returns the body that a client would send to recreate an object or to change it back. */
-function requestBody(object: ApiObject, omittedMetadata: readonly string[] = []): Json {
+export function requestBody(object: ApiObject, omittedMetadata: readonly string[] = []): Json {
   const { status: _, ...rest } = object as unknown as JsonObject;
   return { ...rest, metadata: without(object.metadata, [...serverFields, ...omittedMetadata]) };
 }

@@ -1,15 +1,14 @@
 /** Gives challenges, incidents and exam tasks the one form in which they are reviewed, and plays their solutions. */
 import type { Ms } from '../../kernel/index.ts';
 import type { SessionFile } from '../../session/session-file.ts';
-import { Learner } from '../check/learner.ts';
-import type { LessonModule, Solutions } from '../course.ts';
+import { type SolvedLesson, solveUpTo } from '../comparison/solved-step.ts';
 import { Candidate } from '../exam/check/candidate.ts';
 import { type Task, type TaskGoal, taskStep } from '../exam/exam.ts';
 import type { Goal, Step } from '../lesson.ts';
 import { captureWorld, type WorldState } from './world-state.ts';
 
 /** An exam's task, or a challenge or an incident. */
-export type Reviewed = Task | { readonly module: LessonModule; readonly solutions: Solutions };
+export type Reviewed = Task | SolvedLesson;
 
 /** The time for a rollout to end, and for a crash to show, after a challenge's goals are met. */
 const settleMs: Ms = 40_000;
@@ -60,11 +59,7 @@ export function playOwnSolution(reviewed: Reviewed): PlayedSolution {
     judge.settle(player.world);
     return { session, healthy: captureWorld(player.world, judge.cluster) };
   }
-  const learner = new Learner(module.lesson);
-  learner.setUp();
-  learner.begin(step);
-  learner.act(actions.map((action) => ({ ...action, place: { file: '', line: 0 } })));
-  learner.until(() => learner.isSolved, module.waits?.[step] ?? settleMs);
+  const learner = solveUpTo(reviewed, step);
   const { session } = learner;
   learner.settle(settleMs);
   return { session, healthy: captureWorld(learner.world, learner.state) };

@@ -2,6 +2,9 @@
 import type { Descriptions } from '../../api/open-api.ts';
 import { decodeTextFile } from '../../api/text-file.ts';
 import { type TypedLines, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
+import { compareWithSolution } from '../../lesson/comparison/compare-with-solution.ts';
+import type { Comparison } from '../../lesson/comparison/comparison.ts';
+import type { SolvedLesson } from '../../lesson/comparison/solved-step.ts';
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
 import { typedLinesOfExam } from '../../lesson/exam/exam-mark.ts';
 import type { Task } from '../../lesson/exam/exam.ts';
@@ -52,6 +55,8 @@ export interface Marker {
   /** Scores the session of an exam task or a drill. */
   judge(session: SessionFile, task: Task): TaskScore;
   review(session: SessionFile, reviewed: Reviewed): RepairReview;
+  /** Finds the cause of an unmet goal in the open session. */
+  compare(session: SessionFile, solved: SolvedLesson): Comparison;
 }
 
 export function createMarker(descriptions: () => Descriptions): Marker {
@@ -75,6 +80,7 @@ export function createMarker(descriptions: () => Descriptions): Marker {
     solvedSteps: (stored, lesson) => verifySolvedSteps(reopen(stored), lesson, descriptions),
     judge: (stored, task) => judgeSession(reopen(stored), task, descriptions),
     review: (stored, reviewed) => reviewSession(reopen(stored), reviewed, descriptions),
+    compare: compareWithSolution,
   };
 }
 
