@@ -267,6 +267,8 @@ export interface Hint {
   readonly when?: Expression;
   /** Whether a hint about an action stays after the learner's next action. */
   readonly isLasting?: boolean;
+  /** For a hint on request: it is skipped while all of these goals are met. */
+  readonly goals?: readonly string[];
 }
 
 /** A question with a fixed answer, asked when its step is solved. */

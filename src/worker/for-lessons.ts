@@ -8,6 +8,7 @@ export type { RecordedAction } from '../lesson/assignment/actions.ts';
 export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';
 export type { ProposedGoal } from '../lesson/assignment/goals.ts';
 export { actionText, byCourseOrder, commandsInStep, distinctSolutions } from '../lesson/course.ts';
+export type * from '../lesson/comparison/comparison.ts';
 export type { Visitors } from '../lesson/lesson.ts';
 export { formatTarget, visitorsInput } from '../lesson/visitors-action.ts';
 export { compareResult } from '../lesson/results/compare-result.ts';
@@ -109,6 +110,7 @@ export {
   pauseBefore,
 } from '../lesson/solution-limits.ts';
 export { missingObjects } from '../lesson/missing-objects.ts';
+export { blocksOfHint, goalOfHint, openHints } from '../lesson/requested-hints.ts';
 export { helpLevelIn } from '../lesson/help-level.ts';
 export { incidentPhase } from '../lesson/incident/phase.ts';
 export type { Difference, RepairReview, SideEffect } from '../lesson/review/review.ts';

@@ -126,12 +126,9 @@ async function faultsOf({ name, view, press: first, options, goals }: Screen): P
     await press(part('.foot .big'));
   }
   while (first === 'hints' && lesson.hasMoreHints) {
-    const before = JSON.stringify(boxOf('.task'));
     lesson.askForHint();
     await settle();
-    if (JSON.stringify(boxOf('.task')) !== before) faults.push('a hint moves the task');
-    if (!startsInView(inPanel('.hint').at(-1)) && inPanel('.quote').length === 0)
-      faults.push('a hint is out of view');
+    if (!startsInView(inPanel('.hint').at(-1))) faults.push('a hint is out of view');
   }
   if (name === 'outcome' && !startsInView(part('.outcome')))
     faults.push('its start is out of view');
@@ -276,14 +273,11 @@ describe('a long made-up step', () => {
     expect(await faultsIn(stepWith(long, 12), 'en')).toEqual([]);
   });
 
-  it('quotes a hint that is below, and leaves the task where it is', async () => {
+  it('scrolls to a hint that was asked for', async () => {
     const { view } = await show('task');
-    const { top } = boxOf('.task');
     world.lesson = { ...view, hints: ['slip'] };
     lesson.askForHint();
-    await expect.element(page.getByRole('button', { name: /^Hint · A Pod runs/ })).toBeVisible();
-    expect(boxOf('.task').top).toBe(top);
-    await press(part('.quote'));
+    await settle();
     expect(startsInView(part('.hint'))).toBe(true);
     expect(inPanel('.quote')).toEqual([]);
   });

@@ -14,7 +14,7 @@ it('lessons/FORMAT.md is a valid lesson and lists every key', () => {
   // The reference shows the text of only one goal and hint, so add the others.
   const ids = (what: RegExp): string[] => [...yaml.matchAll(what)].map(([, id = '']) => id);
   const section = (kind: string, id: string): string => `### ${kind} ${id}\n\nSaid.\n\n`;
-  const goals = ids(/^ {6}- \{id: ([\w-]+), (?!when)(?=\w+:)/gm).slice(1);
+  const goals = ids(/^ {6}- \{id: ([\w-]+), (?!when|for:)(?=\w+:)/gm).slice(1);
   const others = [
     ...goals.map((id) => section('goal', id)),
     section('hint', 'too-many'),

@@ -85,8 +85,8 @@ steps:
         outline: deploy/shop
         cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && fromYaml(files["shop.yaml"]).exists(d, d.spec.replicas == 2)'
     hints:
-      - {id: line-up}
-      - {id: compare-the-key}
+      - {id: line-up, for: [shop-runs]}
+      - {id: compare-the-key, for: [shop-runs]}
       - id: still-invalid
         when: 'size(fromYaml(files["shop.yaml"])) == 0 && size(typed.filter(t, t.contains("apply"))) > 1'
       - id: second-error
@@ -110,8 +110,8 @@ steps:
       - id: blog-runs
         cel: 'podSpecOf(deploy["blog"]).containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$")) && isReady(deploy["blog"], 2)'
     hints:
-      - {id: four-lines}
-      - {id: the-example}
+      - {id: four-lines, for: [written]}
+      - {id: the-example, for: [written]}
       - id: gap-left
         when: 'files["blog.yaml"].contains("_") && typed.exists(t, t.matches("(apply|create) .*blog.yaml"))'
         lasting: true

@@ -90,9 +90,9 @@ steps:
       - id: blog-opened
         cel: 'requests.exists(r, r.isBrowser && r.service == "blog" && r.status == 200 && r.body.contains("It works"))'
     hints:
-      - {id: the-example}
-      - {id: which-label}
-      - {id: which-ports}
+      - {id: the-example, for: [written]}
+      - {id: which-label, for: [written, blog-exposed]}
+      - {id: which-ports, for: [written, blog-exposed]}
       - id: gap-left
         when: 'files["blog-service.yaml"].contains("_") && typed.exists(t, t.matches("(apply|create) .*blog-service"))'
         lasting: true

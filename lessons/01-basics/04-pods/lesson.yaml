@@ -97,6 +97,7 @@ steps:
     hints:
       - {id: the-anchor}
       - {id: on-the-machine}
+      - {id: not-with-kubectl, when: 'typed.exists(t, t.matches("^(k|kubectl) .*(kill|stop|delete).* pause"))'}
       - id: the-program-again
         when: 'web.status.podIP == start.web.status.podIP && web.status.containerStatuses[0].restartCount > start.web.status.containerStatuses[0].restartCount'
       - id: it-waits-a-little
@@ -139,7 +140,7 @@ steps:
       - {id: read-the-log, history: {used: [kubectl logs]}}
       - {id: which-variable, answer: {type: text, cel: 'answer.matches("(?i)^POSTGRES_PASSWORD(=.*)?$")'}}
     hints:
-      - {id: the-pods-name}
+      - {id: the-pods-name, for: [read-the-log]}
       - {id: capital-letters}
       - {id: with-the-kind, when: 'typed.exists(t, t.matches("logs +pods? "))'}
     wait: 10s
@@ -239,6 +240,11 @@ rejects:
       run: ['kubectl exec {web} -- nginx -s stop']
       fails: [sleeper-died, all-quiet]
       hint: the-program-again
+  with-kubectl:
+    kill-the-sleeper:
+      run: ['kubectl kill pause']
+      fails: [sleeper-died, all-quiet]
+      hint: not-with-kubectl
   crash-loop:
     kill-the-sleeper:
       run:

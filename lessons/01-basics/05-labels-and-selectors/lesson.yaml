@@ -33,7 +33,7 @@ steps:
       - id: replicaset-is-content
         cel: 'pods.filter(p, size(p.metadata.ownerReferences) > 0 && p.status.containerStatuses.exists(c, c.ready)).size() == 3'
     hints:
-      - {id: whose-tag}
+      - {id: whose-tag, for: [one-is-adrift]}
       - {id: read-the-tags}
       - id: not-without-overwrite
         when: >-
@@ -89,7 +89,7 @@ steps:
       - id: three-serve
         cel: 'size(pods) == 3 && pods.all(p, p.status.containerStatuses.exists(c, c.ready))'
     hints:
-      - {id: what-it-looks-for}
+      - {id: what-it-looks-for, for: [it-has-an-owner]}
       - {id: in-this-order}
       - id: still-adrift
         when: '"web" in deploy && size(pods) == 4 && start.pods.all(s, s.metadata.name in po && size(po[s.metadata.name].metadata.ownerReferences) == 0)'
@@ -152,9 +152,9 @@ steps:
           pods.exists(p, p.metadata.uid == start.faulty.metadata.uid && size(p.metadata.ownerReferences) == 0 && isReady(p)
           && !selects(svc["shop"].spec.selector, p)) && isReady(deploy["shop"], 2)
     hints:
-      - {id: compare-the-labels}
-      - {id: two-lines}
-      - {id: like-the-first-step}
+      - {id: compare-the-labels, for: [selects-the-shop]}
+      - {id: two-lines, for: [selects-the-shop]}
+      - {id: like-the-first-step, for: [faulty-is-isolated]}
       - id: selects-the-blog
         when: 'svc["shop"].spec.selector == {"env": "prod"}'
       - id: needs-overwrite

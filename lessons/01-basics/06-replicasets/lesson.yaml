@@ -101,8 +101,8 @@ steps:
         needs: [night-is-there, both-are-content]
         answer: {type: object, cel: 'answer.metadata.ownerReferences.exists(o, o.name == "night")'}
     hints:
-      - {id: change-the-name}
-      - {id: whose-is-it}
+      - {id: change-the-name, for: [night-is-there]}
+      - {id: whose-is-it, for: [told-apart]}
       - {id: same-name, when: 'size(replicasets) == 1 && typed.exists(t, t.matches("apply -f .*day.yaml"))'}
       - {id: overtime, when: 'rs["day"].spec.replicas > 3'}
     wait: 30s
@@ -180,8 +180,8 @@ steps:
         cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && podSpecOf(d).containers.exists(c, c.image == "nginx:1.31") && (!("blog" in deploy) || !has(d.spec.selector.matchLabels) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
       - {id: blog-answers, request: {to: deploy/blog, port: 80}}
     hints:
-      - {id: generate-it}
-      - {id: which-labels}
+      - {id: generate-it, for: [four-replicas, in-the-manifest]}
+      - {id: which-labels, for: [every-pod-labelled, in-the-manifest]}
       - id: label-on-the-deployment
         when: '"team" in deploy["blog"].metadata.labels && !("team" in deploy["blog"].spec.template.metadata.labels)'
       - id: selector-changed

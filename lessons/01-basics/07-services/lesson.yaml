@@ -130,9 +130,9 @@ steps:
       - id: seen-in-the-browser
         cel: 'requests.exists(r, r.isBrowser && r.service == "shop" && r.status == 200)'
     hints:
-      - {id: start-with-the-deployment}
-      - {id: add-the-service}
-      - {id: three-ports}
+      - {id: start-with-the-deployment, for: [shop-runs]}
+      - {id: add-the-service, for: [ports-are-right, in-the-manifest]}
+      - {id: three-ports, for: [ports-are-right]}
       - id: wrong-target-port
         when: 'svc["shop"].spec.ports.all(p, string(p.targetPort).matches("^[0-9]+$") && string(p.targetPort) != "8080")'
       - id: selector-misses

@@ -34,8 +34,8 @@ steps:
         needs: [has-asked]
         answer: {type: number, cel: 'answer == 62'}
     hints:
-      - {id: run-it-inside}
-      - {id: near-the-end}
+      - {id: run-it-inside, for: [has-asked]}
+      - {id: near-the-end, for: [read-the-ttl]}
       - id: laptop-has-no-way
         when: 'typed.exists(t, t.matches("^(ping|traceroute) "))'
     quiz:
@@ -63,7 +63,7 @@ steps:
       - id: nobody-is-sent-there
         cel: 'cut != null && ways.endpoints.exists(e, e.conditions.ready) && ways.endpoints.all(e, !e.conditions.ready || !machines[e.nodeName].isCableCut)'
     hints:
-      - {id: by-hand}
+      - {id: by-hand, for: [cable-is-cut]}
       - {id: a-minute}
       - {id: that-was-the-power, when: 'machines.exists(m, !machines[m].isOn)'}
       - {id: the-only-one-who-knows, when: 'machines["control-plane"].isCableCut'}

@@ -149,8 +149,8 @@ steps:
       - id: seen-in-the-browser
         cel: 'requests.exists(r, r.isBrowser && r.service == "shop" && r.status == 200 && r.body.contains("green"))'
     hints:
-      - {id: read-the-strategy}
-      - {id: room-for-one-more}
+      - {id: read-the-strategy, for: [in-the-manifest, never-fewer]}
+      - {id: room-for-one-more, for: [in-the-manifest, never-fewer]}
       - id: went-down-again
         when: '!deploy["shop"].spec.template.spec.containers[0].image.endsWith(":blue") && (deploy["shop"].spec.strategy.type == "Recreate" || deploy["shop"].spec.replicas <= 3 && string(deploy["shop"].spec.strategy.rollingUpdate.maxUnavailable) in ["1", "2", "3", "50%", "100%"])'
       - id: both-are-zero

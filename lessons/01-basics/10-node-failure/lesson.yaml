@@ -38,7 +38,7 @@ steps:
       - id: cluster-has-noticed
         cel: 'dead.status.conditions.exists(c, c.type == "Ready" && c.status == "Unknown")'
     hints:
-      - {id: the-red-button}
+      - {id: the-red-button, for: [one-worker-is-off]}
       - {id: look-at-the-list}
       - {id: be-patient}
       - {id: only-the-entry, when: 'size(nodes) < 3'}
@@ -154,8 +154,8 @@ steps:
         needs: [evicted-sooner]
         cel: 'podsOf(deploy["shop"]).filter(p, isReady(p) && machines[p.spec.nodeName].isOn).size() >= 2'
     hints:
-      - {id: copy-the-default}
-      - {id: where-it-goes}
+      - {id: copy-the-default, for: [in-the-manifest]}
+      - {id: where-it-goes, for: [in-the-manifest]}
       - {id: run-the-test}
       - id: misplaced
         when: 'files["shop.yaml"].contains("tolerations") && !fromYaml(files["shop.yaml"]).exists(d, has(d.spec.template.spec.tolerations))'

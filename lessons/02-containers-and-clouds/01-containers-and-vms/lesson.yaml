@@ -75,7 +75,7 @@ steps:
       - id: is-limited
         assert: {kind: Pod, metadata: {name: toolbox}, spec: {containers: [{resources: {limits: {memory: 128Mi}}}]}}
     hints:
-      - {id: needs-a-process}
+      - {id: needs-a-process, for: [stays-running]}
       - {id: copy-the-fields}
       - id: memory-unit
         when: 'containerOf(po["toolbox"]).resources.limits["memory"].endsWith("m")'

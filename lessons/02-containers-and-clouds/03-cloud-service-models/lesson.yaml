@@ -83,8 +83,8 @@ steps:
       - {id: file-fixed, cel: 'fromYaml(files["blog.yaml"]).exists(d, d.spec.template.spec.containers[0].image == "nginx:1.30")'}
       - {id: blog-answers, request: {to: deploy/blog, port: 80}}
     hints:
-      - {id: check-both-programs}
-      - {id: check-the-image}
+      - {id: check-both-programs, for: [nodes-ready]}
+      - {id: check-the-image, for: [blog-runs, file-fixed]}
       - id: kubelet-is-fine
         when: 'typed.exists(t, t.matches("start kubelet")) && machines["worker-2"].units["containerd"] != "active"'
     wait: 30s

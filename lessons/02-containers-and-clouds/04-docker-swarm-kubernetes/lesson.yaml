@@ -136,7 +136,7 @@ steps:
       - {id: no-gap, always: 'shopTasks > 0 || deploy["shop"].status.readyReplicas > 0'}
       - {id: shop-answers, request: {to: deploy/shop, port: 80}}
     hints:
-      - {id: read-the-service}
+      - {id: read-the-service, for: [same-in-kubernetes]}
       - {id: new-before-old}
       - {id: swarm-replaces-them, when: 'typed.exists(t, t.matches("docker (container )?(rm|stop|kill)"))'}
       - {id: removed-too-early, when: 'shopTasks == 0 && !deployments.exists(d, d.metadata.name == "shop" && d.status.readyReplicas > 0)'}

@@ -92,7 +92,7 @@ steps:
       - {id: orders, answer: {type: number, cel: 'answer == 137 * 23'}}
       - {id: kubelet-reachable, request: {to: 'https://worker-2:10250/pods', from: machine/control-plane, status: 401}}
     hints:
-      - {id: which-direction}
+      - {id: which-direction, for: [worker-1-ready, kubelet-reachable]}
       - {id: delete-a-rule}
       - {id: wrong-direction, when: '!firstIsReady && typed.exists(t, t.matches("-D INPUT.*6443")) && !typed.exists(t, t.contains("OUTPUT"))'}
       - {id: kubelet-is-fine, when: '!firstIsReady && typed.exists(t, t.matches("restart kubelet")) && !typed.exists(t, t.contains("OUTPUT"))'}

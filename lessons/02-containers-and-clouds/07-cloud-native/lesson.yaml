@@ -84,8 +84,8 @@ steps:
       - {id: always-served, always: 'served >= 1'}
       - {id: shop-answers, request: {to: svc/shop, port: 80}}
     hints:
-      - {id: read-the-pod}
-      - {id: generate-the-manifest}
+      - {id: read-the-pod, for: [three-replicas]}
+      - {id: generate-the-manifest, for: [in-a-manifest, three-replicas]}
       - {id: labels-differ, when: 'deploy["shop"].status.readyReplicas == 3 && served == 1 && !selects(svc["shop"].spec.selector, deploy["shop"].spec.template)'}
       - {id: deleted-too-early, when: '!("shop" in svc) || served == 0'}
     wait: 20s

@@ -87,8 +87,8 @@ steps:
       - id: nodes-listed
         history: {used: ['kubectl get nodes --kubeconfig=team.yaml']}
     hints:
-      - {id: read-the-errors}
-      - {id: compare-the-files}
+      - {id: read-the-errors, for: [context-fixed]}
+      - {id: compare-the-files, for: [address-fixed]}
       - id: port-still-wrong
         when: 'fromYaml(files["team.yaml"]).exists(k, k.contexts.exists(c, c.name == k["current-context"])) && files["team.yaml"].contains(":8443")'
     wait: 5s

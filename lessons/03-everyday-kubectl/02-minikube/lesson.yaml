@@ -93,8 +93,8 @@ steps:
           && requests.exists(r, r.from == "laptop" && r.status == 200
           && (r.service == "demo" && podsOf(deploy["demo"]).exists(p, p.metadata.name == r.pod) || r.service != "demo" && r.body.contains("It works")))
     hints:
-      - {id: which-command}
-      - {id: which-type}
+      - {id: which-command, for: [new-cluster]}
+      - {id: which-type, for: [demo-answers]}
       - {id: still-the-old-cluster, when: '"demo" in deploy && no["minikube"].metadata.uid == start.no["minikube"].metadata.uid'}
       - id: no-node-port
         when: >-

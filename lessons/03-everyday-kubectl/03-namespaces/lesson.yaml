@@ -89,7 +89,7 @@ steps:
       - {id: blog-answers, request: {to: svc/blog, namespace: marketing, port: 80}}
     hints:
       - {id: create-and-delete}
-      - {id: both-objects}
+      - {id: both-objects, for: [in-the-manifest]}
       - id: service-left-behind
         when: 'allDeployments.exists(d, d.metadata.namespace == "marketing") && !allServices.exists(s, s.metadata.namespace == "marketing")'
       - id: no-namespace-yet

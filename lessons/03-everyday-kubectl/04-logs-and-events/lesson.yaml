@@ -95,8 +95,8 @@ steps:
           lines(files["errors.txt"]).all(l, l.contains("ERROR"))
           && podsOf(allDeployments.byName("finance", "billing")).filter(p, files["errors.txt"].contains("ERROR " + p.metadata.name)).size() >= 2
     hints:
-      - {id: where-it-writes}
-      - {id: all-lines-of-all-pods}
+      - {id: where-it-writes, for: [logs-to-stdout]}
+      - {id: all-lines-of-all-pods, for: [errors-saved]}
       - {id: nothing-found, when: 'files["errors.txt"] == ""'}
       - {id: not-filtered, when: 'files["errors.txt"].contains("INFO")'}
     wait: 15s

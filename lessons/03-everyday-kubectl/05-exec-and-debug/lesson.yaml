@@ -50,8 +50,8 @@ steps:
         cel: 'po["api"].spec.ephemeralContainers.exists(c, c.targetContainerName == "server")'
       - {id: which-database, answer: {type: text, cel: 'answer.matches("^(database *= *)?db-west-2$")'}}
     hints:
-      - {id: change-the-command}
-      - {id: join-the-paths}
+      - {id: change-the-command, for: [targeted]}
+      - {id: join-the-paths, for: [which-database]}
       - id: no-target
         when: 'size(po["api"].spec.ephemeralContainers) > size(start.po["api"].spec.ephemeralContainers) && po["api"].spec.ephemeralContainers.all(c, c.targetContainerName == "")'
     wait: 10s
@@ -85,7 +85,7 @@ steps:
           svc["status"].spec.ports.exists(p, p.port == 80 && p.targetPort == 5678)
           && requests.exists(r, r.service == "status" && r.pod == "monitor" && r.fromNamespace != "" && r.status == 200)
     hints:
-      - {id: same-network}
+      - {id: same-network, for: [inspected, file-fixed]}
       - {id: fix-and-test}
       - {id: no-tools, when: 'typed.exists(t, t.matches("exec (-\\w+ )*(pod/)?monitor")) && size(po["monitor"].spec.ephemeralContainers) == 0'}
       - {id: wrong-field, when: 'svc["status"].spec.ports.all(p, p.port != 80)'}

@@ -92,7 +92,7 @@ steps:
           isReady(deploy["shop"], 2)
           && fromYaml(files["shop.yaml"]).exists(d, d.spec.replicas == 2 && envOf(d) == envOf(deploy["shop"]))
     hints:
-      - {id: read-the-error}
+      - {id: read-the-error, for: [shop-runs]}
       - {id: which-keys}
       - {id: currency-is-gone, when: '!files["shop.yaml"].contains("CURRENCY")'}
     wait: 20s

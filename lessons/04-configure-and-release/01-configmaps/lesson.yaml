@@ -95,7 +95,7 @@ steps:
           || s == "emptyDir" && podSpecOf(deploy["blog"]).volumes.exists(v, v.configMap.name == "blog-page")))
       - {id: page-served, request: {to: deploy/blog, port: 80, body: Bienvenue sur le blog}}
     hints:
-      - {id: two-flags}
+      - {id: two-flags, for: [language-set, page-mounted]}
       - {id: three-fields}
       - id: missing-source
         when: >-

@@ -101,7 +101,7 @@ steps:
           && [podSpecOf(allDeployments.byName("marketing", "news"))].all(s, (s.containers + s.initContainers).all(c,
           !(c.command + c.args + c.env.map(e, e.value)).exists(w, w.matches("maple-river-7|practice-key-5f1c"))))
     hints:
-      - {id: create-with-namespace}
+      - {id: create-with-namespace, for: [password-from-secret, key-from-secret]}
       - {id: three-fields}
       - id: secret-not-found
         when: >-

@@ -40,7 +40,7 @@ steps:
       - id: recovered
         cel: 'pods.exists(p, has(p.spec.containers[0].livenessProbe) && p.status.containerStatuses.exists(c, c.ready && c.restartCount > 0))'
     hints:
-      - {id: copy-the-block}
+      - {id: copy-the-block, for: [both-probes]}
       - {id: delete-again}
       - {id: readiness-removed, when: 'deploy["web"].spec.template.spec.containers.all(c, !has(c.readinessProbe))'}
     wait: 20s

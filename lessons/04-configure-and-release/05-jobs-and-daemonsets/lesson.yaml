@@ -97,8 +97,8 @@ steps:
           && !podsSelectedBy(start.deploy["monitor"]).exists(p, p.metadata.ownerReferences.exists(o, o.kind == "ReplicaSet"))
           && containerOf(ds["monitor"]).image == "busybox:1.36" && commandOf(ds["monitor"]).join(" ").trim().endsWith("sleep infinity")
     hints:
-      - {id: backup-fields}
-      - {id: monitor-fields}
+      - {id: backup-fields, for: [backup-scheduled]}
+      - {id: monitor-fields, for: [monitor-everywhere]}
       - id: wrong-schedule
         when: 'cron(cj["backup"].spec.schedule) != cron("30 2 * * *")'
       - {id: deployment-remains, when: '"monitor" in ds && "monitor" in deploy'}

@@ -121,7 +121,7 @@ steps:
           && fromYaml(files["base/service.yaml"]) == fromYaml(start.files["base/service.yaml"])
     hints:
       - {id: start-from-staging}
-      - {id: a-patch-for-replicas}
+      - {id: a-patch-for-replicas, for: [three-pods]}
       - {id: no-namespace, when: 'configmaps.exists(c, c.data["CURRENCY"] == "USD") && production == null && files["production/kustomization.yaml"].contains("USD") && !files["production/kustomization.yaml"].contains("namespace: production")'}
       - id: settings-replaced
         when: 'containers.exists(c, c.namespace == "production" && !("GREETING" in c.env)) && files["production/kustomization.yaml"].matches("behavior: *.?replace")'

@@ -98,7 +98,7 @@ steps:
           && writes.exists(w, w.name.startsWith("sh.helm.release.v1.demo.") && !w.reason.startsWith("kubectl"))
     hints:
       - {id: find-them}
-      - {id: keep-the-values}
+      - {id: keep-the-values, for: [catalog-upgraded, greets-open, settings-kept]}
       - {id: values-lost, when: 'shop.spec.replicas == 1'}
       - {id: old-image, when: 'shop.metadata.labels["helm.sh/chart"] == "podinfo-6.13.0" && !containerOf(shop).image.endsWith(":6.13.0")'}
       - {id: too-new, when: 'shop.metadata.labels["helm.sh/chart"].startsWith("podinfo-6.14.")'}

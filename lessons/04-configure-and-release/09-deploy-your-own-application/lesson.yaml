@@ -95,8 +95,8 @@ steps:
           deploy["api"].status.replicas == 1 && deploy["api"].status.readyReplicas == 0
           && pods.exists(p, p.status.containerStatuses.exists(c, c.name == "api" && has(c.state.running) && !c.ready))
     hints:
-      - {id: probe-fields}
-      - {id: healthy-first}
+      - {id: probe-fields, for: [has-a-probe]}
+      - {id: healthy-first, for: [became-ready]}
     camera:
       - cue: old-pod-serves
         when: 'deploy["api"].status.replicas > 1 && has(deploy["api"].spec.template.spec.containers[0].readinessProbe)'

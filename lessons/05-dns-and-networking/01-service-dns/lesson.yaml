@@ -95,8 +95,8 @@ steps:
           svc["cache"].spec.clusterIP == "None" && (size(svc["cache"].spec.ports) == 0 || svc["cache"].spec.ports.exists(p, p.port == 6379))
           && svc["cache"].spec.selector == {"app": "cache"} && isReady(deploy["cache"])
     hints:
-      - {id: find-the-service}
-      - {id: copy-a-service}
+      - {id: find-the-service, for: [payments-answers]}
+      - {id: copy-a-service, for: [cache-is-headless]}
       - id: wrong-port
         when: 'deploy["checkout"].spec.template.spec.containers[0].command.exists(c, c.contains("payments.finance") && !c.matches(":(8000|[$])"))'
       - id: svc-is-missing

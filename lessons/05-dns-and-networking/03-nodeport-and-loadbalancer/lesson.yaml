@@ -89,7 +89,7 @@ steps:
       - id: worker-2-answers
         cel: 'requests.exists(r, r.service == "shop" && r.host.matches("^(worker-2|192[.]168[.]56[.]12)") && r.body.contains("RemoteAddr: 192.168.56.2:"))'
     hints:
-      - {id: start-from-the-example}
+      - {id: start-from-the-example, for: [service-is-right]}
       - {id: where-are-the-pods}
       - {id: wrong-target-port, when: 'svc["shop"].spec.ports.all(p, string(p.targetPort).matches("^[0-9]+$") && string(p.targetPort) != "8080")'}
       - id: address-is-replaced

@@ -114,7 +114,7 @@ steps:
           && allIngresses.byName("blog", "blog").spec.rules.all(r, r.host == "blog.example.com")
       - {id: other-page-answers, request: {to: ingress/blog, namespace: blog, scheme: https, host: blog.example.com, path: /about, body: Latest posts}}
     hints:
-      - {id: start-from-the-shop}
+      - {id: start-from-the-shop, for: [has-the-certificate, routes-every-path]}
       - {id: read-the-status-code}
       - id: wrong-namespace
         when: 'ingresses.exists(i, i.metadata.name == "blog") && !allIngresses.exists(i, i.metadata.namespace == "blog")'

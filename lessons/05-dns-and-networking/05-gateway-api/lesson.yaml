@@ -130,7 +130,7 @@ steps:
       - id: forms-answers
         cel: 'requests.exists(r, r.pod.startsWith("web-nginx-") && r.host == "forms.example.com" && r.body.contains("Write to us"))'
     hints:
-      - {id: start-from-the-blog}
+      - {id: start-from-the-blog, for: [route-is-valid]}
       - {id: read-the-conditions}
       - id: other-hostname
         when: 'custom["HTTPRoute"].exists(r, r.status.parents.exists(p, p.conditions.exists(c, c.reason == "NoMatchingListenerHostname")))'

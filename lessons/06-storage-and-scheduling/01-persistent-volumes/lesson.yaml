@@ -114,8 +114,8 @@ steps:
       - id: page-is-served
         request: {to: deploy/shop, port: 80, body: Welcome to the shop}
     hints:
-      - {id: three-objects}
-      - {id: mount-in-two-places}
+      - {id: three-objects, for: [volume-exists, shop-is-bound]}
+      - {id: mount-in-two-places, for: [page-is-mounted]}
       - {id: start-again}
       - id: claim-does-not-match
         when: 'pvc["shop"].status.phase == "Pending" && "shop-disk" in pv && (persistentvolumeclaims.exists(c, c.metadata.name == "shop" && !has(c.spec.storageClassName)) || pvc["shop"].spec.storageClassName != pv["shop-disk"].spec.storageClassName || pvc["shop"].spec.accessModes.exists(m, !(m in pv["shop-disk"].spec.accessModes)))'

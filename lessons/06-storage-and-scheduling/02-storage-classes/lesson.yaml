@@ -109,8 +109,8 @@ steps:
           isReady(deploy["db"]) && mountAt(deploy["db"], "/data").sources == ["PersistentVolumeClaim/db"]
           && pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Retain"
     hints:
-      - {id: copy-the-class}
-      - {id: replace-the-class}
+      - {id: copy-the-class, for: [class-is-right, only-default]}
+      - {id: replace-the-class, for: [class-is-right]}
       - {id: binds-immediately, when: 'sc["keep"].volumeBindingMode == "Immediate"'}
       - id: volume-would-be-deleted
         when: 'pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Delete"'

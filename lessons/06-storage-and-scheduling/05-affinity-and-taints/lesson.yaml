@@ -139,8 +139,8 @@ steps:
           isReady(deploy["payments"], 2) && podsOf(deploy["payments"]).all(p, p.spec.nodeName == "worker-1"
           && p.spec.priorityClassName == "high" && tolerates(p, "team=payments:NoSchedule"))
     hints:
-      - {id: node-commands}
-      - {id: three-fields}
+      - {id: node-commands, for: [node-is-reserved]}
+      - {id: three-fields, for: [only-that-node, payments-run]}
       - id: no-toleration
         when: '!tolerates(deploy["payments"], "team=payments:NoSchedule") && no["worker-1"].spec.taints.exists(t, t.key == "team" && t.value == "payments" && t.effect == "NoSchedule")'
       - id: only-tolerates

@@ -122,8 +122,8 @@ steps:
           && !deploy["shop"].metadata.annotations.exists(k, k.endsWith("/last-applied-configuration")
           && fromYaml(deploy["shop"].metadata.annotations[k]).exists(d, has(d.spec.replicas)))
     hints:
-      - {id: copy-the-autoscaler}
-      - {id: change-the-deployment}
+      - {id: copy-the-autoscaler, for: [autoscaler-is-right]}
+      - {id: change-the-deployment, for: [it-can-measure, no-fixed-replicas]}
       - id: no-request
         when: '"shop" in hpa && podSpecOf(deploy["shop"]).containers.exists(c, !("cpu" in c.resources.requests || "cpu" in c.resources.limits))'
       - id: wrong-target

@@ -89,8 +89,8 @@ steps:
           allDeployments.exists(d, d.metadata.namespace == "shop" && d.metadata.name == "cart" && d.spec.replicas == 3)
           && writes.exists(w, w.user == "system:serviceaccount:shop:support" && w.namespace == "shop" && w.reason.matches("^(Kubernetes Dashboard|Headlamp): scale cart to 3$"))
     hints:
-      - {id: two-bindings}
-      - {id: change-account}
+      - {id: two-bindings, for: [may-scale, nothing-more]}
+      - {id: change-account, for: [scaled-by-support]}
       - {id: too-much-for-support, when: 'can("system:serviceaccount:shop:support", "delete", "deployments", "shop") || can("system:serviceaccount:shop:support", "list", "deployments", "default")'}
       - {id: whole-deployment, when: 'can("system:serviceaccount:shop:support", "update", "deployments", "shop") && !can("system:serviceaccount:shop:support", "delete", "deployments", "shop")'}
       - id: scaled-otherwise

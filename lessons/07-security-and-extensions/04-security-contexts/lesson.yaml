@@ -95,7 +95,7 @@ steps:
       - id: site-answers
         request: {to: deploy/web, namespace: shop, port: 8080}
     hints:
-      - {id: read-the-warning}
+      - {id: read-the-warning, for: [web-runs]}
       - {id: the-fields}
       - {id: the-volume}
       - {id: image-runs-as-root, when: 'web.spec.template.spec.containers[0].image == "nginx:1.30" && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'}

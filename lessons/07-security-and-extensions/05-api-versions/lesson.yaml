@@ -94,7 +94,7 @@ steps:
       - id: service-answers
         request: {to: svc/shop, port: 80}
     hints:
-      - {id: versions-first}
+      - {id: versions-first, for: [file-is-current]}
       - {id: compare-the-fields}
       - {id: needs-a-selector, when: '!("shop" in deploy) && fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.apiVersion == "apps/v1" && !has(d.spec.selector))'}
       - {id: old-backend, when: '!("shop" in ing) && files["shop.yaml"].contains("networking.k8s.io/v1\n") && files["shop.yaml"].contains("serviceName")'}

@@ -96,8 +96,8 @@ steps:
           && v1Spec.properties["keepDays"].type == "integer" && maxKeepDays == 30.0 && size(v1Spec.properties) == 2
       - {id: nightly-exists, cel: 'custom["Backup"].exists(b, b.metadata.name == "nightly" && b.metadata.namespace == "default" && b.spec.database == "orders" && b.spec.keepDays == 7)'}
     hints:
-      - {id: what-to-change}
-      - {id: the-object}
+      - {id: what-to-change, for: [backup-kind, backup-schema]}
+      - {id: the-object, for: [nightly-exists]}
       - {id: still-requires-image, when: '"image" in backupSpec.required'}
       - {id: wrong-maximum, when: 'maxKeepDays < 30.0 || maxKeepDays > 30.0'}
       - {id: name-does-not-match, when: 'backupCrd == null && fromYaml(files["backup-crd.yaml"]).exists(d, d.metadata.name != d.spec.names.plural + "." + d.spec.group)'}

@@ -66,8 +66,8 @@ steps:
       - {id: second-code, answer: {type: number, cel: 'answer == 422'}}
       - {id: search-is-stored, cel: 'search.spec.containers[0].resources.requests["cpu"] == "300m"'}
     hints:
-      - {id: show-the-code}
-      - {id: whose-limit}
+      - {id: show-the-code, for: [second-code]}
+      - {id: whose-limit, for: [search-is-stored]}
       - {id: request-lowered, when: 'search.spec.containers[0].resources.requests["cpu"] != "300m"'}
     wait: 5s
   - id: your-turn

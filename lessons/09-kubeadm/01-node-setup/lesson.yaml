@@ -119,8 +119,8 @@ steps:
       - {id: boots-forwarding, cel: 'worker.atBoot.isForwarding'}
       - {id: boots-with-the-module, cel: '"br_netfilter" in worker.atBoot.modules'}
     hints:
-      - {id: packages-first}
-      - {id: compare-the-files}
+      - {id: packages-first, for: [runtime, software]}
+      - {id: compare-the-files, for: [boots-without-swap, boots-forwarding, boots-with-the-module]}
       - id: until-the-reboot
         when: 'worker.isOn && !worker.hasSwap && machines["worker-1"].files["/etc/fstab"].contains("\n/swap.img")'
       - id: written-on-the-laptop

@@ -125,7 +125,7 @@ steps:
       - id: page-answers
         request: {to: 'http://192.168.56.10', from: machine/control-plane}
     hints:
-      - {id: which-directory}
+      - {id: which-directory, for: [is-static]}
       - {id: shape-of-a-pod}
       - {id: read-the-log}
       - {id: through-the-api, when: '"status" in po'}

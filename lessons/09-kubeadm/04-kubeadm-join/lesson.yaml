@@ -120,8 +120,8 @@ steps:
       - {id: no-token-left, error: {kind: Secret, metadata: {namespace: kube-system}, type: bootstrap.kubernetes.io/token}}
       - {id: verified, cel: '!machines["worker-2"].kubeadm.isUnverified'}
     hints:
-      - {id: new-token}
-      - {id: list-the-tokens}
+      - {id: new-token, for: [joined-again, verified]}
+      - {id: list-the-tokens, for: [no-token-left]}
       - id: deleted-token
         when: 'typed.exists(t, t.matches("join.*harbor")) && !typed.exists(t, t.contains("token create"))'
       - {id: tokens-are-elsewhere, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("ssh +worker-[12] +(sudo +)?kubeadm +token")'}

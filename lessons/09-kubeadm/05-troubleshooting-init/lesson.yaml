@@ -75,7 +75,7 @@ steps:
       - {id: kubelet-lives, cel: '"kubelet" in box.daemons && "kube-apiserver" in box.daemons'}
       - {id: init-is-through, cel: '"addon" in box.kubeadm.done'}
     hints:
-      - {id: command-failed}
+      - {id: command-failed, for: [kubelet-lives]}
       - {id: from-the-top}
       - {id: leftovers, when: 'box.kubeadm.problem.contains("already exists")'}
       - id: half-a-cluster
@@ -110,8 +110,8 @@ steps:
           box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"
           || ns["kube-system"].metadata.uid != start.ns["kube-system"].metadata.uid
     hints:
-      - {id: kubelet-first}
-      - {id: then-the-containers}
+      - {id: kubelet-first, for: [kubelet-is-back]}
+      - {id: then-the-containers, for: [api-server-is-back]}
       - {id: edit-the-files}
       - {id: editor-needs-t, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("^ssh +control-plane +.?(sudo +)?vim? ")'}
       - id: restart-is-no-fix

@@ -115,9 +115,9 @@ steps:
           "kubelet" in machines["worker-1"].daemons
           && podsOf(deploy["web"]).exists(p, p.spec.nodeName == "worker-1" && !p.spec.hostNetwork && isReady(p))
     hints:
-      - {id: read-the-output}
-      - {id: move-a-pod}
-      - {id: check-flannel}
+      - {id: read-the-output, for: [rejoined, checks-are-met, runtime-is-enabled]}
+      - {id: move-a-pod, for: [runs-a-pod]}
+      - {id: check-flannel, for: [module-at-boot, runs-a-pod]}
       - id: only-written
         when: 'typed.exists(t, t.matches("(>|tee|vi).*/etc/sysctl")) && typed[size(typed) - 1].contains("join") && machines["worker-1"].isOn && !machines["worker-1"].isForwarding'
       - id: kubelet-is-down

@@ -94,7 +94,7 @@ steps:
         request: {to: 'https://worker-1:10250/pods', from: machine/control-plane, status: 401}
     hints:
       - {id: the-same-steps}
-      - {id: the-join-command}
+      - {id: the-join-command, for: [joined]}
     wait: 10s
 solutions:
   as-taught:

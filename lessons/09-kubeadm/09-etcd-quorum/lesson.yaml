@@ -99,9 +99,9 @@ steps:
         cel: '[1, 2, 3].all(n, "/etc/systemd/system/multi-user.target.wants/kubelet.service" in machines["control-plane-" + string(n)].files)'
       - {id: web-is-scaled, assert: {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}, status: {readyReplicas: 3}}}
     hints:
-      - {id: which-members}
-      - {id: what-etcd-needs}
-      - {id: where-is-the-file}
+      - {id: which-members, for: [all-members-run]}
+      - {id: what-etcd-needs, for: [all-members-run, starts-at-boot]}
+      - {id: where-is-the-file, for: [all-members-run, starts-at-boot]}
       - {id: reboot-is-no-fix, when: 'typed.exists(t, t.matches("reboot|power (cycle|reset)")) && !typed.exists(t, t.matches("enable|etcd.yaml")) && running < 2'}
       - id: wrong-directory
         when: '"/etc/kubernetes/etcd.yaml" in machines["control-plane-3"].files && !("/etc/kubernetes/manifests/etcd.yaml" in machines["control-plane-3"].files)'

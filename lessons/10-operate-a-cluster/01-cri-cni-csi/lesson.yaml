@@ -128,8 +128,8 @@ steps:
         cel: 'isReady(deploy["shop"], 2) && !podSpecOf(deploy["shop"]).hostNetwork'
     hints:
       - {id: two-symptoms}
-      - {id: the-socket}
-      - {id: the-first-file}
+      - {id: the-socket, for: [nodes-ready]}
+      - {id: the-first-file, for: [worker-2-starts-pods, shop-ready]}
       - {id: removed-flannel, when: '!("/etc/cni/net.d/10-flannel.conflist" in machines["worker-2"].files)'}
     wait: 30s
 solutions:

@@ -119,9 +119,9 @@ steps:
       - id: nodes-ready
         cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'
     hints:
-      - {id: api-server-first}
-      - {id: find-the-file}
-      - {id: then-the-node}
+      - {id: api-server-first, for: [api-server-runs]}
+      - {id: find-the-file, for: [api-server-runs]}
+      - {id: then-the-node, for: [nodes-ready]}
       - {id: flag-deleted, when: '!manifest.contains("--client-ca-file=") && manifest.contains("kube-apiserver")'}
       - id: copy-in-manifests
         when: >-

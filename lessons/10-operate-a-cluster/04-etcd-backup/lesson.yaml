@@ -79,7 +79,7 @@ steps:
       - {id: shop-restored, cel: '"team" in deploy["shop"].metadata.annotations'}
       - {id: shop-runs, cel: 'serving && containers.exists(c, c.labels["app"] == "shop")'}
     hints:
-      - {id: three-places}
+      - {id: three-places, for: [shop-restored]}
       - {id: wait-for-it}
       - {id: only-the-flag, when: 'manifest.contains("--data-dir=/var/lib/etcd-first") && !manifest.contains("mountPath: /var/lib/etcd-first")'}
     wait: 90s
@@ -113,8 +113,8 @@ steps:
       - id: orders-runs
         cel: 'serving && size(runningContainersOf(deploy["orders"])) > 0'
     hints:
-      - {id: save-first}
-      - {id: compare-the-snapshots}
+      - {id: save-first, for: [present-saved]}
+      - {id: compare-the-snapshots, for: [orders-restored]}
       - {id: same-procedure}
       - {id: created-again, when: '"orders" in deploy && !("team" in deploy["orders"].metadata.annotations)'}
       - id: no-bump

@@ -131,8 +131,8 @@ steps:
       - id: web-unchanged
         cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.30" && web2.spec.template.spec.containers[0].image == "nginx:1.31" && changes(start.deploy["web"], ["metadata"]) == []'
     hints:
-      - {id: start-from-the-files}
-      - {id: select-the-service}
+      - {id: start-from-the-files, for: [shop-divided, shop-overridden]}
+      - {id: select-the-service, for: [shop-reachable]}
       - {id: service-missing, when: 'shop1.status.readyReplicas == 1 && shop2.status.readyReplicas == 3 && !("shop" in clusters["member1"].svc && "shop" in clusters["member2"].svc)'}
       - {id: same-name, when: 'custom["PropagationPolicy"].exists(p, p.metadata.name == "web" && !p.spec.resourceSelectors.exists(s, s.name == "web")) || custom["OverridePolicy"].exists(p, p.metadata.name == "web" && !p.spec.resourceSelectors.exists(s, s.name == "web"))'}
       - {id: made-in-a-member, when: '["member1", "member2"].exists(m, clusters[m].deployments.exists(d, d.metadata.name == "shop" && !("karmada.io/managed" in d.metadata.labels)) || clusters[m].services.exists(s, s.metadata.name == "shop" && !("karmada.io/managed" in s.metadata.labels)))'}

@@ -118,8 +118,8 @@ steps:
       - id: none-failed
         cel: 'visitors.failed == 0 && visitors.served > 0'
     hints:
-      - {id: read-the-budget}
-      - {id: room-for-one}
+      - {id: read-the-budget, for: [budget-works]}
+      - {id: room-for-one, for: [budget-works]}
       - {id: requests-failed, when: 'visitors.failed > 0'}
       - id: drain-is-blocked
         when: >-

@@ -126,8 +126,8 @@ steps:
         needs: [prepared]
         cel: '!machines["worker-2"].isOn && !isReady(no["worker-2"]) && visitors.secondsWithoutFailure >= 10'
     hints:
-      - {id: follow-the-request}
-      - {id: three-changes}
+      - {id: follow-the-request, for: [has-rules, prepared]}
+      - {id: three-changes, for: [has-rules, prepared]}
       - id: tested-too-early
         when: '!machines["worker-2"].isOn && !podsOf(deploy["stock"]).exists(p, p.spec.nodeName == "worker-1")'
       - id: still-on-one-node

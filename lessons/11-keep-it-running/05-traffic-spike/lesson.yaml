@@ -112,7 +112,7 @@ steps:
         cel: 'deploy["checkout"].status.readyReplicas >= hpa["checkout"].spec.minReplicas'
       - *sale-is-served
     hints:
-      - {id: measure-first}
+      - {id: measure-first, for: [headroom]}
       - {id: count-ready-pods}
       - *requests-failed
     camera: [*rush]

@@ -103,7 +103,7 @@ steps:
           && podSpecOf(deploy["hello"]).terminationGracePeriodSeconds >= 30 && visitors.sinceRollout.total <= 100
         holdFor: 3s
     hints:
-      - {id: wait-then-close}
+      - {id: wait-then-close, for: [keeps-listening]}
       - {id: test-the-new-pod}
       - *crashes
       - *same-tag

@@ -97,7 +97,7 @@ steps:
       - {id: blog-answers, request: {to: svc/blog, port: 80}}
     hints:
       - {id: three-parts}
-      - {id: service-shape}
+      - {id: service-shape, for: [has-services, selects-pods, blog-answers]}
       - {id: services-forbidden, when: 'story.contains("ConfigMap/site-controller") && !["create", "patch", "watch"].all(v, can(account, v, "services", "default"))'}
       - {id: wrong-selector, when: 'services.exists(s, s.metadata.name in ["blog", "shop"] && s.spec.selector != deploy[s.metadata.name].spec.template.metadata.labels)'}
       - {id: service-by-hand, when: 'story.matches("hand create Service/(blog|shop)$")'}

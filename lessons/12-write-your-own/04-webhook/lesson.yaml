@@ -132,7 +132,7 @@ steps:
           && !selects(w.namespaceSelector, ns["kube-system"]))
           && changes(start.validatingwebhookconfigurations, ["**.namespaceSelector"]) == []
     hints:
-      - {id: read-the-events}
+      - {id: read-the-events, for: [recovered]}
       - {id: exempt-it}
       - {id: fails-open, when: 'config.webhooks[0].failurePolicy == "Ignore"'}
       - {id: exempt-by-label, when: 'config.webhooks.exists(w, size(w.objectSelector.matchExpressions) + size(w.objectSelector.matchLabels) > 0)'}

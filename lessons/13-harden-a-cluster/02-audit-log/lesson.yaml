@@ -110,7 +110,7 @@ steps:
       - {id: others-kept, cel: 'lostPermissionsExcept(["group:qa"]) == []'}
       - {id: banner-stays, cel: '"banner" in cm && visitors.secondsWithoutFailure >= 5', holdFor: 20s}
     hints:
-      - {id: find-the-group}
+      - {id: find-the-group, for: [cannot-delete]}
       - {id: edit-the-binding}
       - {id: too-many, when: 'lostPermissionsExcept(["group:qa"]) != []'}
     wait: 30s

@@ -133,8 +133,8 @@ steps:
       - {id: trusted-allowed, cel: *trusted-allowed}
       - *none-failed
     hints:
-      - {id: end-of-the-name}
-      - {id: list-exceptions}
+      - {id: end-of-the-name, for: [no-lookalikes, trusted-allowed]}
+      - {id: list-exceptions, for: [everywhere, system-allowed]}
       - *denies-all
       - id: system-denied
         when: 'start.allDaemonsets.exists(d, podAdmission(d.metadata.namespace, {"containers": [containerOf(d).image]}) == "Deny")'

@@ -117,8 +117,8 @@ steps:
       - {id: none-failed, cel: 'visitors.failed == 0'}
       - {id: page, request: {to: deploy/status, namespace: shop, port: 80, body: docs}}
     hints:
-      - {id: read-the-commands}
-      - {id: edit-the-binding}
+      - {id: read-the-commands, for: [narrow, page]}
+      - {id: edit-the-binding, for: [removed]}
       - {id: requests-failed, when: 'visitors.failed > 0'}
       - {id: jane-lost, when: '!can("jane", "update", "deployments", "shop")'}
       - id: too-little

@@ -150,8 +150,8 @@ steps:
           || !deniesWrite(machines[n].appArmorProfiles["wiki"], "/usr/share/nginx/html/uploads/photo.png"))
       - *none-failed
     hints:
-      - {id: copy-the-profile}
-      - {id: like-web}
+      - {id: copy-the-profile, for: [pages-protected]}
+      - {id: like-web, for: [confined, uploads-work]}
       - id: not-loaded
         when: >-
           ["worker-1", "worker-2"].exists(n, !(securityContextOf(deploy["wiki"]).appArmorProfile.localhostProfile in machines[n].appArmorProfiles))

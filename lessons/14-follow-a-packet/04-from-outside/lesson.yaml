@@ -85,9 +85,9 @@ steps:
       - id: worker-1-answers
         cel: 'requests.exists(r, r.service == "shop" && r.host in ["worker-1", "192.168.56.11"] && r.body.contains("RemoteAddr: 192.168.56.2:"))'
     hints:
-      - {id: search-the-filter}
-      - {id: why-no-pod}
-      - {id: allow-new-pods}
+      - {id: search-the-filter, for: [name-the-chain]}
+      - {id: why-no-pod, for: [pods-on-both]}
+      - {id: allow-new-pods, for: [pods-on-both]}
       - {id: address-is-lost, when: 'svc["shop"].spec.externalTrafficPolicy == "Cluster"'}
     wait: 30s
 solutions:

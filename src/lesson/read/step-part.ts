@@ -1,5 +1,5 @@
 /** Parses a step in `lesson.yaml`: its questions, goals, hints, cues and faults. */
-import type { Hint, Prediction, Step } from '../lesson.ts';
+import type { Goal, Hint, Prediction, Step } from '../lesson.ts';
 import { earlierGoalKey, earlierGoalParts } from './earlier-goals.ts';
 import { readGoal } from './goal-part.ts';
 import type { SourceLocation } from './problems.ts';
@@ -106,7 +106,9 @@ export function readStep(
     ...(predict === undefined ? {} : { predict }),
     goals,
     ...(earlierGoals.length > 0 && { earlierGoals }),
-    hints: fields.hints?.items().map((each) => read(each, 'hint', readHint)) ?? [],
+    hints:
+      fields.hints?.items().map((each) => read(each, 'hint', (hint) => readHint(hint, goals))) ??
+      [],
     ...(quiz === undefined ? {} : { quiz }),
     ...(camera === undefined ? {} : { camera }),
     ...(outlines.length > 0 && { outlines: Object.fromEntries(outlines) }),
@@ -163,13 +165,16 @@ function readPrediction(
   return { predict, outcome: answer?.oneOf(ids) };
 }
 
-function readHint(part: YamlPart): Hint {
-  const { id, when, lasting } = part.fields(['id'], ['when', 'lasting']);
+function readHint(part: YamlPart, goals: readonly Goal[]): Hint {
+  const { id, when, lasting, for: about } = part.fields(['id'], ['when', 'lasting', 'for']);
   if (when === undefined) lasting?.report('"lasting" needs "when"');
+  else about?.report('a hint with "when" cannot have "for"');
+  const ids = goals.map((goal) => goal.id);
   return {
     id: id.id(),
     ...(when && { when: when.text() }),
     ...(lasting && { isLasting: lasting.oneOf(['true', 'false']) === 'true' }),
+    ...(about && { goals: about.items().map((each) => each.oneOf(ids, 'goal')) }),
   };
 }
 

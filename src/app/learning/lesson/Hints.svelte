@@ -1,5 +1,7 @@
 <script lang="ts">
   /** The hints that the learner has requested. */
+  import { untrack } from 'svelte';
+  import { blocksOfHint, goalOfHint, plainText } from '../../../worker/for-lessons.ts';
   import type { StepWords } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import Blocks from './text/Blocks.svelte';
@@ -8,15 +10,24 @@
   import { messages } from './messages.ts';
   import { readChanges } from '../../ui/read-aloud.ts';
 
-  let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();
+  let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 
-  const count = $derived(lesson.view?.hints.length ?? 0);
+  const numbered = $derived([...lesson.hints, ...lesson.nextHints].filter((id) => !goalOfHint(id)));
+  /** The hints from before this text was opened. Only a new one scrolls into view. */
+  const earlier = untrack(() => lesson.hints);
+
+  function titleOf(hint: string): string {
+    const goal = words.goals[goalOfHint(hint) ?? ''];
+    return goal
+      ? messages.current.hintFor(lesson.fillNames(plainText(goal)))
+      : messages.current.hintOf(numbered.indexOf(hint) + 1, numbered.length);
+  }
 </script>
 
 <div class="hints" {@attach readChanges}>
-  {#each lesson.hints as hint, index (hint)}
-    <Note kind="hint" title={messages.current.hintOf(index + 1, count)}>
-      <Blocks blocks={words[hint] ?? []} {onact} />
+  {#each lesson.hints as hint (hint)}
+    <Note kind="hint" title={titleOf(hint)} isRevealed={!earlier.includes(hint)}>
+      <Blocks blocks={blocksOfHint(hint, words)} {onact} />
     </Note>
   {/each}
 </div>

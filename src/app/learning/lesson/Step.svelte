@@ -208,7 +208,7 @@
     {/key}
   {/if}
   {#if lesson.view?.troubleAt}<LessonFault />{/if}
-  {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
+  {#if !isSolved}<Hints words={step} {onact} />{/if}
   {#if commands.length > 0 && !hasCommandsInFoot}<div>{@render commandsButton()}</div>{/if}
   {#if areCommandsOpen && commands.length > 0}<LessonCommands {commands} />{/if}
   {#if lesson.isSandbox}<DiagnosisNote />{/if}

@@ -16,6 +16,7 @@ import {
   addedStepsOf,
   isOutdated,
   lessonInEdition,
+  openHints,
   plainText,
   withEarlierValues,
 } from '../../../worker/for-lessons.ts';
@@ -83,8 +84,8 @@ class OpenLesson {
   #heldGuess = $state.raw<{ readonly answer: string }>();
   /** The ids of the skipped predictions. */
   #skipped = $state.raw<ReadonlySet<string>>(new Set());
-  /** The number of requested hints, by step. */
-  #hintCounts = $state.raw<Readonly<Record<string, number>>>({});
+  /** The ids of the requested hints, by step. */
+  #hints = $state.raw<Readonly<Record<string, readonly string[]>>>({});
   /** The ids of the requested diagnoses, by lesson and step. */
   #diagnoses = $state.raw<Readonly<Record<string, readonly string[]>>>({});
   readonly stepKey = $derived(`${world.lessonId}/${this.view?.step}`);
@@ -143,7 +144,7 @@ class OpenLesson {
     this.#reopened = undefined;
     this.#heldGuess = undefined;
     this.#skipped = new Set();
-    this.#hintCounts = {};
+    this.#hints = {};
     this.#diagnoses = {};
     this.#names = {};
   }
@@ -310,17 +311,23 @@ class OpenLesson {
 
   /** The hints that were requested in this step. */
   get hints(): readonly string[] {
-    const { step = '', hints = [] } = this.view ?? {};
-    return hints.slice(0, this.#hintCounts[step] ?? 0);
+    return this.#hints[this.view?.step ?? ''] ?? [];
+  }
+
+  /** The hints that can still be requested. */
+  get nextHints(): readonly string[] {
+    const { view, step: words, hints } = this;
+    const step = this.module?.lesson.steps.find(({ id }) => id === view?.step);
+    return view && words ? openHints(view, step, words).filter((id) => !hints.includes(id)) : [];
   }
 
   get hasMoreHints(): boolean {
-    return this.hints.length < (this.view?.hints.length ?? 0);
+    return this.nextHints.length > 0;
   }
 
   askForHint(): void {
     const { step = '' } = this.view ?? {};
-    this.#hintCounts = { ...this.#hintCounts, [step]: this.hints.length + 1 };
+    this.#hints = { ...this.#hints, [step]: [...this.hints, ...this.nextHints.slice(0, 1)] };
   }
 
   /** The ids of the diagnoses that were requested in this step, the latest last. */

@@ -74,7 +74,7 @@
       {:else}
         <div class="blocks task"><Blocks blocks={step.task} {onact} /></div>
         {#if lesson.hints.length === 0}<p class="quiet">{words.clock}</p>{/if}
-        <Hints words={step.hints} {onact} />
+        <Hints words={step} {onact} />
       {/if}
     </ScrollingText>
   {/key}

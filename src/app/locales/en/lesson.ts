@@ -52,6 +52,7 @@ export const messages = {
   hints: 'Hints',
   hint: 'Hint',
   hintOf: (number: number, all: number) => (all > 1 ? `Hint ${number} of ${all}` : 'Hint'),
+  hintFor: (goal: string) => `Hint for “${goal}”`,
   nextHint: 'Next hint',
   again: 'Restart this step',
   next: 'Next',

@@ -47,6 +47,7 @@ export const messages: LessonMessages = {
   hints: '提示',
   hint: '提示',
   hintOf: (number, all) => (all > 1 ? `提示 ${number}/${all}` : '提示'),
+  hintFor: (goal) => `关于“${goal}”的提示`,
   nextHint: '下一条提示',
   again: '重做这一步',
   next: '下一步',

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A hint, a warning or a caption below the task. By itself, it never moves the task. */
+  /** A hint, a warning or a caption below the task. Only one that was asked for moves the task. */
   import type { Snippet } from 'svelte';
   import { announce, reveal } from './reveal.ts';
 
