@@ -38,6 +38,7 @@ test('a mistake gets one whole message, which survives a reload, and whose actio
   await finishStep(page);
   await guess(page);
   await run(page, 'kubectl run nginx --image=web');
+  await advanceUntil(page, message);
   await expect(message).toContainText('have changed places');
   await expect(message).toBeInViewport({ ratio: 0.99 });
   await expect(inPanel(page, '.lesson-note, .goals small')).toHaveCount(0);
@@ -94,14 +95,36 @@ test('in a challenge, the narration does not name a failed pull @release', async
 
 test('"I’m stuck" leads from the hints to the cause, and then to Show me', async ({ page }) => {
   await openLesson(page, 'what-is-kubernetes');
-  for (const name of ['Hint', 'Next hint', 'Find the cause']) {
+  for (const name of ['Hint', 'Next hint', 'Next hint', 'Find the cause']) {
     await inPanel(page, '.stuck').press('Enter');
     await expect(button(page, name)).toBeFocused();
     await page.keyboard.press('Enter');
   }
-  await expect(messageOn(page)).toContainText('in the console, and press Enter');
+  await expect(inPanel(page, '.hint').last()).toContainText('in the console, and press Enter');
+  await expect(inPanel(page, '.hint').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(messageOn(page)).toContainText('Not used yet');
   await messageOn(page).getByRole('button', { name: 'Show me' }).click();
   await expect(button(page, 'Stop and let me try')).toBeVisible();
+});
+
+test('Find the cause compares with a solution, and its answer goes with the next attempt', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  const message = messageOn(page);
+  await openLesson(page, 'one-too-many');
+  await guess(page);
+  await run(page, 'kubectl scale replicaset day --replicas=4; sleep 10');
+  await chooseHelp(page, 'Find the cause');
+  await expect(message).toContainText('found 4');
+  await chooseHelp(page, 'Find the cause');
+  await expect(message).toContainText('you have 4 where a solution has 3', { timeout: 120_000 });
+  await expect(message).toBeInViewport({ ratio: 0.99 });
+  await chooseHelp(page, 'Find the cause');
+  await expect(message).not.toContainText(/a solution/);
+  await run(page, 'kubectl scale replicaset day --replicas=3');
+  await expect(page.locator('[data-message=unlike-solution]')).toHaveCount(0);
+  expect(errors).toEqual([]);
 });
 
 test('in a lesson, the message has the editor’s error and its fix @release', async ({ page }) => {

@@ -91,6 +91,7 @@ export const manualPictures: readonly Picture[] = [
       await held.move({ do: 'begin', step: source.lesson.steps[1]?.id ?? '' });
       await guess(page);
       await runCommand(held, 'kubectl run nginx --image=web');
+      await held.advance(3_000);
       await page.locator('.help-message').waitFor();
     },
   }),

@@ -1,4 +1,5 @@
 /** Puts a help message into words, for the page and for `lesson check`. */
+import type { ComparedObject, FieldDifference } from '../../worker/for-lessons.ts';
 import type {
   Block,
   ChainLink,
@@ -10,7 +11,7 @@ import type {
   StepWords,
   UnmetReason,
 } from '../../worker/protocol.ts';
-import { code, describeFinding, toSpans } from './describe-finding.ts';
+import { code, describeFinding, describeOwner, toSpans } from './describe-finding.ts';
 import { describeRequest } from './describe-request.ts';
 import type { messages as english } from './en/help-texts.ts';
 
@@ -24,6 +25,20 @@ export function describeMessage(
   message: HelpMessage,
   texts: HelpTexts,
   step?: Step,
+): readonly Block[] {
+  const blocks = describeProblemItself(message, texts, step);
+  if (!message.isOtherProblem) return blocks;
+  const [first, ...rest] = blocks;
+  const lead = [{ strong: texts.otherProblem }, texts.findings.gap];
+  return first && 'text' in first
+    ? [{ ...first, text: [...lead, ...first.text] }, ...rest]
+    : [{ text: lead }, ...blocks];
+}
+
+function describeProblemItself(
+  message: HelpMessage,
+  texts: HelpTexts,
+  step: Step | undefined,
 ): readonly Block[] {
   if (message.is === 'note') return step?.hints[message.note] ?? [];
   const sentences =
@@ -77,17 +92,30 @@ function describeFact(
       ];
     }
     case 'error':
-      return [texts.failed(code(fact.line, MAX_ERROR))];
+      return [fact.line ? texts.failed(code(fact.line, MAX_ERROR)) : texts.unknownError];
+    case 'answer-as-command':
+      return [texts.answerAsCommand];
     case 'namespace':
       return [texts.namespace(object, code(fact.found), code(fact.wanted))];
     case 'skipped':
       return [texts.skipped];
     case 'in-the-way':
       return [
-        texts.inTheWay(object),
-        describeFinding(fact.finding, texts.findings),
-        texts.deleteFirst,
+        texts.inTheWay(describeObject(fact.object, texts)),
+        fact.finding ? describeFinding(fact.finding, texts.findings) : '',
+        fact.field ? describeField(fact.field, texts) : '',
+        texts.afterDeleting[fact.next],
       ];
+    case 'comparing':
+      return [texts.comparing];
+    case 'unlike-solution': {
+      const compared = describeObject(fact.object, texts);
+      return fact.field
+        ? [texts.differs(compared), describeField(fact.field, texts)]
+        : [texts.missing(compared)];
+    }
+    case 'right':
+      return [fact.test ? texts.untested(code(fact.test, MAX_ERROR)) : texts.needsTime];
     case 'deleted':
       return [(fact.isNeeded ? texts.needed : texts.deleted)(object)];
     case 'unapplied':
@@ -107,6 +135,19 @@ function describeFact(
     case 'no-cause':
       return [texts.noCause];
   }
+}
+
+function describeObject(object: ComparedObject, texts: HelpTexts): string {
+  const named = describeOwner(object, texts.findings);
+  return object.namespace ? texts.inNamespace(named, code(object.namespace)) : named;
+}
+
+function describeField({ path, actual, wanted }: FieldDifference, { field }: HelpTexts): string {
+  const name = code(path.replace(/^spec\.(template\.spec\.)?/, ''), MAX_ERROR);
+  const [own, other] = [actual, wanted].map((value) => value && code(value, MAX_ERROR));
+  if (own && other) return field.other(name, own, other);
+  if (own) return field.surplus(name, own);
+  return other ? field.lacking(name, other) : field.secret(name);
 }
 
 function describeProblem(problem: CommandProblem, texts: HelpTexts): string {

@@ -139,6 +139,7 @@ export interface CommandProblems {
   selectorMismatch: object;
   invalidName: Texts<'name'>;
   invalidLabel: object;
+  notBase64: object;
   outOfRange: Texts<'field' | 'value' | 'min' | 'max'>;
   invalidField: Texts<'kind' | 'name' | 'field'>;
   requiredField: Texts<'field'>;

@@ -74,11 +74,30 @@ export function invalidFile(situation: Situation): HelpMessage | undefined {
   };
 }
 
+/** The problems whose texts say what was refused, and not what brought that about. */
+const refusals = /^(invalidField|alreadyExists|immutableField|immutablePod)$/;
+
 /** A failed command of which at least a part may be explained. */
-export function explainedCommand(situation: Situation): HelpMessage | undefined {
+export function describedCommand(situation: Situation): HelpMessage | undefined {
   const message = failedCommand(situation);
   return message?.is === 'command' && message.explanation.problems.length > 0 ? message : undefined;
 }
+
+/** A failed command whose cause is known. */
+export function explainedCommand(situation: Situation): HelpMessage | undefined {
+  const message = describedCommand(situation);
+  const problems = message?.is === 'command' ? message.explanation.problems : [];
+  return problems.every(({ is }) => refusals.test(is)) ? undefined : message;
+}
+
+/** A goal asks for an answer, and the learner typed something that is no command. */
+export const answerAsCommand = ({ command, goals }: Situation): HelpMessage | undefined =>
+  command?.output.includes('command not found') &&
+  !/\s/.test(command.line.trim()) &&
+  goals.some(({ asks }) => asks === 'text' || asks === 'number') &&
+  goals.every(({ answeredAt = -1 }) => answeredAt < command.action.at)
+    ? { is: 'answer-as-command', id: 'answer-as-command' }
+    : undefined;
 
 /** A command failed during a task, and nothing knows why. */
 export function unexplainedError(situation: Situation): HelpMessage | undefined {
@@ -91,11 +110,15 @@ export function unexplainedError(situation: Situation): HelpMessage | undefined 
     (indexInTask(command.line, situation) >= 0 || isInSolution(command.line, situation))
   )
     return undefined;
-  const [line] = errorText.exec(command.output) ?? [];
-  return line === undefined
-    ? undefined
-    : { is: 'error', id: `error/${line}`, line: line.trim(), action: { do: 'more' } };
+  const error = errorText.exec(command.output);
+  if (error === null) return undefined;
+  const isInView = command.output.slice(error.index).trim().split('\n').length <= linesInView;
+  const line = isInView ? undefined : error[0].trim();
+  return { is: 'error', id: `error/${error[0]}`, line, action: { do: 'more' } };
 }
+
+/** The lines of output that a small console shows above the message. */
+const linesInView = 4;
 
 /** Matches an error's line, and the next ones if it ends in a colon. */
 const errorText =

@@ -1,8 +1,9 @@
 /** Chooses the one message that a learner gets. docs/help.md describes the order. */
 import {
+  answerAsCommand,
   deletedObject,
+  describedCommand,
   explainedCommand,
-  failedCommand,
   failedVisit,
   fileError,
   invalidFile,
@@ -11,33 +12,38 @@ import {
   unexplainedError,
   withheldCause,
 } from './action-messages.ts';
-import { isAttempt } from './attempts.ts';
-import { causesOfGoals, diagnosedGoal, diagnosisMessage } from './diagnosis-messages.ts';
-import { aimedGoal, goalMessage } from './goal-messages.ts';
+import { diagnosedGoal } from './diagnosis-messages.ts';
 import type { HelpMessage } from './message.ts';
 import {
   lostGoal,
-  objectInTheWay,
   wrongAnswer,
   wrongNamespace,
   wrongSetting,
   wrongValue,
 } from './mistake-messages.ts';
 import { noteOnAction, noteOnAttempt, noteOnState } from './note-messages.ts';
-import { goalInProgress, unmetGoal } from './progress-messages.ts';
+import { changeInTheWay, objectInTheWay } from './obstacle-messages.ts';
+import { isOtherProblem } from './other-problem.ts';
+import { goalInProgress, hasJustStarted, isUnderWay, unmetGoal } from './progress-messages.ts';
+import { requestedCause } from './requested-cause.ts';
 import type { Situation } from './situation.ts';
 import { nearSolution, unappliedFile } from './solution-commands.ts';
 import { standInOffer } from './stand-in-offer.ts';
 import { differentCommand, skippedCommand } from './task-commands.ts';
 import { wrongPlace, wrongPlaceOfCorrection } from './wrong-place.ts';
 
-/** A source says what it knows, or nothing. Only this order decides between them. */
+/** A source says what it knows, or nothing. Only the lists below decide between them. */
 type Source = (situation: Situation) => HelpMessage | undefined;
 
-const sources: readonly Source[] = [
-  requestedCause,
-  // The last action.
-  differentCommand,
+/** Makes a source that only knows that the learner did something else wait until that has failed. */
+const onceSettled =
+  (source: Source): Source =>
+  (situation) =>
+    isUnderWay(situation) ? undefined : source(situation);
+
+/** These know why the last action went wrong. */
+const causesOfAction: readonly Source[] = [
+  onceSettled(differentCommand),
   wrongPlaceOfCorrection,
   mistypedCommand,
   fileError,
@@ -45,12 +51,16 @@ const sources: readonly Source[] = [
   skippedCommand,
   objectInTheWay,
   noteOnAction,
-  wrongPlace,
+  onceSettled(wrongPlace),
   standInOffer,
   explainedCommand,
+  answerAsCommand,
   unappliedFile,
   failedVisit,
-  // The state, from the most certain cause to the plain fact.
+];
+
+/** These know something that is wrong now, or that a goal only needs time. */
+const causesInState: readonly Source[] = [
   noteOnAttempt,
   wrongAnswer,
   wrongValue,
@@ -58,72 +68,32 @@ const sources: readonly Source[] = [
   lostGoal,
   deletedObject,
   wrongSetting,
-  wrongNamespace,
+  onceSettled(wrongNamespace),
   goalInProgress,
   diagnosedGoal,
   repairedVisit,
-  nearSolution,
+];
+
+/** These know no remedy. They describe an error, a difference that may not matter, or a goal. */
+const descriptions: readonly Source[] = [
+  changeInTheWay,
+  describedCommand,
+  onceSettled(nearSolution),
   withheldCause,
   unexplainedError,
   unmetGoal,
 ];
 
 /** Returns what every source would say, the most useful first. */
-export const allMessages = (situation: Situation): HelpMessage[] =>
-  sources.flatMap((source) => source(situation) ?? []);
+export function allMessages(situation: Situation): HelpMessage[] {
+  const of = (sources: readonly Source[]): HelpMessage[] =>
+    sources.flatMap((source) => source(situation) ?? []);
+  if (hasJustStarted(situation)) return of([requestedCause, fileError, standInOffer]);
+  const ofState = of(causesInState).map((message) =>
+    isOtherProblem(message, situation) ? { ...message, isOtherProblem: true } : message,
+  );
+  return [...of([requestedCause, ...causesOfAction]), ...ofState, ...of(descriptions)];
+}
 
 export const chooseMessage = (situation: Situation): HelpMessage | undefined =>
   allMessages(situation)[0];
-
-/** The answer to "Find the cause". It stays until the next attempt, error or answer. */
-function requestedCause(situation: Situation): HelpMessage | undefined {
-  const { request, actions, goals } = situation;
-  const { askedAt, revealed } = request;
-  if (askedAt === undefined) return undefined;
-  const causes = knownCauses(situation);
-  const none = { is: 'no-cause', id: 'no-cause', action: { do: 'more' }, isNeutral: true } as const;
-  if (askedAt === 'now')
-    return causes.toSorted((a, b) => revealed.indexOf(a.id) - revealed.indexOf(b.id))[0] ?? none;
-  const isOutdated =
-    situation.advancedAt > askedAt ||
-    goals.some(({ answeredAt = 0 }) => answeredAt > askedAt) ||
-    actions.some(
-      (action) => action.at > askedAt && (isAttempt(action) || action.state === 'failed'),
-    );
-  if (isOutdated) return undefined;
-  return causes.length === 0 ? none : causes.find(({ id }) => id === revealed.at(-1));
-}
-
-/** Returns all that may be said on request, the deepest cause first. */
-function knownCauses(situation: Situation): HelpMessage[] {
-  const { goals, causes, command, disclosure, actions, request } = situation;
-  const ofGoals = goals
-    .filter(({ why }) => why !== undefined)
-    .map((goal) => goalMessage(goal, situation, true))
-    .filter(({ finding, hasAdvice, isBroken }) => finding !== undefined || hasAdvice || isBroken);
-  // In a challenge, all that the learner did not break belongs to the task.
-  const planted = causes.filter(
-    ({ affects }) =>
-      disclosure === 'none' &&
-      !actions.some(({ written }) => written.some((uid) => affects.includes(uid))),
-  );
-  const related = causesOfGoals(situation);
-  const diagnoses = causes.flatMap(
-    ({ id }) => [...related, ...planted].find((each) => each.id === id) ?? [],
-  );
-  const isCertain = ({ cause, mayBeIntended }: (typeof causes)[number]): boolean =>
-    cause.is !== 'unknown' && !mayBeIntended;
-  return [
-    ...ofGoals.filter(({ isBroken }) => isBroken),
-    request.missing && deletedObject(situation),
-    wrongPlace(situation, true),
-    command?.plain?.isWithheld ? failedCommand(situation, true) : undefined,
-    failedVisit(situation, true),
-    ...diagnoses.filter(isCertain).map(diagnosisMessage),
-    ...ofGoals.filter(({ finding }) => finding?.isOwn),
-    nearSolution(situation, true),
-    ...diagnoses.map(diagnosisMessage),
-    ofGoals.find(({ goal }) => goal === aimedGoal(situation)?.id) ?? ofGoals[0],
-    deletedObject(situation, true),
-  ].filter((message) => message !== undefined);
-}

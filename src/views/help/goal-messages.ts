@@ -1,6 +1,7 @@
 /** Describes an unmet goal, for the sources that speak about one. */
 import { valuesOf } from '../../lesson/goals/finding/finding-values.ts';
 import type { Finding } from '../../lesson/goals/finding/finding.ts';
+import { quotesFinding } from '../../lesson/requested-hints.ts';
 import { isAttempt } from './attempts.ts';
 import type { GoalFact, HelpMessage } from './message.ts';
 import { withoutObscure } from './obscure-findings.ts';
@@ -33,7 +34,7 @@ export function goalMessage(
     },
     finding: allowed && withoutObscure(allowed),
     isBroken,
-    hasAdvice: isAsked && text?.fails[goal.id] !== undefined,
+    hasAdvice: isAsked && quotesFinding(text?.fails[goal.id]),
     action: { do: isBroken ? 'restart' : 'more' },
   };
 }

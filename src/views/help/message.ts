@@ -1,4 +1,9 @@
 /** The page's request for help, and the one message that answers it. */
+import type {
+  ComparedObject,
+  Comparison,
+  FieldDifference,
+} from '../../lesson/comparison/comparison.ts';
 import type { Finding } from '../../lesson/goals/finding/finding.ts';
 import type { DeletedObject, UnmetReason } from '../../lesson/lesson.ts';
 import type { StepWords } from '../../lesson/words.ts';
@@ -11,7 +16,9 @@ export interface HelpRequest {
   readonly terminal: string;
   /** The step's texts, with the patterns of their language for the numbers 1, 2, 3 and so on. */
   readonly text?:
-    | (Pick<StepWords, 'task' | 'goals' | 'fails'> & { readonly numbers: readonly string[] })
+    | (Pick<StepWords, 'task' | 'goals' | 'fails' | 'hints'> & {
+        readonly numbers: readonly string[];
+      })
     | undefined;
   /** The step's command lines in each solution. */
   readonly solutions?: readonly (readonly string[])[];
@@ -25,6 +32,8 @@ export interface HelpRequest {
   readonly revealed: readonly string[];
   /** When the learner last asked for the cause. `now` asks for the next one. */
   readonly askedAt?: number | 'now' | undefined;
+  /** The comparison with a solution that was made for that request. */
+  readonly comparison?: Comparison | 'running' | undefined;
 }
 
 export interface FileError {
@@ -60,14 +69,16 @@ export interface GoalFact {
   readonly why: UnmetReason;
   readonly finding: Finding | undefined;
   readonly isBroken: boolean;
-  /** Whether the author's `fail` text follows. */
+  /** Whether the author's `fail` text follows, because it quotes the values that were found. */
   readonly hasAdvice: boolean;
 }
 
 export type HelpFact =
   | { readonly is: 'command'; readonly explanation: CommandExplanation }
-  /** The line of a failed command's output that names the error, which no rule explains. */
-  | { readonly is: 'error'; readonly line: string }
+  /** A failed command that no rule explains. `line` names the error, if more output follows that. */
+  | { readonly is: 'error'; readonly line: string | undefined }
+  /** The answer to a goal was typed as a command. */
+  | { readonly is: 'answer-as-command' }
   | ({ readonly is: 'namespace' } & Readonly<Record<'kind' | 'name' | 'found' | 'wanted', string>>)
   | ({ readonly is: 'file' } & FileError)
   | ({ readonly is: 'difference'; readonly isInSolution?: true } & CommandDifference)
@@ -79,13 +90,24 @@ export type HelpFact =
     }
   /** An earlier command of the task has not been run. */
   | { readonly is: 'skipped' }
-  /** An object with wrong settings has the name of the one that a command should create. */
+  /** An object must be deleted or changed back. `next` says what the learner does next. */
   | {
       readonly is: 'in-the-way';
-      readonly kind: string;
-      readonly name: string;
-      readonly finding: Finding;
+      readonly object: ComparedObject;
+      readonly next: 'repeat' | 'create' | 'nothing' | 'change-back';
+      readonly finding?: Finding | undefined;
+      readonly field?: FieldDifference | undefined;
     }
+  /** The page must compare the cluster with a solution's, and ask again. */
+  | { readonly is: 'comparing' }
+  /** A goal depends on a field, or without one, on an object that the cluster lacks. */
+  | {
+      readonly is: 'unlike-solution';
+      readonly object: ComparedObject;
+      readonly field?: FieldDifference | undefined;
+    }
+  /** The objects are right. The goal needs time, or a command or address that tests them. */
+  | { readonly is: 'right'; readonly goal: string; readonly test: string | undefined }
   | {
       readonly is: 'deleted';
       readonly kind: string;
@@ -129,4 +151,6 @@ export type HelpMessage = HelpFact & {
   readonly action?: HelpAction | undefined;
   /** Set if the learner may have done nothing wrong. */
   readonly isNeutral?: boolean;
+  /** Set if it stands below an error that it does not explain. */
+  readonly isOtherProblem?: boolean;
 };

@@ -1,6 +1,5 @@
-/** The messages about a wrong value, answer or object that keeps a goal unmet. */
+/** The messages about a wrong value or answer that keeps a goal unmet. */
 import type { Finding } from '../../lesson/goals/finding/finding.ts';
-import { namespaceFlag } from '../diagnosis/examination.ts';
 import { isAttempt } from './attempts.ts';
 import { goalMessage, isLost } from './goal-messages.ts';
 import type { GoalFact, HelpMessage } from './message.ts';
@@ -81,34 +80,4 @@ export function wrongAnswer(situation: Situation): HelpMessage | undefined {
     )
     .sort((a, b) => (b.answeredAt ?? 0) - (a.answeredAt ?? 0));
   return goal && goalMessage(goal, situation);
-}
-
-/** A command cannot create its object, because an earlier attempt left a wrong one. */
-export function objectInTheWay(situation: Situation): HelpMessage | undefined {
-  const { plain, line = '' } = situation.command ?? {};
-  const problem = plain?.problems.find((each) => each.is === 'alreadyExists');
-  if (problem === undefined) return undefined;
-  const { kind, name, namespace } = problem;
-  const finding = goalMessages(situation)
-    .map((message) => message.finding)
-    .find((each) => {
-      const subject =
-        each?.is === 'permission'
-          ? each.binding?.object
-          : each?.is === 'value'
-            ? each.subject
-            : undefined;
-      return each?.isOwn && subject?.kind === kind && subject.name === name;
-    });
-  if (finding === undefined) return undefined;
-  const context = / --context[= ]\S+/.exec(line)?.[0] ?? '';
-  const command = `kubectl delete ${kind.toLowerCase()} ${name}${namespaceFlag(namespace)}${context}`;
-  return {
-    is: 'in-the-way',
-    id: `in-the-way/${kind}/${name}`,
-    kind,
-    name,
-    finding,
-    action: { do: 'run', command },
-  };
 }

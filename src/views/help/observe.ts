@@ -54,6 +54,7 @@ export async function observeSituation(
     written: (actions.findLast(isAttempt)?.written ?? [])
       .flatMap((uid) => world.observer.objects.get(uid) ?? [])
       .map(linkTo),
+    touched: goals.length > 0 && command?.hasFailed ? touchedBy(actions, world) : [],
     goals,
     advancedAt: step?.advancedAt ?? 0,
     notes: step && goals.length > 0 ? step.automaticHints.states : [],
@@ -72,6 +73,21 @@ function learnerActions(
   return observer.actions
     .since(begunAt)
     .filter(({ type, at }) => scripted[type].every((each) => Math.abs(each - at) > recordDelayMs));
+}
+
+function touchedBy(
+  actions: readonly UserAction[],
+  { observer, epoch }: ObservedWorld,
+): Situation['touched'] {
+  // A creation time has whole seconds.
+  const since = Math.floor((epoch + (actions[0]?.at ?? 0)) / 1_000) * 1_000;
+  return [...new Set(actions.flatMap(({ written }) => written))]
+    .flatMap((uid) => observer.objects.get(uid) ?? [])
+    .filter(({ metadata }) => !metadata.ownerReferences && !metadata.deletionTimestamp)
+    .map((object) => ({
+      object,
+      isNew: Date.parse(object.metadata.creationTimestamp ?? '') >= since,
+    }));
 }
 
 function disclosureIn({ lesson, view }: Progress): Disclosure {

@@ -1,10 +1,10 @@
 /** The messages that say whether a goal is making progress after an attempt. */
 import type { Finding } from '../../lesson/goals/finding/finding.ts';
-import { isAttempt } from './attempts.ts';
+import { isAttempt, isChange } from './attempts.ts';
 import { causesOfGoals } from './diagnosis-messages.ts';
 import { aimedGoal, goalMessage, mayPass } from './goal-messages.ts';
 import type { HelpMessage } from './message.ts';
-import type { Situation } from './situation.ts';
+import type { Situation, UnmetGoal } from './situation.ts';
 import { hasOnlyFollowedTask, isOnTrack } from './task-commands.ts';
 
 /** The simulated ms that the cluster gets to react to an action, before its state is commented on. */
@@ -39,6 +39,28 @@ const isCountingUp = ({ field, bound, actual, isFinal }: Finding & { is: 'visito
   actual > 0 &&
   bound?.is === 'least' &&
   /^(served|total|secondsWithoutFailure)$/.test(field);
+
+/** Whether the cluster is working on something that may meet a goal. */
+export const isInProgress = ({ activity, finding }: UnmetGoal): boolean =>
+  activity !== undefined && mayPass(finding);
+
+/** Whether the last attempt has not failed, and may still meet a goal. */
+export function isUnderWay(situation: Situation): boolean {
+  const attempt = situation.actions.findLast(isAttempt);
+  if (attempt === undefined || attempt.state === 'failed' || situation.command?.hasFailed)
+    return false;
+  if (attempt.type !== 'line' || attempt !== situation.actions.at(-1)) return false;
+  const goal = aimedGoal(situation);
+  if (goal === undefined || !isChange(attempt)) return attempt.state === 'running';
+  if (!hasReacted(situation) || attempt.state === 'running') return true;
+  return goalInProgress({ ...situation, goals: [goal] }) !== undefined;
+}
+
+/** Whether an attempt has just started, so that what is known describes the time before it. */
+export function hasJustStarted(situation: Situation): boolean {
+  const attempt = situation.actions.findLast(isAttempt);
+  return attempt?.type === 'line' && attempt.state === 'running' && !hasReacted(situation);
+}
 
 function hasReacted({ actions, now }: Situation): boolean {
   const attempt = actions.findLast(isAttempt);

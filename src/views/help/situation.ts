@@ -1,4 +1,5 @@
 /** All that the choice of a message depends on, as plain data. */
+import type { ApiObject } from '../../api/object.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { Finding } from '../../lesson/goals/finding/finding.ts';
 import type { GoalView, LessonView } from '../../lesson/lesson.ts';
@@ -26,6 +27,8 @@ export interface Situation {
   readonly given: string;
   /** The objects that the last attempt wrote. */
   readonly written: readonly ChainLink[];
+  /** After a failed command: the objects that the learner created or changed in this step. */
+  readonly touched: readonly { readonly object: ApiObject; readonly isNew: boolean }[];
   /** The goals that are active and not met. */
   readonly goals: readonly UnmetGoal[];
   /** When a goal was last met. */

@@ -17,6 +17,12 @@ interface Answer {
   readonly message: HelpMessage | undefined;
 }
 
+/** A request for the cause. */
+interface CauseRequest extends Pick<HelpRequest, 'comparison'> {
+  readonly scope: string;
+  readonly at: number;
+}
+
 let query: LiveQuery<object, Answer>;
 
 class CurrentMessage {
@@ -24,7 +30,7 @@ class CurrentMessage {
   solutions = $state.raw<Solutions>();
   /** Increases when a command starts or ends. */
   prompts = $state(0);
-  #asked = $state.raw<{ readonly scope: string; readonly at: number }>();
+  #asked = $state.raw<CauseRequest>();
   #dismissed = $state<string>();
 
   /** A message belongs to one step, one terminal and one stretch of time. */
@@ -42,9 +48,16 @@ class CurrentMessage {
     const step = lesson.hasTask ? lesson.step : undefined;
     const problem = editorState.problem;
     const { numbers } = messages.current;
+    const asked = this.#asked?.scope === this.scope ? this.#asked : undefined;
     return {
       terminal: shell.active.feed.terminal,
-      text: step && { task: step.task, goals: step.goals, fails: step.fails, numbers },
+      text: step && {
+        task: step.task,
+        goals: step.goals,
+        fails: step.fails,
+        hints: step.hints,
+        numbers,
+      },
       missing:
         world.lesson &&
         lesson.module &&
@@ -54,7 +67,8 @@ class CurrentMessage {
       solutions: lesson.forSession(commandsInStep(this.solutions ?? [], world.lesson?.step)),
       draft: step && editorState.draft,
       revealed: lesson.diagnoses,
-      askedAt: this.#asked?.scope === this.scope ? this.#asked.at : undefined,
+      askedAt: asked?.at,
+      comparison: asked?.comparison,
     };
   });
 
@@ -83,12 +97,29 @@ class CurrentMessage {
   /** Reveals the next cause, which counts as a hint if there is one. */
   async askForCause(): Promise<void> {
     await lifecycle.until(() => shownMoment() !== undefined);
-    const { scope } = this;
-    const cause = await world.director?.help({ ...this.request, askedAt: 'now' });
+    if (this.shown?.is !== 'comparing') await this.#reveal({ scope: this.scope, at: world.now });
+  }
+
+  async #reveal(asked: CauseRequest): Promise<void> {
+    const { scope, comparison } = asked;
+    const cause = await world.director?.help({ ...this.request, askedAt: 'now', comparison });
     if (cause === undefined || scope !== this.scope) return;
-    if (cause.is !== 'no-cause') lesson.addDiagnosis(cause.id);
-    this.#asked = { scope, at: world.now };
     this.#dismissed = undefined;
+    if (cause.is === 'comparing') return this.#compare({ ...asked, comparison: 'running' });
+    if (cause.is !== 'no-cause') lesson.addDiagnosis(cause.id);
+    this.#asked = asked;
+  }
+
+  async #compare(asked: CauseRequest): Promise<void> {
+    this.#asked = asked;
+    // If the comparison fails or takes too long, the rules still know the symptoms.
+    const comparison = await import('./request-comparison.ts')
+      .then(({ requestComparison }) => requestComparison())
+      .catch(() => ({ is: 'nothing' }) as const);
+    // After another attempt, the result describes a cluster that is gone.
+    const present = await world.director?.help(this.request);
+    if (this.#asked === asked && present?.is === 'comparing')
+      await this.#reveal({ ...asked, comparison });
   }
 }
 

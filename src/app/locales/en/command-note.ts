@@ -221,6 +221,8 @@ const problems: {
     'Each label in `spec.selector.matchLabels` must also be in `spec.template.metadata.labels`, with the same value.',
   invalidName: ({ name }) =>
     `\`${name}\` is not a valid name. Use lowercase letters, digits and \`-\`. Start with a letter, and end with a letter or digit.`,
+  notBase64: () =>
+    'A field that must be base64-encoded, such as `data` or `request`, has plain text or a placeholder.',
   invalidLabel: () =>
     "A label's value may have only letters, digits, `-`, `_` and `.`. It must start and end with a letter or digit.",
   outOfRange: ({ field, value, min, max }) =>

@@ -26,8 +26,16 @@ export const messages = {
   },
   wayThere: (command: string) => `Use ${command}.`,
   skipped: 'The task has an earlier command, which you have not run in this step.',
-  inTheWay: (object: string) => `The ${object} from your earlier attempt is in the way.`,
-  deleteFirst: 'Delete it, then create it again.',
+  inTheWay: (object: string) => `The ${object} is in the way.`,
+  afterDeleting: {
+    repeat: 'Delete it, then run your command again.',
+    create: 'This field cannot be changed. Delete the object, then create it again.',
+    'change-back': 'You changed it in this step. Change it back, or restart the step.',
+    nothing: 'Without it, a goal is met.',
+  },
+  unknownError: 'Kubarium has no explanation for this error.',
+  answerAsCommand: 'The console runs only commands. Enter an answer in the field below its goal.',
+  otherProblem: 'Another problem:',
   failed: (error: string) => `The command failed: ${error}`,
   // The state
   namespace: (object: string, found: string, wanted: string) =>
@@ -50,6 +58,22 @@ export const messages = {
   } as Readonly<Record<HelpActivity['does'], (object: string) => string>>,
   wait: 'Wait and watch.',
   noCause: 'Kubarium finds no cause for the open goals. This does not count as a hint.',
+  // The comparison with a solution
+  comparing: 'Comparing your objects with a solution’s, on a copy of the cluster…',
+  inNamespace: (object: string, namespace: string) => `${object} in the namespace ${namespace}`,
+  missing: (object: string) => `A solution has the ${object}, and your cluster does not.`,
+  differs: (object: string) => `A goal depends on the ${object}.`,
+  field: {
+    other: (field: string, own: string, other: string) =>
+      `In ${field}, you have ${own} where a solution has ${other}.`,
+    surplus: (field: string, own: string) =>
+      `In ${field}, you have ${own}, and a solution does not.`,
+    lacking: (field: string, other: string) =>
+      `In ${field}, a solution has ${other}, and you do not.`,
+    secret: (field: string) => `${field} differs from a solution’s.`,
+  },
+  untested: (test: string) => `Your objects already meet a goal, once you test them with ${test}.`,
+  needsTime: 'A goal only needs more time.',
   // Goals
   unmet: ['The goal “', '” is not met yet.'],
   lost: ['The goal “', '” can no longer be met.'],

@@ -204,6 +204,8 @@ const problems: typeof english.problems = {
     '`spec.selector.matchLabels` 里的每个标签，都必须以相同的值出现在 `spec.template.metadata.labels` 里。',
   invalidName: ({ name }) =>
     `\`${name}\` 不是合法的名称。请只用小写字母、数字和 \`-\`，以字母开头，以字母或数字结尾。`,
+  notBase64: () =>
+    '有一个字段（例如 `data` 或 `request`）必须用 base64 编码，但里面是明文或占位符。',
   invalidLabel: () =>
     '标签的值只能包含英文字母、数字、`-`、`_` 和 `.`，并且必须以字母或数字开头和结尾。',
   outOfRange: ({ field, value, min, max }) =>

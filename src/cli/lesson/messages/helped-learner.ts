@@ -2,8 +2,12 @@
 import { describeMessage } from '../../../app/locales/describe-message.ts';
 import { messages as texts } from '../../../app/locales/en/help-texts.ts';
 import { messages as lessonTexts } from '../../../app/locales/en/lesson.ts';
-import { clickButton, clicksIn } from '../../../lesson/check/click.ts';
+import { type Click, clickButton, clicksIn } from '../../../lesson/check/click.ts';
 import { Learner } from '../../../lesson/check/learner.ts';
+import { playUpTo, readingMs } from '../../../lesson/check/play-attempts.ts';
+import type { Step } from '../../../lesson/lesson.ts';
+import { compareWithSolution } from '../../../lesson/comparison/compare-with-solution.ts';
+import { patchCommand } from '../../../lesson/comparison/remedies.ts';
 import { commandsInStep } from '../../../lesson/course.ts';
 import { missingObjects } from '../../../lesson/missing-objects.ts';
 import { moduleOf, solutionsOf } from '../../../lesson/page-parts.ts';
@@ -25,6 +29,12 @@ export const glanceMs = 5_000;
 /** How long advice may take to work. The longest wait is a Pod's eviction, after six minutes. */
 const patienceMs = { command: 60_000, wait: 8 * 60_000 };
 
+/** The fault that a learner chooses in the picture after such a diagnosis. */
+const machineRemedies: Partial<Record<string, string>> = {
+  machinePoweredOff: 'power-on',
+  machineCableCut: 'mend-cable',
+};
+
 export class HelpedLearner extends Learner {
   readonly observed: ObservedWorld;
   private readonly source: LessonSource;
@@ -34,6 +44,16 @@ export class HelpedLearner extends Learner {
     super(source.lesson, 0, (entry) => observer.take(entry));
     this.source = source;
     this.observed = observedWorld(this.world, observer, () => this.progress);
+  }
+
+  /** Returns a learner who has solved the steps before a step, and has read its task. */
+  static at(source: LessonSource, step: Step): HelpedLearner {
+    const learner = new HelpedLearner(source);
+    learner.setUp();
+    playUpTo(source, step, learner);
+    learner.begin(step.id);
+    learner.wait(readingMs);
+    return learner;
   }
 
   private get words(): StepWords | undefined {
@@ -57,6 +77,15 @@ export class HelpedLearner extends Learner {
     return helpMessage(this.observed, { ...this.request, ...more });
   }
 
+  /** Presses "Find the cause", and compares with a solution as the page does. */
+  async findCause(revealed: readonly string[] = []): Promise<HelpMessage | undefined> {
+    const cause = await this.read({ askedAt: 'now', revealed });
+    if (cause?.is !== 'comparing') return cause;
+    const solved = { module: moduleOf(this.source), solutions: solutionsOf(this.source) };
+    const comparison = compareWithSolution(this.session, solved);
+    return this.read({ askedAt: 'now', revealed, comparison });
+  }
+
   /** Returns a message as one line, with its source and its action. */
   format(message: HelpMessage | undefined): string {
     if (message === undefined) return this.isSolved ? '(solved)' : '(no message)';
@@ -68,15 +97,41 @@ export class HelpedLearner extends Learner {
     return `${source}: ${withNames(text, this.view.names).replaceAll('\n', ' ')}${action}`;
   }
 
+  /** Whether a message has the button for a restart, or names it. */
+  offersRestart(message: HelpMessage): boolean {
+    const text = this.format(message);
+    return /\[rest(art|ore)\]$/.test(text) || text.includes(lessonTexts.again);
+  }
+
+  /** Does what a message offers against its problem. Returns false if it offers nothing. */
+  takeRemedy(message: HelpMessage, place: SourceLocation): boolean {
+    const { action } = message;
+    const clicks = message.is === 'note' ? this.remedyOf(message.note, place) : [];
+    for (const click of clicks) clickButton(this, click);
+    // A person would edit the field that the message names.
+    const patch = message.is === 'unlike-solution' && message.field?.patch;
+    const command = patch
+      ? patchCommand(message.object, patch)
+      : action?.do === 'run' && action.command;
+    if (command) this.click(command);
+    const fault = message.is === 'diagnosis' && machineRemedies[message.diagnosis.cause.is];
+    if (fault) this.do({ place, fault: `${fault} ${message.diagnosis.chain.at(-1)?.name}` });
+    if (action?.do === 'wait') this.until(() => this.isSolved, patienceMs.wait);
+    return clicks.length > 0 || Boolean(fault) || command !== false || this.isSolved;
+  }
+
+  /** Returns a note's buttons and commands, unless they only look. */
+  private remedyOf(note: string, place: SourceLocation): readonly Click[] {
+    const clicks = clicksIn((this.words?.hints[note] ?? []).flatMap(withInlineCommands), place);
+    return clicks.every(({ words }) => isLooking(words)) ? [] : clicks;
+  }
+
   /** Does what a message offers. Returns whether its problem went away, or undefined if it offers no remedy. */
   async follow(message: HelpMessage, place: SourceLocation): Promise<boolean | undefined> {
     const { action } = message;
     if (message.is === 'note') {
-      const clicks = clicksIn(
-        (this.words?.hints[message.note] ?? []).flatMap(withInlineCommands),
-        place,
-      );
-      if (clicks.every(({ words }) => isLooking(words))) return undefined;
+      const clicks = this.remedyOf(message.note, place);
+      if (clicks.length === 0) return undefined;
       if (clicks.some((click) => clickButton(this, click) !== undefined)) return false;
       // A note about a file also asks for an edit, which only a person can read from its text.
       const { hints = [] } = this.lesson.steps.find(({ id }) => id === this.view.step) ?? {};

@@ -124,6 +124,7 @@ const fieldErrors: readonly FieldError[] = [
     /must be less than or equal to (\S+) limit/,
     (resource) => ({ is: 'requestAboveLimit', resource }),
   ],
+  [/illegal base64 data/, () => ({ is: 'notBase64' })],
   [/a valid label must be/, () => ({ is: 'invalidLabel' })],
   [/ \[?([\w.[\]]+): Required value(?!: (?!name or))/, (field) => ({ is: 'requiredField', field })],
   [/\b(apiVersion|kind) not set/, (field) => ({ is: 'requiredField', field })],
