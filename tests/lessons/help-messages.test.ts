@@ -1,35 +1,13 @@
 /** The one message that a learner gets after a mistake, and the check that follows its advice. */
 import { expect, test } from 'vitest';
-import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { checkMessages } from '../../src/cli/lesson/messages/check-messages.ts';
 import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
 import { mistakesOf } from '../../src/lesson/check/mistakes.ts';
 import { playUpTo } from '../../src/lesson/check/play-attempts.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { after, learnerAt, read } from './helped-learners.ts';
 
-const read = readerOf('lessons');
 const first = 'what-is-kubernetes';
-
-/** Returns a learner at a step, counted from 1, of a lesson without its notes. */
-function learnerAt(id, number) {
-  const { lesson, ...rest } = readLesson(read, id).value;
-  const steps = lesson.steps.map((step) => ({ ...step, hints: [] }));
-  const source = { ...rest, lesson: { ...lesson, steps } };
-  const learner = new HelpedLearner(source);
-  learner.setUp();
-  playUpTo(source, steps[number - 1], learner);
-  learner.begin(steps[number - 1].id);
-  return learner;
-}
-
-async function after(learner, ...actions) {
-  for (const action of actions) {
-    learner.wait(100);
-    learner.do(typeof action === 'string' ? { command: action } : action);
-    learner.wait(8_000);
-  }
-  return learner.format(await learner.read());
-}
 
 const drain = (node) => `kubectl drain ${node} --ignore-daemonsets`;
 
@@ -179,7 +157,7 @@ test.each([
     first,
     6,
     ['kubectl run cache --image=redis --restart=Never --rm'],
-    /^error: .*--rm/,
+    /^error: Kubarium has no explanation for this error\. \[more\]$/,
   ],
 ])('without notes, the message has %s', async (_, id, step, actions, expected) => {
   expect(await after(learnerAt(id, step), ...actions)).toMatch(expected);
@@ -200,10 +178,11 @@ test('a wrong answer after a variation of the task’s command names the flag th
 test('a broken Pod that no goal is about is not diagnosed, even on request', async () => {
   const learner = learnerAt(first, 2);
   expect(await after(learner, 'kubectl run other --image=nosuch')).toMatch(/^goal: .*no Pod web/);
-  expect(await learner.read({ askedAt: 'now' })).toMatchObject({ is: 'goal', hasAdvice: true });
-  const text = { ...learner.request.text, fails: {} };
+  expect(await learner.findCause()).toMatchObject({ is: 'goal', hasAdvice: false });
   await after(learner, 'kubectl run web --image=nginx');
-  expect(await learner.read({ askedAt: 'now', text })).toMatchObject({ is: 'no-cause' });
+  expect(await learner.findCause()).toMatchObject({ is: 'goal', goal: 'pods-listed' });
+  await after(learner, 'kubectl get pods');
+  expect(await learner.findCause()).toMatchObject({ is: 'no-cause' });
 });
 
 test('a last task keeps its planted cause until the learner asks', async () => {

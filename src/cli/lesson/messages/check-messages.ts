@@ -2,10 +2,16 @@
 import { firstSolution, formatAction } from '../../../lesson/check/attempts.ts';
 import type { GateFinding } from '../../../lesson/check/findings.ts';
 import { mistakesOf } from '../../../lesson/check/mistakes.ts';
-import { minQuietMs, playUpTo, readingMs } from '../../../lesson/check/play-attempts.ts';
+import { minQuietMs, readingMs } from '../../../lesson/check/play-attempts.ts';
 import { lastTaskOf } from '../../../lesson/check/play-habits.ts';
 import type { Step } from '../../../lesson/lesson.ts';
-import type { LessonSource, PlacedAction, SourceLocation } from '../../../lesson/read/index.ts';
+import type {
+  LessonSource,
+  PlacedAction,
+  Reject,
+  SourceLocation,
+} from '../../../lesson/read/index.ts';
+import { playPair } from './check-pairs.ts';
 import { glanceMs, HelpedLearner } from './helped-learner.ts';
 
 export interface MessageOptions {
@@ -27,6 +33,7 @@ interface Trial {
   readonly actions: readonly PlacedAction[];
   /** The actions that follow if the message offers no remedy. */
   readonly correction?: readonly PlacedAction[];
+  readonly reject?: Reject;
 }
 
 /** The most pieces of advice that are followed after one mistake. */
@@ -45,6 +52,11 @@ export async function checkMessages(
       ...result.lines.map((line) => `  ${line}`),
     );
     report.problems.push(...result.problems);
+    if (trial.reject === undefined) continue;
+    const { outcome, lines } = await playPair(source, trial.reject);
+    report.lines.push(`  then the solution: ${outcome}`, ...lines.map((line) => `    ${line}`));
+    const cause = `${trial.name}: the solution fails afterwards, and no message has a remedy that works`;
+    if (outcome === 'dead-end') report.problems.push({ ...trial.place, gate: 'G18', cause });
   }
   return report;
 }
@@ -79,10 +91,11 @@ async function readAlongSolution(source: LessonSource): Promise<string[]> {
 
 function trialsOf(source: LessonSource, options: MessageOptions): Trial[] {
   const all = [
-    ...Object.entries(source.proofs.rejects).map(([name, { step, run }]) => ({
+    ...Object.entries(source.proofs.rejects).map(([name, reject]) => ({
       name: `rejects/${name}`,
-      step,
-      actions: run,
+      step: reject.step,
+      actions: reject.run,
+      reject,
     })),
     ...mistakesOf(source, options.seed, options.mistakes).map((each) => ({
       ...each,
@@ -113,11 +126,7 @@ async function play(source: LessonSource, trial: Trial): Promise<MessageReport> 
   });
   // Each trial has a new world: pulled images and logs would outlast the undoing of another.
   const start = (done: readonly PlacedAction[]): HelpedLearner => {
-    const learner = new HelpedLearner(source);
-    learner.setUp();
-    playUpTo(source, step, learner);
-    learner.begin(step.id);
-    learner.wait(readingMs);
+    const learner = HelpedLearner.at(source, step);
     if (!learner.act(done)) learner.interrupt();
     return learner;
   };
