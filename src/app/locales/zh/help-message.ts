@@ -26,7 +26,7 @@ export const messages: typeof english = {
   afterDeleting: {
     repeat: '先删除它，再重新运行你的命令。',
     create: '这个字段不能修改。先删除这个对象，再重新创建。',
-    'change-back': '你在这一步修改了它。请把它改回去，或者重新开始这一步。',
+    'change-back': '你在这一步修改了它。请把它改回去，或者重做这一步。',
     nothing: '删除它之后，就能达成一个目标。',
   },
   unknownError: 'Kubarium 无法解释这个错误。',
