@@ -38,6 +38,10 @@ class Lifecycle {
   /** Whether a stored session is being replayed. Inputs and queries wait, and a snapshot may be shown. */
   readonly isResuming = $derived(state.context.resumption !== undefined);
   readonly snapshot = $derived(state.context.resumption?.snapshot);
+  /** Whether the views still have the last session, whose cluster would be taken for the new one's. */
+  readonly showsLastSession = $derived(
+    this.isOpening && this.hasStarted && this.session.isNew === true && !this.isDemo,
+  );
   /** Whether the page has started, and shows the session that was last requested. */
   readonly isOpen = $derived(state.matches({ page: 'started', session: 'open' }));
 

@@ -110,7 +110,7 @@
               ></i>
             </span>
           </td>
-          <td class="number">{points}/{maxPoints}</td>
+          <td class="number">{isJudging ? '…' : points}/{maxPoints}</td>
         </tr>
       {/each}
     </tbody>

@@ -73,7 +73,8 @@
 {#if progress && !isStarting}
   <Lazy load={() => import('./ReplayLine.svelte')} {progress} />
 {/if}
-{#if world.version === 0 && !isStarting}
+{#if lifecycle.showsLastSession}<div class="opening"></div>
+{:else if world.version === 0 && !isStarting}
   <div class="opening">{i18n.current.loading}</div>
 {/if}
 

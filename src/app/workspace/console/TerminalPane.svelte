@@ -2,6 +2,7 @@
   /** One terminal: the commands that wait for it, its text, and the offer of a missing file. */
   import { settings } from '../../state/settings.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
@@ -18,7 +19,11 @@
 {#if terminal.waiting.length > 0 && terminal.feed.isOpen}
   <Lazy load={() => import('./WaitingCommands.svelte')} {terminal} />
 {/if}
-<div class="text" class:emulated={!settings.isPlainConsole}>
+<div
+  class="text"
+  class:emulated={!settings.isPlainConsole}
+  class:outdated={lifecycle.showsLastSession}
+>
   {#if settings.isPlainConsole}
     <Lazy load={() => import('./PlainConsole.svelte')} {terminal} {onopen} />
   {:else}
@@ -36,6 +41,10 @@
   .text {
     grid-area: text;
     position: relative;
+  }
+  /* It stays faintly visible, since a command can be typed ahead. */
+  .outdated {
+    opacity: 0.3;
   }
   :global(.stacked) .emulated {
     height: calc((max(2, var(--rows)) + 1) * 18px + 10px);
