@@ -202,6 +202,8 @@ export interface Goal extends Condition {
   readonly holdForMs?: number;
   /** Goals that must have been met before this one is evaluated. */
   readonly needs?: readonly string[];
+  /** If set, the condition is tested on a copy of the cluster, after these actions. */
+  readonly trial?: readonly SetupAction[];
 }
 
 export interface RequestTest {

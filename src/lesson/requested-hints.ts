@@ -18,7 +18,8 @@ export function openHints(
   const needed = hints.filter(
     (hint) => !step?.hints.find(({ id }) => id === hint)?.goals?.every(isMet),
   );
-  const next = goals.find(({ why }) => why !== undefined)?.id ?? '';
+  // A trial's text stands below its goal, once that has been missed.
+  const next = goals.find(({ why }) => why && why.is !== 'trial' && !('isTrial' in why))?.id ?? '';
   return fails[next]?.length && !quotesFinding(fails[next])
     ? [...needed, goalPrefix + next]
     : needed;

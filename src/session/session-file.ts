@@ -31,6 +31,7 @@ export type LessonMove =
   /** The learner has asked for an incident's report. A later repair earns no credit. */
   | { readonly do: 'give-up' }
   | RestoreMove
+  | TrialMove
   | { readonly do: 'answer'; readonly prediction: string; readonly option: string }
   /** The chosen options, in the same form as the quiz's answer. */
   | { readonly do: 'quiz'; readonly quiz: string; readonly answer: readonly string[] }
@@ -38,6 +39,14 @@ export type LessonMove =
   | { readonly do: 'tell'; readonly goal: string; readonly answer: string | ClickedObject }
   /** Marks the accompanying input as the step's scripted fault with this index. */
   | { readonly do: 'fault'; readonly step: string; readonly fault: number };
+
+/** The result of testing the step's goals on a copy of the cluster. */
+export interface TrialMove {
+  readonly do: 'trial';
+  readonly met: readonly string[];
+  /** Also has the fields of a lesson's `TrialMiss`. The goals after this one were not tested. */
+  readonly missed?: { readonly goal: string };
+}
 
 /** Everything before this move built a working cluster. It is not the learner's work, and earns nothing. */
 export interface RestoreMove {
@@ -259,7 +268,8 @@ function movesProblem(moves: unknown): string | undefined {
     const { edition = 1 } = timed['move'] as { readonly edition?: number };
     if (!Number.isInteger(edition) || edition < 1)
       return `move ${i} of the lesson has no valid edition`;
-    const problem = restoreProblem(timed['move'] as Record<string, unknown>);
+    const move = timed['move'] as Record<string, unknown>;
+    const problem = restoreProblem(move) ?? trialProblem(move);
     if (problem !== undefined) return `move ${i} of the lesson ${problem}`;
     last = timed['at'] as number;
   }
@@ -277,6 +287,11 @@ function restoreProblem(move: Record<string, unknown>): string | undefined {
     return 'has no valid list of earlier attempts';
   const problem = attempts.map(readSession).find(isSessionProblem);
   return problem && `has an invalid earlier attempt: ${problem.detail}`;
+}
+
+function trialProblem({ do: type, met, missed = {} }: Record<string, unknown>): string | undefined {
+  const isValid = type !== 'trial' || (Array.isArray(met) && isObject(missed));
+  return isValid ? undefined : 'has no valid result of a trial';
 }
 
 function inputsProblem(inputs: unknown): string | undefined {

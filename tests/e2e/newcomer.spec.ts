@@ -70,6 +70,8 @@ for (const [language, network] of [
     await finishStep(page);
     await atStep(page, 5);
     await run(page, 'kubectl run cache --image=redis');
+    await advanceUntil(page, inPanel(page, '.outcome'));
+    await expect(inPanel(page, '.task-review')).toContainText(/nothing broke|没有出现故障/);
     await finishStep(page);
     await expect(inPanel(page, '.listing')).toContainText('kubectl get nodes');
     await inPanel(page, '.foot .next').click();

@@ -67,13 +67,18 @@ it.each([
     /A probe of `Deployment\/web` fails/,
   ],
   [
+    'not-lasting',
+    [fixNode, fixService, 'ssh worker-1 systemctl disable kubelet'],
+    /After a reboot of `worker-1`.*`kubelet \(worker-1\)`.*kubelet.*will not start/,
+  ],
+  [
     'side-effects',
     [
       fixNode,
       fixService,
-      'ssh worker-1 "systemctl disable kubelet; sed -i d /etc/fstab; echo 1.2.3.4 db >> /etc/hosts; iptables -A INPUT -p tcp --dport 99 -j DROP"',
+      'ssh worker-1 "sed -i d /etc/fstab; echo 1.2.3.4 db >> /etc/hosts; iptables -A INPUT -p tcp --dport 99 -j DROP"',
     ],
-    /kubelet.*will not start.*lost a setting: `.etc.fstab.*1\.2\.3\.4 db.*--dport 99/,
+    /lost a setting: `.etc.fstab.*1\.2\.3\.4 db.*--dport 99/,
   ],
 ])('the verdict is %s after %j', (verdict, commands, text) => {
   const review = reviewSession(play(commands).session, task, () => undefined, solution);

@@ -62,6 +62,18 @@ export function describeVerdict(
   return verdict === 'clean' && isRepair ? words.complete : words.verdicts[verdict];
 }
 
+/** Returns only the consequences that the review has shown, for a lesson's last task. */
+export const describeFindings = (review: RepairReview, words: ReviewMessages): ReviewLine[] =>
+  describeAnswers(review, words).flatMap(({ lines }) => lines.filter((line) => !line.isHarmless));
+
+/** Describes a last task without such consequences. It names what the solution leaves in another state. */
+export function describeHarmless({ differences }: RepairReview, words: ReviewMessages): string {
+  const changed = differences.filter(({ is, path }) => is !== 'added' || path !== undefined);
+  const places = [...new Set(changed.map((each) => place(each, words)))].slice(0, maxListed);
+  const { clean, differs } = words.lastTask;
+  return places.length === 0 ? clean : clean + differs(places.join(words.separator));
+}
+
 export function describeAnswers(review: RepairReview, words: ReviewMessages): ReviewAnswer[] {
   const { isSymptomGone, isCauseGone, leftBroken, relapses } = review;
   const yesOrNo = (question: string, isGood: boolean, lines: ReviewLine[] = []): ReviewAnswer => ({
@@ -71,9 +83,11 @@ export function describeAnswers(review: RepairReview, words: ReviewMessages): Re
     lines,
   });
   const lasts = yesOrNo(words.questions.lasts, relapses.length === 0, [
-    ...(['restarts', 'no-new-pods'] as const).flatMap((is) => {
+    ...(['restarts', 'no-new-pods', 'not-back'] as const).flatMap((is) => {
       const subjects = relapses.flatMap((each) => (each.is === is ? each.subject : []));
-      return subjects.length > 0 ? { text: words.relapses[is](list(subjects, words)) } : [];
+      return subjects.length > 0
+        ? { text: words.relapses[is](list(subjects, words), list(review.rebooted, words)) }
+        : [];
     }),
     ...relapses.flatMap((each) =>
       each.is === 'goal' ? { text: words.relapses[each.after], goal: each.goal } : [],
@@ -83,7 +97,7 @@ export function describeAnswers(review: RepairReview, words: ReviewMessages): Re
   if (!review.isRepair) return relapses.length > 0 ? [lasts, rest] : [rest];
   const passed: ReviewAnswer =
     isSymptomGone && review.werePodsReplaced
-      ? { ...lasts, answer: words.lasts }
+      ? { ...lasts, answer: review.rebooted.length > 0 ? words.lastsReboot : words.lasts }
       : { ...lasts, answer: words.untested, tone: 'neutral' };
   return [
     yesOrNo(words.questions.symptom, isSymptomGone),

@@ -2,7 +2,7 @@
 import type { LessonKind } from '../lesson.ts';
 import { type ReadFile, readLesson } from '../read/index.ts';
 import { checkExpressions } from './expressions.ts';
-import { type CheckOutcome, Findings, isSubjectWaiver } from './findings.ts';
+import { type CheckOutcome, Findings, isPairWaiver, isSubjectWaiver } from './findings.ts';
 import { checkIntroduced } from './gates/introduced.ts';
 import { checkOwnTask } from './gates/own-task.ts';
 import { checkPermissions } from './gates/permissions.ts';
@@ -79,7 +79,8 @@ export function checkLesson(read: ReadFile, id: string, options: CheckOptions): 
     const isComplete = options.hasMutants && options.step === undefined;
     if (isComplete && problems.found.length === 0)
       problems.checkWaivers(
-        (waiver) => source.lesson.kind === 'challenge' || !isSubjectWaiver(waiver),
+        (waiver) =>
+          !isPairWaiver(waiver) && (source.lesson.kind === 'challenge' || !isSubjectWaiver(waiver)),
       );
   }
   return { ...problems.outcome, solutions, rejects };

@@ -3,7 +3,7 @@ import { type SourceLocation, type Problem, formatProblem, Problems } from '../r
 import { houseGates } from './house-rules.ts';
 
 export type Gate =
-  `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18 | 19}`;
+  `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18 | 19 | 20}`;
 
 export interface GateFinding extends Problem {
   /** Defaults to G1: the files are invalid. */
@@ -25,6 +25,8 @@ export type Waivers = Readonly<
 
 /** G19 needs the views, so it runs after the other gates and checks its own waivers. */
 export const isSubjectWaiver = (waiver: string): boolean => waiver.startsWith('G19 ');
+/** The same for G20. */
+export const isPairWaiver = (waiver: string): boolean => waiver.startsWith('G20 ');
 
 interface Note {
   readonly gate: Gate;

@@ -6,7 +6,7 @@ import type { ReadFile } from '../read/index.ts';
 import { builtInLessons } from './built-in.ts';
 
 /** The gates that have only house rules. Other gates report theirs with `Findings.reportBreach`. */
-export const houseGates: readonly string[] = ['G7', 'G9', 'G12', 'G15', 'G16'];
+export const houseGates: readonly string[] = ['G7', 'G9', 'G12', 'G15', 'G16', 'G20'];
 
 /**
  * Whether something is an author's own. Challenges, tasks and exams are in no course: they are built

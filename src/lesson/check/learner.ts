@@ -29,6 +29,7 @@ import type { VisitorsInput } from '../../lib/traffic/visitors.ts';
 import { allowsVisitors, inputsAtBegin } from '../lesson-visitors.ts';
 import { visitorsInput } from '../visitors-action.ts';
 import { visitorStreamId } from '../../lib/traffic/visitor-input.ts';
+import { runTrials } from '../trial/run-trials.ts';
 import { bookOfLesson } from '../lesson-world.ts';
 
 /** Simulated ms between two checks of a condition. */
@@ -66,6 +67,7 @@ export class Learner {
   /** The running daemons, as `worker-1 kubelet`. */
   readonly daemons = new Set<string>();
   protected readonly lesson: Lesson;
+  private readonly worldName: string;
   private readonly player: Player;
   private readonly cluster = new ClusterState();
   private readonly evaluator: LessonEvaluator;
@@ -85,6 +87,7 @@ export class Learner {
     this.lesson = lesson;
     const { world, seed, epoch, book } =
       typeof start === 'number' ? newWorld(lesson, start) : start;
+    this.worldName = world;
     let take = (entry: TraceEntry): void => {
       this.mark(entry);
       this.cluster.apply(entry);
@@ -152,11 +155,11 @@ export class Learner {
 
   /** The session so far, as a file that the page can open. */
   get session(): SessionFile {
-    const { id, world } = this.lesson;
-    const { seed, book } = this.world.plan;
+    const { id } = this.lesson;
+    const { seed, epoch, book } = this.world.plan;
     return {
-      ...sessionHeader(world.name),
-      ...{ seed, epoch: defaultEpoch, until: this.now },
+      ...sessionHeader(this.worldName),
+      ...{ seed, epoch, until: this.now },
       ...(book && { book }),
       inputs: this.player.inputs.toSorted((a, b) => a.at - b.at),
       lesson: { id, moves: this.recording.items.filter((item) => 'move' in item) },
@@ -343,7 +346,7 @@ export class Learner {
     this.world.watch(this.evaluator.watch);
   }
 
-  /** The session already has the lesson's faults and requests, so they are not entered again. */
+  /** The session already has the lesson's faults, requests and trials, so they are not entered again. */
   private replay({ inputs, lesson, until }: SessionFile): void {
     for (const entry of mergeEntries(inputs, lesson?.moves)) {
       if (entry.at > until) break;
@@ -387,7 +390,7 @@ export class Learner {
     }
   }
 
-  /** Advances the evaluator to the current time, and enters the faults and requests that are due. */
+  /** Advances the evaluator to the current time, and enters the faults, requests and trials that are due. */
   private catchUp(): void {
     this.evaluator.advanceTo(this.now);
     for (const { move, input } of this.evaluator.faults) {
@@ -397,6 +400,9 @@ export class Learner {
     const requests = this.evaluator.dueRequests(this.now);
     for (const input of requests) this.player.plan({ at: this.now + 1, input });
     if (requests.length > 0) this.player.advance(1);
+    // The undoing of an attempt is not part of the session, so only a fresh world can be copied.
+    if (this.isFresh && this.progress.isTrialDue(this.now))
+      this.move(runTrials(this.lesson, this.view, (trials) => new Learner(trials, this.session)));
   }
 }
 

@@ -5,6 +5,7 @@
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { diagramSubjects } from '../diagram-subjects.ts';
 import type { StepCost, Lesson, LessonMove, LessonView } from '../lesson.ts';
+import { hasEqualSides } from '../goals/finding/finding-values.ts';
 import { Progress } from '../progress/progress.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { GoalRequestInput } from '../../trace/goal-request.ts';
@@ -15,8 +16,10 @@ export interface StepSnapshot {
   readonly isSolved: boolean;
   /** Goals of this step that are not met. */
   readonly missed: readonly string[];
-  /** The `request` goals among those whose request has not been sent. */
+  /** The goals among those whose request has not been sent, or whose trial has not run. */
   readonly unsent: readonly string[];
+  /** The missed goals whose finding has the same wanted and found value. */
+  readonly unexplained: readonly string[];
   /** The request and the outcome of each other missed `request` goal. */
   readonly responses: readonly string[];
   /** The visitors' counts in this step, if the lesson reads them. */
@@ -105,6 +108,9 @@ export class LessonEvaluator {
       isSolved: this.isSolved,
       missed: view.goals.filter(({ isMet }) => !isMet).map(({ id }) => id),
       unsent: view.goals.filter(({ why }) => why?.is === 'unsent').map(({ id }) => id),
+      unexplained: view.goals.flatMap(({ id }) =>
+        hasEqualSides(this.progress.findingOf(id)) ? id : [],
+      ),
       responses: view.goals.flatMap(({ why }) =>
         why?.is === 'request' ? `${why.request}: ${why.actual}` : [],
       ),

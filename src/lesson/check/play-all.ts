@@ -38,8 +38,8 @@ export const seedSeparator = ', seed + ';
 export const cacheKeyOf = (lesson: Lesson): unknown => [
   ...[lesson.world, lesson.setup, lesson.names, compileLesson(lesson).watch],
   lesson.steps.map(({ id, setup, predict, faults }) => [id, setup, predict?.afterMs, faults]),
-  // All goals of a step decide when its requests are sent.
-  lesson.steps.map(({ goals }) => goals.some(({ request }) => request !== undefined) && goals),
+  // All goals of a step decide when its requests are sent, and when its trials run.
+  lesson.steps.map(({ goals }) => goals.some(({ request, trial }) => request ?? trial) && goals),
 ];
 
 /** @param seeds the number of seeds with which solutions are played twice. */

@@ -7,6 +7,7 @@ import { type WorldSnapshot, restoreSnapshot, takeSnapshot } from './snapshot.ts
 import { quietMs, visitorsQuietMs } from './settled.ts';
 import type { Recording } from './recording.ts';
 import { firstSolution, isFirstSolution, attemptKey, type Attempt } from './attempts.ts';
+import { requestDelayMs } from '../progress/request-schedule.ts';
 import { requestRoundMs } from '../progress/step-requests.ts';
 
 /** The time for which a learner reads before acting. */
@@ -76,7 +77,7 @@ class AttemptPlayer {
     if (learner === undefined) return false;
     const isFresh = learner.isFresh;
     const isFine = this.play(learner, step, attempt);
-    if (!isFine && !isFresh) {
+    if (!isFresh && (!isFine || learner.view.trialAt !== undefined)) {
       this.learner = undefined;
       learner = this.goToStep(step);
       if (learner === undefined) return false;
@@ -177,4 +178,6 @@ export const minQuietMs = ({ goals, faults = [] }: Step): number =>
     quietMs,
     ...goals.map(({ holdForMs = 0 }) => holdForMs + deadlineMarginMs),
     ...faults.map(({ afterMs = 0 }) => afterMs + quietMs),
-  ) + (goals.some(({ request }) => request !== undefined) ? requestRoundMs : 0);
+  ) +
+  (goals.some(({ request }) => request !== undefined) ? requestRoundMs : 0) +
+  (goals.some(({ trial }) => trial !== undefined) ? requestDelayMs + deadlineMarginMs : 0);

@@ -79,8 +79,11 @@ export const laptopFiles = (world: World): ReadonlyMap<string, string> =>
   filesOf(laptopOf(world).files);
 
 /** Restores the texts of the laptop's files, and keeps the new ones. */
-export function restoreEditedFiles(world: World, before: ReadonlyMap<string, string>): void {
-  restoreFiles(laptopOf(world).files, new Map([...laptopFiles(world), ...before]));
+export function restoreEditedFiles(learner: Learner, before: ReadonlyMap<string, string>): void {
+  const now = laptopFiles(learner.world);
+  // As inputs, they also reach a copy of the session.
+  for (const [path, text] of before)
+    if (now.get(path) !== text) learner.enter({ type: 'file', path, text }, 1);
 }
 
 const hollowNodesOffIn = ({ state }: Learner): string => [...state.hollowNodesOff].join();

@@ -1,4 +1,5 @@
 /** Mock exams, their tasks and questions, and the drills of the daily review, as data. */
+import type { NamedValues } from './named-values.ts';
 import type { Bilingual, LessonModule, Solutions } from '../course.ts';
 import type { ExamName } from '../exams-data.ts';
 import type { Goal, RequestTest } from '../lesson.ts';
@@ -117,6 +118,8 @@ export interface TaskGoal {
   readonly points: number;
   /** Goals that must also be met, or this one earns nothing. */
   readonly needs: readonly string[];
+  /** A script that runs after all other tests. The goal's state must then be met again. */
+  readonly trial?: string;
   /** The id of the lesson that teaches it. */
   readonly lessonId: string;
   readonly test:
@@ -130,6 +133,8 @@ export interface CommandTest {
   readonly run: string;
   /** A regular expression that its output must match. Without it, the exit code decides. */
   readonly prints: string | undefined;
+  /** In place of `prints`: the values of the lines `NAME: VALUE` in its output. */
+  readonly values?: NamedValues;
   readonly mustFail: boolean;
 }
 

@@ -11,6 +11,7 @@ import { judgeScript } from './condition-setup.ts';
 import { type CommandTest, type Task, type TaskGoal, taskInEdition, taskStep } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 import { valuesOf } from '../goals/finding/finding-values.ts';
+import { firstWrongValue } from './named-values.ts';
 import { RecoveryTracker } from './recovery.ts';
 import type { GoalScore, Moment, TaskScore } from './score.ts';
 import { RequestJudge } from './request-judge.ts';
@@ -25,6 +26,9 @@ const minConfirmMs: Ms = 2 * 60_000;
 /** The time between two looks at a cluster that runs on. */
 const recheckMs: Ms = 5_000;
 const commandLimitMs: Ms = 60_000;
+/** After a trial's script, its goal has this long to be met again, and must then hold. */
+const trialLimitMs: Ms = 3 * 60_000;
+const trialHoldMs: Ms = 40_000;
 const pollMs: Ms = 100;
 /** The run number of the first test command; far above those of any session. */
 const firstRun = 1_000_000;
@@ -134,7 +138,7 @@ export class TaskJudge {
   judge(world: World, inputs: readonly TimedInput[], onSettled?: () => void): TaskScore {
     const handedInAt = world.now;
     const hasWorked = inputs.some((timed) => timed.at >= this.begunAt && isWork(timed));
-    // A challenge's learner sees the goals, and has already waited for the back-offs.
+    // Outside an exam, the learner sees the goals, and has already waited for the back-offs.
     const isChallenge = this.task.module.lesson.kind !== 'task';
     const mustLast =
       isChallenge || startedWith({ startRevision: revisionOf(world.plan.book) }, 'lastingRepairs');
@@ -149,9 +153,11 @@ export class TaskJudge {
     const isRepaired = this.task.goals.every(
       (goal, i) => score.goals[i]?.isMet === true || !mustOutlastPods(goal),
     );
-    return mustLast && hasWorked && this.task.isRepair && (isRepaired || isChallenge)
-      ? this.scoreWithNewPods(world, handedInAt, score)
-      : score;
+    const needsNewPods = isChallenge || (this.task.isRepair && isRepaired);
+    if (!hasWorked) return score;
+    const lasting =
+      mustLast && needsNewPods ? this.scoreWithNewPods(world, handedInAt, score) : score;
+    return this.scoreTrials(world, handedInAt, lasting);
   }
 
   /** Sends the goals' requests now, and returns the ids of the goals that are met. */
@@ -197,7 +203,7 @@ export class TaskJudge {
     const tested = this.task.goals.filter(
       (goal, i) => first.goals[i]?.isMet && mustOutlastPods(goal),
     );
-    if (tested.length === 0) return first;
+    if (tested.length === 0 && this.task.isRepair) return first;
     const met = (): string[] => this.metSince(world.now - stableMs);
     this.notReplaced = replacePods(world, this.cluster, () =>
       tested.every(({ id, test }) => !('state' in test) || met().includes(id)),
@@ -210,6 +216,26 @@ export class TaskJudge {
       return again ? { ...again, moment, lostAfter: 'new-pods' } : goal;
     });
     return withPoints(this.task.goals, goals);
+  }
+
+  /** Runs the trials of the met goals, and tests each goal again. That can only lose points. */
+  private scoreTrials(world: World, handedInAt: Ms, first: TaskScore): TaskScore {
+    const goals = [...first.goals];
+    for (const [i, { id, trial }] of this.task.goals.entries()) {
+      if (trial === undefined || goals[i]?.isMet !== true) continue;
+      this.runScript(trial, world, trialLimitMs);
+      const end = world.now + trialLimitMs;
+      const hasHeld = (): boolean => this.metSince(world.now - trialHoldMs).includes(id);
+      world.runUntil(world.now + trialHoldMs);
+      while (!hasHeld() && world.now < end) world.runUntil(world.now + recheckMs);
+      if (hasHeld()) continue;
+      const lost = this.scoreState(id, handedInAt, false, this.progress.explainGoals()[id]);
+      const moment = { is: 'end', at: handedInAt } as const;
+      goals[i] = { ...lost, id, points: 0, isMet: false, moment, lostAfter: 'trial' };
+      // The cluster may now be too broken for another trial.
+      return withPoints(this.task.goals, goals);
+    }
+    return first;
   }
 
   private get hasCommands(): boolean {
@@ -338,20 +364,25 @@ export class TaskJudge {
     };
   }
 
-  private scoreCommand(id: string, test: CommandTest, world: World, handedInAt: Ms): GoalScore {
+  private runScript(text: string, world: World, limitMs: Ms): { code: number; output: string } {
     const run = this.running.run + 1;
     const running = (this.running = { run, output: '', code: undefined as number | undefined });
-    const end = world.now + commandLimitMs;
-    const script = judgeScript(test.run, this.task.conditions);
+    const end = world.now + limitMs;
+    const script = judgeScript(text, this.task.conditions);
     world.enter({ at: world.now + 1, input: { type: 'script', run, script } });
     while (running.code === undefined && world.now < end) world.runUntil(world.now + pollMs);
-    const { code = timedOut } = running;
-    const output = running.output.trim();
-    const isPrinted = new RegExp(test.prints ?? '').test(output);
-    const isMet =
-      isPrinted && (test.mustFail ? code !== 0 : test.prints !== undefined || code === 0);
+    return { code: running.code ?? timedOut, output: running.output.trim() };
+  }
+
+  private scoreCommand(id: string, test: CommandTest, world: World, handedInAt: Ms): GoalScore {
+    const { code, output } = this.runScript(test.run, world, commandLimitMs);
+    const wrongValue = firstWrongValue(test.values ?? {}, output);
+    const isPrinted = wrongValue === undefined && new RegExp(test.prints ?? '').test(output);
+    const readsOutput = (test.prints ?? test.values) !== undefined;
+    const isMet = isPrinted && (test.mustFail ? code !== 0 : readsOutput || code === 0);
     if (isMet) return { id, points: 0, isMet };
     const ran = { command: test.run, output: output.slice(0, maxOutputLength), code };
-    return { id, points: 0, isMet, ran, moment: { is: 'end', at: handedInAt } };
+    const moment = { is: 'end', at: handedInAt } as const;
+    return { id, points: 0, isMet, ran, ...(wrongValue && { wrongValue }), moment };
   }
 }

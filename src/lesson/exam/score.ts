@@ -6,6 +6,7 @@ import { type Exam, rightOption } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 import type { ExamHabit } from './habits/habit.ts';
 import type { CommandDifference } from '../../lib/session-difference.ts';
+import type { WrongValue } from './named-values.ts';
 import type { Trial } from '../review/review.ts';
 
 export interface GoalScore {
@@ -15,13 +16,15 @@ export interface GoalScore {
   /** Set if it is met, but earns nothing because this other goal is not. */
   readonly blockedBy?: string;
   /** Set if it was met at the hand-in, but did not last. */
-  readonly lostAfter?: Trial;
+  readonly lostAfter?: Exclude<Trial, 'reboot'>;
   /** The reason why it is missed. Absent if it became true only in the last seconds. */
   readonly why?: UnmetReason | StoredReason;
   /** For a goal on the cluster's state: the fact that makes it false. */
   readonly finding?: Finding;
   /** For a goal that a command tests: that command and its result. */
   readonly ran?: { readonly command: string; readonly output: string; readonly code: number };
+  /** For such a goal with named values: the first that differs. */
+  readonly wrongValue?: WrongValue;
   /** For a goal that is not met: the time to rewind to. */
   readonly moment?: Moment;
 }

@@ -3,7 +3,14 @@ import { type CompiledRule, compileRule } from './command-goal.ts';
 import { requiresVariables, variableKinds } from './container-variables.ts';
 import { anyObjectKind, callKind, lineKind, visitorKind } from './pseudo-kinds.ts';
 import type { CompiledExpression, LessonScope } from './scope.ts';
-import type { AnswerRule, Goal, PartialObject, RequestTest, Traffic } from '../lesson.ts';
+import type {
+  AnswerRule,
+  Goal,
+  PartialObject,
+  RequestTest,
+  SetupAction,
+  Traffic,
+} from '../lesson.ts';
 import { visitorLimitsIn } from './finding/visitor-conditions.ts';
 import type { ForbiddenEffects } from '../review/review.ts';
 
@@ -28,6 +35,7 @@ export type GoalTest =
   | { readonly type: 'forbid'; readonly forbidden: ForbiddenEffects }
   | { readonly type: 'traffic'; readonly traffic: Traffic }
   | { readonly type: 'request'; readonly request: RequestTest }
+  | { readonly type: 'trial'; readonly actions: readonly SetupAction[] }
   | { readonly type: 'history'; readonly rule: CompiledRule }
   | {
       readonly type: 'answer';
@@ -49,7 +57,7 @@ export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
     test,
     until,
     limits: limits.map((limit) => scope.compile(limit)),
-    holdForMs: goal.holdForMs ?? 0,
+    holdForMs: goal.trial ? 0 : (goal.holdForMs ?? 0),
     needs: goal.needs ?? [],
     kinds: new Set([...kindsOf(test), ...(until?.kinds ?? [])]),
   };
@@ -57,6 +65,7 @@ export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
 
 function compileTest(scope: LessonScope, goal: Goal): GoalTest {
   const { assert, error, traffic, request, history, answer } = goal;
+  if (goal.trial !== undefined) return { type: 'trial', actions: goal.trial };
   if (assert !== undefined) return { type: 'assert', part: assert };
   if (error !== undefined) return { type: 'error', part: error };
   if (goal.forbid !== undefined) return { type: 'forbid', forbidden: goal.forbid };
@@ -77,7 +86,7 @@ function kindsOf(test: GoalTest): Iterable<string> {
   if ('expr' in test) return test.expr.kinds;
   if ('part' in test)
     return [test.part.kind, ...(requiresVariables(test.part) ? variableKinds : [])];
-  if (test.type === 'request') return [];
+  if (test.type === 'request' || test.type === 'trial') return [];
   if (test.type === 'forbid') return [anyObjectKind];
   // The target's addresses decide which calls count.
   return test.type === 'traffic' ? [callKind, test.traffic.to.kind] : [lineKind];

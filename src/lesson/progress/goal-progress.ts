@@ -21,9 +21,12 @@ import { explainOutcome, targetIn } from '../goals/request-goal.ts';
 import type { RequestOutcome, RequestTarget } from '../../trace/goal-request.ts';
 import type { FunctionContext } from '../goals/functions/lesson-function.ts';
 import { effectText, type SideEffect } from '../review/review.ts';
+import { actionText } from '../course.ts';
+import type { TrialMove } from '../../session/session-file.ts';
 import { findForbidden } from '../review/side-effects.ts';
 
 const unsent: UnmetReason = { is: 'unsent', actual: noValue, want: noValue };
+const untried: UnmetReason = { is: 'unsent', isTrial: true, actual: noValue, want: noValue };
 const untrue: UnmetReason = { is: 'untrue', actual: noValue, want: noValue };
 const maxAnswerLength = 60;
 
@@ -48,8 +51,8 @@ export class GoalProgress {
   /** Whether `until` has become true, which ends an `always` or `never` goal. */
   private isOver = false;
   private answer: Answer | undefined;
-  /** Why a `request` goal is not met; undefined while it is. */
-  private requestMiss: UnmetReason | undefined = unsent;
+  /** Why a request or a trial has not met the goal; undefined while it has. */
+  private miss: UnmetReason | undefined = unsent;
   /** The side effects that a `forbid` goal has found. */
   private effects: readonly SideEffect[] = [];
 
@@ -62,6 +65,11 @@ export class GoalProgress {
       this.meaningIn = context.state.forCluster(cluster);
     if (goal.test.type === 'request') this.target = targetIn(goal.test.request, cluster);
     if (goal.test.type === 'traffic') this.count = new TrafficCount(goal.test.traffic, cluster);
+    if (this.isTrial) this.miss = untried;
+  }
+
+  get isTrial(): boolean {
+    return this.goal.test.type === 'trial';
   }
 
   get isMet(): boolean {
@@ -103,7 +111,18 @@ export class GoalProgress {
   setOutcome(now: Ms, outcome: RequestOutcome | undefined): void {
     const { test } = this.goal;
     if (test.type !== 'request') return;
-    this.requestMiss = outcome === undefined ? unsent : explainOutcome(test.request, outcome);
+    this.miss = outcome === undefined ? unsent : explainOutcome(test.request, outcome);
+    this.evaluate(now);
+  }
+
+  /** Sets the result of the step's trials, or drops one that is out of date. */
+  setTrialResult(now: Ms, result: TrialMove | undefined): void {
+    const { id, test } = this.goal;
+    if (test.type !== 'trial') return;
+    const { goal, ...found } = result?.missed ?? {};
+    const actions = test.actions.flatMap((action) => actionText(action) || []);
+    const miss = goal === id ? ({ ...found, ...untrue, is: 'trial', actions } as const) : untried;
+    this.miss = result?.met.includes(id) ? undefined : miss;
     this.evaluate(now);
   }
 
@@ -149,7 +168,8 @@ export class GoalProgress {
         return this.effects.length === 0;
       }
       case 'request':
-        return this.requestMiss === undefined;
+      case 'trial':
+        return this.miss === undefined;
       case 'traffic':
         return (
           context.calls !== undefined && count?.evaluate(context.calls, this.objectsOf) === true
@@ -176,7 +196,8 @@ export class GoalProgress {
     const { test } = goal;
     switch (test.type) {
       case 'request':
-        return this.requestMiss ?? unsent;
+      case 'trial':
+        return this.miss ?? unsent;
       case 'forbid': {
         const { effects } = this;
         return {
@@ -247,6 +268,7 @@ export class GoalProgress {
         );
       case 'forbid':
       case 'request':
+      case 'trial':
       case 'traffic':
         return undefined;
       default:

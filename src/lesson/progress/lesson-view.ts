@@ -3,6 +3,7 @@ import type { StepCost, Quiz } from '../lesson.ts';
 import type { SubjectView } from '../subject/subject.ts';
 import type { RequestProblem } from '../../trace/goal-request.ts';
 import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
+import type { Finding } from '../goals/finding/finding.ts';
 import type { SideEffect } from '../review/review.ts';
 
 export interface LessonView {
@@ -29,6 +30,8 @@ export interface LessonView {
   readonly goals: readonly GoalView[];
   /** The edition of those goals, if it is not the newest. */
   readonly earlierEdition?: number;
+  /** Set while the goals that have a `trial` wait only for it: the time from which it is due. */
+  readonly trialAt?: number;
   readonly prediction?: PredictionView;
   readonly quiz?: QuizView;
   /** The questions of a question-only step, in order. Each is answered with the move `quiz`. */
@@ -95,9 +98,11 @@ export type UnmetReason = { readonly actual: string; readonly want: string } &
         readonly least?: number;
       }
     /** Kubarium's own request got another response, or none because of `problem`. */
-    | { readonly is: 'request'; readonly request: string; readonly problem?: RequestProblem }
-    /** Kubarium's own request has no outcome yet. It waits for the other goals. */
-    | { readonly is: 'unsent' }
+    | WrongResponse
+    /** Kubarium's own request or trial has no outcome yet. It waits for the other goals. */
+    | { readonly is: 'unsent'; readonly isTrial?: true }
+    /** The goal was missed on a copy of the cluster, after these commands and faults. */
+    | ({ readonly is: 'trial'; readonly actions: readonly string[] } & TrialMiss)
     | { readonly is: 'side-effects'; readonly effects: readonly SideEffect[] }
     /** A required command was not used, a forbidden one was, or there were too many. */
     | { readonly is: 'unused' | 'used' | 'too-many' }
@@ -106,6 +111,18 @@ export type UnmetReason = { readonly actual: string; readonly want: string } &
     /** Another goal must be met first. */
     | { readonly is: 'waiting'; readonly goal: string }
   );
+
+/** The fact because of which a goal was missed on a copy of the cluster. */
+export interface TrialMiss {
+  readonly finding?: Finding;
+  readonly response?: WrongResponse & { readonly actual: string; readonly want: string };
+}
+
+interface WrongResponse {
+  readonly is: 'request';
+  readonly request: string;
+  readonly problem?: RequestProblem;
+}
 
 export interface PredictionView {
   readonly id: string;

@@ -177,7 +177,7 @@ export class Progress {
   /** Processes an entry that has already been applied to the cluster state. */
   handleEntry(entry: TraceEntry): void {
     const hasCalled = this.steps.at(-1)?.handleEntry(entry) === true;
-    if (this.steps.at(-1)?.followRequests(entry) === true) this.invalidateView();
+    if (this.steps.at(-1)?.followTests(entry) === true) this.invalidateView();
     if (this.compiled.kinds.has(historyKind)) this.addToHistory(entry);
     this.countVisitors(entry);
     const watched = watchRecordOf(entry);
@@ -299,6 +299,8 @@ export class Progress {
         return this.steps.find(({ step }) => step.quiz?.id === move.quiz)?.answerQuiz(move.answer);
       case 'tell':
         return current?.submitAnswer(at, move.goal, move.answer);
+      case 'trial':
+        return current?.recordTrial(at, move);
       case 'fault':
         if (current?.step.id === move.step) current.scene.markInjected(move.fault, at);
         return;
@@ -360,6 +362,11 @@ export class Progress {
   dueRequests(now: Ms): readonly GoalRequestInput[] {
     const targets = this.preparing ? [] : (this.steps.at(-1)?.dueTargets(now) ?? []);
     return targets.map((target) => requestInput(target, this.cluster));
+  }
+
+  /** Whether the caller should now run the trials of the current step, and record the result as a move. */
+  isTrialDue(now: Ms): boolean {
+    return now >= (this.currentStep?.trialAt ?? Infinity);
   }
 
   /** Returns the fact because of which a goal of the current step is missed. */
@@ -483,6 +490,7 @@ export class Progress {
       ...(visitors.length > 0 && { visitors }),
       goals: current?.goals ?? [],
       ...(earlierEdition > 0 && { earlierEdition }),
+      ...(current?.trialAt !== undefined && { trialAt: current.trialAt }),
       ...(prediction === undefined ? {} : { prediction }),
       ...(quiz === undefined ? {} : { quiz }),
       ...(questions.length === 0 ? {} : { questions }),

@@ -8,6 +8,8 @@ import { noValue } from '../goals/no-value.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import type { Answer } from '../goals/answer.ts';
+import { StepTrials } from '../trial/step-trials.ts';
+import type { TrialMove } from '../../session/session-file.ts';
 import { StepRequests } from './step-requests.ts';
 
 export class StepGoals {
@@ -16,6 +18,8 @@ export class StepGoals {
   advancedAt: Ms = 0;
   /** Set if the step has `request` goals. */
   readonly requests: StepRequests | undefined;
+  /** Set if the step has goals with a `trial`. */
+  readonly trials: StepTrials | undefined;
   private readonly all: readonly GoalProgress[];
   /** The active goals. A goal becomes active once each goal that it needs has been met. */
   private readonly active = new Set<GoalProgress>();
@@ -25,6 +29,8 @@ export class StepGoals {
     this.all = goals.map((goal) => new GoalProgress(goal, context));
     if (goals.some(({ test }) => test.type === 'request'))
       this.requests = new StepRequests(this.all, this.active, context.state);
+    if (this.all.some(({ isTrial }) => isTrial))
+      this.trials = new StepTrials(this.all, context.state.startRevision);
   }
 
   get views(): readonly GoalView[] {
@@ -77,11 +83,19 @@ export class StepGoals {
     return isChanged;
   }
 
-  /** Passes an entry to the `request` goals. Returns whether they may have changed. */
-  followRequests(entry: TraceEntry): boolean {
-    if (this.solvedAt !== undefined || this.requests?.handleEntry(entry) !== true) return false;
+  /** Passes an entry to the goals with a request or a trial. Returns whether they may have changed. */
+  followTests(entry: TraceEntry): boolean {
+    if (this.solvedAt !== undefined) return false;
+    const isOutdated = this.trials?.handleEntry(entry) === true;
+    if (this.requests?.handleEntry(entry) !== true && !isOutdated) return false;
     this.updateSolved(entry.at);
     return true;
+  }
+
+  recordTrial(now: Ms, result: TrialMove): void {
+    if (this.solvedAt !== undefined) return;
+    this.trials?.record(now, result);
+    this.updateSolved(now);
   }
 
   submitAnswer(now: Ms, id: string, answer: Answer): void {
@@ -112,6 +126,7 @@ export class StepGoals {
       this.advancedAt = now;
     }
     this.requests?.update(now);
+    this.trials?.update(now);
     if (this.all.length > 0 && this.all.every(({ isMet }) => isMet)) this.solvedAt = now;
   }
 }

@@ -11,6 +11,7 @@ import { StepGoals } from './step-goals.ts';
 import { StepScene } from './step-scene.ts';
 import type { Answer } from '../goals/answer.ts';
 import type { RequestTarget } from '../../trace/goal-request.ts';
+import type { TrialMove } from '../../session/session-file.ts';
 import { AutomaticHints } from './hints/automatic-hints.ts';
 
 export class StepProgress {
@@ -118,9 +119,9 @@ export class StepProgress {
     this.recordCost();
   }
 
-  /** Passes an entry to the `request` goals. Returns whether the view may have changed. */
-  followRequests(entry: TraceEntry): boolean {
-    const isChanged = this.stepGoals.followRequests(entry);
+  /** Passes an entry to the goals with a request or a trial. Returns whether the view may have changed. */
+  followTests(entry: TraceEntry): boolean {
+    const isChanged = this.stepGoals.followTests(entry);
     this.recordCost();
     return isChanged;
   }
@@ -128,6 +129,15 @@ export class StepProgress {
   /** Returns the targets of the goals' requests that are due. */
   dueTargets(now: Ms): readonly RequestTarget[] {
     return this.stepGoals.requests?.dueTargets(now) ?? [];
+  }
+
+  get trialAt(): Ms | undefined {
+    return this.stepGoals.trials?.dueAt;
+  }
+
+  recordTrial(now: Ms, result: TrialMove): void {
+    this.stepGoals.recordTrial(now, result);
+    this.recordCost();
   }
 
   /** Submits an answer to a goal. */

@@ -15,7 +15,7 @@ export const requestRoundMs: Ms = requestDelayMs + requestTimeoutMs;
 export class StepRequests {
   private readonly active: ReadonlySet<GoalProgress>;
   private readonly state: ClusterState;
-  /** The goals that must be met first: all others, except those that need a `request` goal. */
+  /** The goals that must be met first: all others, except those that need a request or a trial. */
   private readonly prerequisites: GoalProgress[] = [];
   private readonly schedule: RequestSchedule;
   /** The round that still lacks an outcome. */
@@ -35,7 +35,8 @@ export class StepRequests {
     const later = new Set<string>();
     for (const progress of all) {
       const { id, needs, about } = progress.goal;
-      if (progress.target !== undefined || needs.some((need) => later.has(need))) later.add(id);
+      const isTested = progress.target !== undefined || progress.isTrial;
+      if (isTested || needs.some((need) => later.has(need))) later.add(id);
       // The responses show whether the symptom is gone, whatever else remains.
       else if (about === undefined) this.prerequisites.push(progress);
     }

@@ -10,6 +10,7 @@ import type {
 } from '../lesson.ts';
 import type { YamlPart } from './yaml-part.ts';
 import { readRequest } from './request-part.ts';
+import { readSetupRun } from './setup-part.ts';
 import { readAbout, readForbidden } from './review-part.ts';
 
 /** The parser for each condition. A goal has exactly one of them. */
@@ -42,14 +43,22 @@ const acceptsHoldFor: readonly (keyof Condition)[] = [
 /** The conditions that accept `cluster`. */
 const acceptsCluster: readonly (keyof Condition)[] = ['assert', 'error', 'traffic', 'request'];
 
+/** The conditions that accept `trial`. */
+const acceptsTrial: readonly (keyof Condition)[] = ['assert', 'error', 'cel', 'request'];
+
 export function readGoal(part: YamlPart): Goal {
-  const fields = part.fields(['id'], [...names, 'until', 'holdFor', 'needs', 'cluster', 'about']);
+  const fields = part.fields(
+    ['id'],
+    [...names, 'until', 'holdFor', 'needs', 'cluster', 'about', 'trial'],
+  );
   const id = fields.id.id();
   const given = names.filter((name) => fields[name] !== undefined);
   if (given.length !== 1) part.report(`goal "${id}" needs one of ${names.join(', ')}`);
   const [name = 'cel'] = given;
   const value = fields[name];
-  const { until, holdFor, needs, cluster } = fields;
+  const { until, holdFor, needs, cluster, trial } = fields;
+  if (trial !== undefined && !acceptsTrial.includes(name))
+    trial.report(`trial can only be used with ${acceptsTrial.join(', ')}: this goal has ${name}`);
   if (until !== undefined && !acceptsUntil.includes(name)) {
     until.report(`until can only be used with ${acceptsUntil.join(' or ')}: this goal has ${name}`);
   }
@@ -71,6 +80,7 @@ export function readGoal(part: YamlPart): Goal {
     ...(until === undefined ? {} : { until: until.text() }),
     ...(holdFor === undefined ? {} : { holdForMs: holdFor.duration() }),
     ...(needs === undefined ? {} : { needs: needs.items().map((each) => each.id()) }),
+    ...(trial === undefined ? {} : { trial: readSetupRun(trial) }),
   };
 }
 

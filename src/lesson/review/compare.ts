@@ -47,14 +47,21 @@ export function compareStates(states: ComparedStates, isRepair: boolean): Compar
   const { start, end, healthy } = states;
   const own = new Set(effectsBetween(start, end).map(keyOf));
   // Where the solution changes a program too, another spelling is no other program.
-  const needed = new Set(findSideEffects(start.cluster, healthy.cluster, ['program']).map(keyOf));
+  // Where a task is to grant permissions, its goals limit them.
+  const wanted = isRepair ? (['program'] as const) : (['program', 'permissions'] as const);
+  const needed = new Set(findSideEffects(start.cluster, healthy.cluster, wanted).map(keyOf));
   const components = [...healthy.cluster.of('Pod').values()].filter(isStaticPod).map(subjectOf);
   const drained = findSideEffects(start.cluster, healthy.cluster, ['cordoned']).map(
     ({ subject }) => subject,
   );
   const all = effectsBetween(healthy, end);
   const retired = isRepair ? [] : all.filter(({ subject }) => drained.includes(subject));
+  // A task that powers off a worker leaves the choice of the worker to the learner.
+  const chosen = isRepair
+    ? []
+    : effectsBetween(start, healthy).filter((each) => !own.has(keyOf(each)));
   const worse = all
+    .filter((effect) => !takeAlike(chosen, effect))
     .filter((effect) => !needed.has(keyOf(effect)) && !isRemovedPolicy(effect))
     .filter((effect) => !retired.some((node) => followsFrom(effect, node)));
   const policies = all.filter((effect) => isRemovedPolicy(effect) && own.has(keyOf(effect)));
@@ -71,6 +78,13 @@ export function compareStates(states: ComparedStates, isRepair: boolean): Compar
     sideEffects: [...worse.filter((each) => own.has(keyOf(each))), ...fileEffects(files, states)],
     differences: [...removed, ...objectDifferences(states, isRepair), ...files].map(shorten),
   };
+}
+
+/** Removes from a list the same effect on another node or machine. Returns whether it had one. */
+function takeAlike(effects: SideEffect[], { rule, subject }: SideEffect): boolean {
+  const isOfNode = (name: string): boolean => name.startsWith('Node/') || rule === 'unreachable';
+  const at = effects.findIndex((each) => each.rule === rule && isOfNode(each.subject));
+  return isOfNode(subject) && at >= 0 && effects.splice(at, 1).length > 0;
 }
 
 /** Whether an effect comes from deleting or stopping a Node. That does no harm if the solution drains it. */

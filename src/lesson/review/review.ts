@@ -63,18 +63,18 @@ export interface Difference {
 }
 
 /** The test after which a goal was no longer met. */
-export type Trial = 'waiting' | 'new-pods';
+export type Trial = 'waiting' | 'new-pods' | 'trial' | 'reboot';
 
 /** A sign that a repair does not last. */
 export type Relapse =
   | { readonly is: 'goal'; readonly goal: string; readonly after: Trial }
-  | { readonly is: 'restarts' | 'no-new-pods'; readonly subject: string };
+  | { readonly is: 'restarts' | 'no-new-pods' | 'not-back'; readonly subject: string };
 
 export interface RepairReview {
   readonly verdict: ReviewVerdict;
   /** The edition of the goals that it names. */
   readonly edition: number;
-  /** A task that builds something has no symptom and no cause, and its Pods are not replaced. */
+  /** A task that builds something has no symptom and no cause. */
   readonly isRepair: boolean;
   readonly hasVisitors: boolean;
   readonly isSymptomGone: boolean;
@@ -82,6 +82,8 @@ export interface RepairReview {
   /** The faults of the start that remain, and that the healthy cluster does not have. */
   readonly leftBroken: readonly SideEffect[];
   readonly werePodsReplaced: boolean;
+  /** The machines whose configuration the learner changed, and which the review rebooted. */
+  readonly rebooted: readonly string[];
   readonly relapses: readonly Relapse[];
   readonly sideEffects: readonly SideEffect[];
   /** The missed goals that forbid a side effect. */

@@ -1,4 +1,4 @@
-/** Gives challenges, incidents and exam tasks the one form in which they are reviewed, and plays their solutions. */
+/** Gives challenges, incidents, last tasks and exam tasks the one form in which they are reviewed, and plays their solutions. */
 import type { Ms } from '../../kernel/index.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { type SolvedLesson, solveUpTo } from '../comparison/solved-step.ts';
@@ -7,23 +7,33 @@ import { type Task, type TaskGoal, taskStep } from '../exam/exam.ts';
 import type { Goal, Step } from '../lesson.ts';
 import { captureWorld, type WorldState } from './world-state.ts';
 
-/** An exam's task, or a challenge or an incident. */
-export type Reviewed = Task | SolvedLesson;
+/** An exam's task; a challenge or an incident; or a lesson, with the `step` of its last task. */
+export type Reviewed = Task | (SolvedLesson & { readonly step?: string | undefined });
+
+export const lastTaskOf = (reviewed: Reviewed): string | undefined =>
+  'goals' in reviewed ? undefined : reviewed.step;
 
 /** The time for a rollout to end, and for a crash to show, after a challenge's goals are met. */
 const settleMs: Ms = 40_000;
 
 export function asTask(reviewed: Reviewed): Task {
   if ('goals' in reviewed) return reviewed;
-  const { module, solutions } = reviewed;
-  const { id, steps } = module.lesson;
-  const { goals, earlierGoals = [] } = steps[0] as Step;
+  const { solutions } = reviewed;
+  const { editions: _e, otherSteps: _o, ...lesson } = reviewed.module.lesson;
+  const step = (lesson.steps.find(({ id }) => id === reviewed.step) ?? lesson.steps[0]) as Step;
+  const module = { ...reviewed.module, lesson: { ...lesson, steps: [step] } };
+  const { id } = lesson;
+  const { goals, earlierGoals = [] } = step;
+  const isRepair = reviewed.step === undefined;
+  // An answer says nothing about the cluster, and a trial has had a copy of its own. A lesson's
+  // goals may be about its history, or about one Pod, so only its requests are sent again.
+  const isReviewed = ({ answer, trial, request }: Goal): boolean =>
+    !answer && !trial && (isRepair || request !== undefined);
   const editionOf = (own: readonly Goal[]): Task['earlierEditions'][number] => ({
     module,
     settleMs,
-    isRepair: true,
-    // An answer says nothing about the cluster.
-    goals: own.filter(({ answer }) => answer === undefined).map((goal) => taskGoalOf(goal, id)),
+    isRepair,
+    goals: own.filter(isReviewed).map((goal) => taskGoalOf(goal, id)),
   });
   return {
     ...{ id, lessonId: id, solutions, points: goals.length },
@@ -48,7 +58,7 @@ export interface PlayedSolution {
 /** Plays the first solution in a new cluster. */
 export function playOwnSolution(reviewed: Reviewed): PlayedSolution {
   const { module, solutions } = reviewed;
-  const step = module.lesson.steps[0]?.id ?? taskStep;
+  const step = lastTaskOf(reviewed) ?? module.lesson.steps[0]?.id ?? taskStep;
   const actions = solutions[0]?.[step] ?? [];
   if ('goals' in reviewed) {
     const candidate = new Candidate(reviewed);

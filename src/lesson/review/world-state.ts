@@ -31,6 +31,7 @@ const configurationPaths = [
   '/var/lib/kubelet/config.yaml',
   '/var/lib/kubelet/kubeadm-flags.env',
   '/proc/swaps',
+  '/sys/kernel/security/apparmor/profiles',
   '/proc/sys/net/ipv4/ip_forward',
   '/proc/sys/net/bridge/bridge-nf-call-iptables',
 ];
@@ -73,6 +74,17 @@ function ownFirewallRules(machine: Machine): string {
     .flatMap((table) => saveTable(tables, table).split('\n'))
     .filter((line) => /^-A| DROP /.test(line) && !/KUBE-|KNP-|FLANNEL|CNI-|DOCKER|cali/i.test(line))
     .join('\n');
+}
+
+/** Returns the running machines whose configuration differs from that in an earlier state, except the laptop. */
+export function changedMachines(world: World, before: WorldState, after: WorldState): string[] {
+  const textOf = (setup: MachineSetup | undefined): string =>
+    JSON.stringify([setup?.activeUnits.toSorted(), setup?.enabledUnits, [...(setup?.files ?? [])]]);
+  return [...after.machines].flatMap(([name, setup]) => {
+    const isLaptop = world.machines.get(name)?.description.role === 'workstation';
+    const isChanged = textOf(setup) !== textOf(before.machines.get(name));
+    return isChanged && setup.isReachable && !isLaptop ? name : [];
+  });
 }
 
 /** Returns the ways in which the machines are worse than in another state. */

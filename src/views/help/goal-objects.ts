@@ -64,7 +64,7 @@ const isSubject = ({ kind, metadata }: ApiObject, subject: Subject): boolean =>
 
 /** Whether a goal can depend on objects of a kind, also through requests, containers or machines. */
 function reads({ test, kinds }: CompiledGoal, kind: string): boolean {
-  if (test.type === 'request' || dependsOn(kinds, kind)) return true;
+  if (test.type === 'request' || test.type === 'trial' || dependsOn(kinds, kind)) return true;
   if (kind === 'Node') return kinds.has(machineKind);
   if (kind === 'Pod') return kinds.has(containerKind);
   return receivers.test(kind) && [...kinds].some((each) => /^[a-z]/.test(each));

@@ -34,6 +34,8 @@ import {
 } from '../playback/lesson-setup.ts';
 import { enterScriptedInputs } from '../playback/scripted-inputs.ts';
 import { Timeline } from '../playback/timeline.ts';
+import { Learner } from '../../lesson/check/learner.ts';
+import { runTrials } from '../../lesson/trial/run-trials.ts';
 import { bookOfLesson } from '../../lesson/lesson-world.ts';
 
 /** Work that yields whenever a slice of real time is used up. */
@@ -186,10 +188,17 @@ export class SolutionPlayer {
     while (!condition()) {
       if (engine.now >= end) return false;
       enterScriptedInputs(engine, this.timeline);
+      if (this.progress.isTrialDue(engine.now)) yield* this.runTrials();
       const next = Math.min(engine.now + pollInterval, end);
       yield* this.advanceTo(Math.max(next, this.timeline.current.until));
     }
     return true;
+  }
+
+  private *runTrials(): Sliced {
+    const session = this.timeline.session(this.engine.now);
+    const resume = (trials: Lesson): Learner => new Learner(trials, session);
+    yield* this.move(runTrials(this.context.lesson, this.view, resume));
   }
 
   private *advanceTo(at: Ms): Sliced {

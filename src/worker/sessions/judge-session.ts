@@ -48,7 +48,7 @@ export function judgeSession(
   const { id, world } = current.module.lesson;
   const task = withEarlierValues(current, world, releaseOfWorld(session.world));
   const moves = session.lesson?.moves ?? [];
-  const begin = beginningOf(session);
+  const begin = beginningOf(session, task);
   const isOfTask = session.lesson?.id === id && isInLessonWorld(session, world);
   if (!isOfTask || begin === undefined || moves.some(({ move }) => move.do === 'show'))
     return notStarted;

@@ -20,6 +20,7 @@ import {
   readSession,
   type SessionFile,
   type SessionProblem,
+  type TrialMove,
   unknownWorld,
 } from '../../session/session-file.ts';
 import { worldByName } from '../../world/index.ts';
@@ -27,6 +28,8 @@ import { judgeSession } from './judge-session.ts';
 import { replayResult, verifySolvedSteps } from './verify-result.ts';
 import type { RepairReview } from '../../lesson/review/review.ts';
 import type { Reviewed } from '../../lesson/review/reviewed-task.ts';
+import { Learner } from '../../lesson/check/learner.ts';
+import { runTrials, type TriedStep } from '../../lesson/trial/run-trials.ts';
 import { reviewSession } from './review-session.ts';
 
 export interface HandedInFile {
@@ -57,6 +60,8 @@ export interface Marker {
   review(session: SessionFile, reviewed: Reviewed): RepairReview;
   /** Finds the cause of an unmet goal in the open session. */
   compare(session: SessionFile, solved: SolvedLesson): Comparison;
+  /** Tests the goals of the open session's step on a copy. */
+  runTrials(session: SessionFile, lesson: Lesson, tried: TriedStep): TrialMove;
 }
 
 export function createMarker(descriptions: () => Descriptions): Marker {
@@ -81,6 +86,8 @@ export function createMarker(descriptions: () => Descriptions): Marker {
     judge: (stored, task) => judgeSession(reopen(stored), task, descriptions),
     review: (stored, reviewed) => reviewSession(reopen(stored), reviewed, descriptions),
     compare: compareWithSolution,
+    runTrials: (session, lesson, tried) =>
+      runTrials(lesson, tried, (trials) => new Learner(trials, session)),
   };
 }
 

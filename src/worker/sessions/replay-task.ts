@@ -20,8 +20,12 @@ export interface ReplayListener {
   handleEntry?(entry: TraceEntry): void;
 }
 
-export const beginningOf = ({ lesson }: SessionFile): Beginning | undefined =>
-  lesson?.moves.flatMap(({ at, move }) => (move.do === 'begin' ? { ...move, at } : []))[0];
+/** Returns the move with which a task began. In a lesson, other steps come before it. */
+export function beginningOf({ lesson }: SessionFile, task: Task): Beginning | undefined {
+  const { kind = 'lesson', steps } = task.module.lesson;
+  const all = lesson?.moves.flatMap(({ at, move }) => (move.do === 'begin' ? { ...move, at } : []));
+  return kind === 'lesson' ? all?.findLast(({ step }) => step === steps[0]?.id) : all?.[0];
+}
 
 /** @param listen is called for each replay, since a migration may need several. */
 export function replayTask<Listener extends ReplayListener>(
@@ -30,7 +34,7 @@ export function replayTask<Listener extends ReplayListener>(
   descriptions: () => Descriptions,
   listen: () => Listener,
 ): MigratedSession<HeadlessEngine & { judge: TaskJudge; listener: Listener }> {
-  const { at: begunAt = 0, edition } = beginningOf(session) ?? {};
+  const { at: begunAt = 0, edition } = beginningOf(session, task) ?? {};
   const replayed = migrateSession(session, (history) => {
     const judge = new TaskJudge(task, edition);
     judge.cluster.startRevision = revisionOf(history.book);

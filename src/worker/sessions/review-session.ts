@@ -1,4 +1,4 @@
-/** Reviews the repair in the session of an incident, a challenge or an exam task, by replaying it. */
+/** Reviews the work in the session of an incident, a challenge, a last task or an exam task, by replaying it. */
 import type { Descriptions } from '../../api/open-api.ts';
 import { withEarlierValues } from '../../lesson/earlier-values.ts';
 import { type Task, type TaskGoal, taskInEdition } from '../../lesson/exam/exam.ts';
@@ -11,8 +11,9 @@ import {
   playOwnSolution,
   type Reviewed,
 } from '../../lesson/review/reviewed-task.ts';
-import { probeRestarts } from '../../lesson/review/trials.ts';
-import { captureWorld, type WorldState } from '../../lesson/review/world-state.ts';
+import { without } from '../../lesson/review/pod-rules.ts';
+import { probeRestarts, rebootMachines } from '../../lesson/review/trials.ts';
+import { captureWorld, changedMachines, type WorldState } from '../../lesson/review/world-state.ts';
 import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { World } from '../../world/index.ts';
@@ -26,6 +27,7 @@ interface Examination {
   readonly missed: readonly string[];
   readonly relapses: readonly Relapse[];
   readonly werePodsReplaced: boolean;
+  readonly rebooted: readonly string[];
 }
 
 export function reviewSession(
@@ -40,11 +42,15 @@ export function reviewSession(
     current.module.lesson.world,
     releaseOfWorld(session.world),
   );
-  const { goals, edition, isRepair } = taskInEdition(task, beginningOf(session)?.edition);
-  const { start, end, missed, relapses, werePodsReplaced } = examine(session, task, descriptions);
+  const { goals, edition, isRepair } = taskInEdition(task, beginningOf(session, task)?.edition);
+  const { start, end, missed, relapses, werePodsReplaced, rebooted } = examine(
+    session,
+    task,
+    descriptions,
+  );
   // A test that the task's own solution fails too says nothing about the learner's.
   const expected =
-    relapses.length > 0 ? examine(solution.session, current, descriptions).relapses : [];
+    relapses.length > 0 ? examine(solution.session, current, descriptions, rebooted).relapses : [];
   const own = new Map(relapses.map((each) => [JSON.stringify(each), each]));
   for (const each of expected) own.delete(JSON.stringify(each));
   const comparison = compareStates({ start, end, healthy: solution.healthy }, isRepair);
@@ -54,7 +60,7 @@ export function reviewSession(
   // An exam's task may have several faults, and only some have a goal about their cause.
   const coversCause = !('goals' in reviewed) && goals.some(({ about }) => about === 'cause');
   const answers = {
-    ...{ edition, isRepair, isSymptomGone, werePodsReplaced },
+    ...{ edition, isRepair, isSymptomGone, werePodsReplaced, rebooted },
     hasVisitors: session.inputs.some(({ input }) => input.type === 'visitors'),
     isCauseGone:
       (coversCause || isSymptomGone) &&
@@ -67,7 +73,13 @@ export function reviewSession(
   return { verdict: verdictOf(answers), ...answers };
 }
 
-function examine(session: SessionFile, task: Task, descriptions: () => Descriptions): Examination {
+/** @param machines those to reboot, instead of the ones that the session changed. */
+function examine(
+  session: SessionFile,
+  task: Task,
+  descriptions: () => Descriptions,
+  machines?: readonly string[],
+): Examination {
   const { engine, session: played } = replayTask(session, task, descriptions, () => ({
     start: undefined as WorldState | undefined,
     begin(world: World, { cluster }: TaskJudge): void {
@@ -89,8 +101,17 @@ function examine(session: SessionFile, task: Task, descriptions: () => Descripti
   );
   for (const { id, lostAfter } of goals)
     if (lostAfter !== undefined) relapses.push({ is: 'goal', goal: id, after: lostAfter });
+  const { start = end } = listener;
+  const rebooted = machines ?? changedMachines(world, start, end);
+  if (rebooted.length > 0) {
+    const working = judge.answeredRequests(world);
+    relapses.push(...rebootMachines(world, judge.cluster, rebooted));
+    for (const goal of without(working, judge.answeredRequests(world)))
+      relapses.push({ is: 'goal', goal, after: 'reboot' });
+  }
   return {
-    start: listener.start ?? end,
+    start,
+    rebooted,
     end,
     missed: goals.flatMap(({ id, isMet, lostAfter }) => (isMet || lostAfter ? [] : id)),
     relapses,

@@ -13,6 +13,8 @@ import { InlineEngine, unlimited } from '../engine.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
+import { Learner } from '../../lesson/check/learner.ts';
+import { runTrials, type TriedStep } from '../../lesson/trial/run-trials.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 
 /** Replays a session. It solves no step if it is from another world or incident. */
@@ -34,7 +36,10 @@ export function replayResult(
   engine.advance(Math.max(session.until, last?.at ?? 0), unlimited);
   const context = { lesson, descriptions, limits: () => unlimited };
   engine.lesson?.setEarned(finish(new EarnedSteps().verify(session.lesson?.moves ?? [], context)));
-  const solved = engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);
+  const disproved = disprovedTrials(played, lesson);
+  const solved = (engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view)).filter(
+    (step) => !disproved.includes(step),
+  );
   const lost = new Set(resultOf(session)?.reached.filter((step) => !solved.includes(step)));
   const unmetGoals = new Map<string, string[]>();
   // An engine only shows the goals of its current step, so a second one stops at each lost step's end.
@@ -59,6 +64,20 @@ export function replayResult(
       );
   }
   return { solved, unmetGoals, isHistorySame, firstDifference: findFirstDifference(migrated) };
+}
+
+/** Runs again the last trial of each step in which the session says that one met a goal. Returns the steps where it fails. */
+function disprovedTrials(session: SessionFile, lesson: Lesson): string[] {
+  const passed = new Map<string, TriedStep & { readonly at: number }>();
+  let tried: TriedStep = {};
+  for (const { at, move } of session.lesson?.moves ?? []) {
+    if (move.do === 'begin') tried = { step: move.step, earlierEdition: move.edition ?? 1 };
+    if (move.do === 'trial' && move.met.length > 0) passed.set(tried.step ?? '', { ...tried, at });
+  }
+  return [...passed].flatMap(([step, { at, ...own }]) => {
+    const resume = (trials: Lesson): Learner => new Learner(trials, { ...session, until: at });
+    return runTrials(lesson, own, resume).missed ? step : [];
+  });
 }
 
 /** Returns the ids of the steps that a session's replay solves. */

@@ -63,6 +63,7 @@
         {@const miss = describeMiss(goal, own, words)}
         <div class="why">
           {#if own.lostAfter}<b>{words.review.lostAfter[own.lostAfter]}</b>{/if}
+          {#if own.lostAfter === 'trial'}<pre>{goal.trial}</pre>{/if}
           <dl>
             {#each ROWS as row (row)}
               {@const text = miss[row]}

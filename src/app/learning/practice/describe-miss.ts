@@ -33,8 +33,19 @@ const MAX_VALUE = 60;
 const MAX_COMMAND = 120;
 
 export function describeMiss({ test }: TaskGoal, score: GoalScore, words: GoalMessages): Miss {
-  const { why, ran, finding } = score;
-  if ('command' in test) return describeCommand(test.command, ran, words);
+  const { why, ran, finding, wrongValue } = score;
+  if ('command' in test) {
+    const whole = describeCommand(test.command, ran, words);
+    if (wrongValue === undefined) return whole;
+    const { name, want, actual } = wrongValue;
+    return {
+      checked: { spans: [{ code: name }] },
+      wanted: value('', want, words.nothing),
+      found:
+        actual === undefined && ran?.output ? whole.found : value('', actual ?? '', words.nothing),
+      detail: [test.command.run.trim(), ran?.output ?? ''].join('\n\n').trim(),
+    };
+  }
   if (why?.is === 'request') {
     const { actual, want } = describeRequest(why, words.requestOutcomes);
     return {

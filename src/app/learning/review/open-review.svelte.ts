@@ -1,4 +1,4 @@
-/** The review of the open challenge or incident. The panel and the report show the same one. */
+/** The review of the open challenge, incident or last task. The panel and the report show the same one. */
 import type { RepairReview } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -8,7 +8,9 @@ import { upTo } from './session-up-to.ts';
 
 class OpenReview {
   #latest = $state.raw<{ key: string; review: Promise<RepairReview> }>();
-  readonly #solvedAt = $derived(world.lesson?.steps[0]?.solvedAt);
+  readonly #solvedAt = $derived(
+    world.lesson?.steps.find(({ id }) => id === world.lesson?.step)?.solvedAt,
+  );
   /** Changes when the work ends in another way. */
   readonly key = $derived(`${world.lessonId} ${world.playback.branch} ${this.#solvedAt}`);
 
@@ -17,21 +19,27 @@ class OpenReview {
   }
 
   /** Reviews the repair that met the goals. Later experiments do not replace that review. */
-  start(): void {
+  start(signal?: AbortSignal): void {
     if (this.#solvedAt === undefined || this.current === undefined)
-      void this.update(this.#solvedAt);
+      void this.update(this.#solvedAt, signal);
   }
 
   /** Reviews the cluster at a time, by default after the last action. Unchanged work is not replayed again. */
-  async update(at?: number): Promise<void> {
+  async update(at?: number, signal?: AbortSignal): Promise<void> {
     const [key, solvedAt] = [this.key, this.#solvedAt];
+    const current = world.lesson?.step;
     const session = await world.director?.export();
-    if (session?.lesson === undefined || key !== this.key) return;
+    if (session?.lesson === undefined || key !== this.key || signal?.aborted) return;
     const { id } = session.lesson;
-    const review = Promise.all([loadLesson(id), loadSolutions(id)]).then(([module, solutions]) =>
-      requestReview(upTo(session, at ?? lastActionAt(session, solvedAt)), { module, solutions }),
-    );
+    const review = Promise.all([loadLesson(id), loadSolutions(id)]).then(([module, solutions]) => {
+      const step = (module.lesson.kind ?? 'lesson') === 'lesson' ? current : undefined;
+      const until = at ?? lastActionAt(session, solvedAt);
+      return requestReview(upTo(session, until), { module, solutions, step }, signal);
+    });
     this.#latest = { key, review };
+    signal?.addEventListener('abort', () => {
+      if (this.#latest?.review === review) this.#latest = undefined;
+    });
   }
 }
 

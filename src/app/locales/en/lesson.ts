@@ -99,6 +99,15 @@ export const messages = {
   /** The patterns for 1 to 10 in the text of a task. */
   numbers: 'one two three four five six seven eight nine ten'.split(' '),
   unsent: 'Kubarium tests this with a request once the other goals are met.',
+  trial: {
+    waits: 'Kubarium tests this on a copy of your cluster once the other goals are met.',
+    runs: 'Testing on a copy of your cluster…',
+    /** Before, between and after the commands. */
+    ran: ['On a copy of your cluster, Kubarium ran ', ', ', '.'],
+    got: (actual: string, want: string) => `: wanted ${want}, got ${actual}.`,
+    failed: 'The test on a copy of your cluster could not run.',
+    again: 'Test again',
+  },
   // I'm stuck
   stuck: 'I’m stuck',
   findCause: 'Find the cause',

@@ -60,14 +60,25 @@ export const messages = {
   nothing: 'Nothing',
   untested: 'Not tested',
   lasts: 'Yes, also with new Pods',
+  lastsReboot: 'Yes, also with new Pods and after a reboot',
+  lastTask: {
+    clean: 'Kubarium tested your work on a copy of the cluster, and nothing broke.',
+    differs: (subjects: string) => ` You changed ${subjects} in another way than our solution.`,
+    findings: 'The task is solved, but a test on a copy of the cluster found this:',
+  },
   relapses: {
     waiting: 'No longer true after a while: ',
     'new-pods': 'No longer true after the Pods were replaced: ',
+    trial: 'No longer true when Kubarium tried it: ',
+    reboot: 'No longer true after a reboot: ',
+    'not-back': (subject: string, machines: string) =>
+      `After a reboot of ${machines}, this does not come back: ${subject}.`,
     restarts: (subject: string) =>
       `A probe of ${subject} fails, so the kubelet restarts its container.`,
     'no-new-pods': (subject: string) => `New Pods of ${subject} do not become ready.`,
   },
   lostAfter: {
+    trial: 'It was true at the hand-in, but not after these commands:',
     waiting: 'It was true at the hand-in, but not after a while.',
     'new-pods': 'It was true at the hand-in, but not after the Pods were replaced.',
   },

@@ -26,13 +26,23 @@ export const messages: typeof english = {
   nothing: '没有',
   untested: '未检验',
   lasts: '能，换成新 Pod 也正常',
+  lastsReboot: '能，换成新 Pod、重启机器后也正常',
+  lastTask: {
+    clean: 'Kubarium 在集群的副本上检验了你的操作，没有出现故障。',
+    differs: (subjects) => `你对 ${subjects} 的改动与参考解法不同。`,
+    findings: '任务已完成，但在集群副本上的检验发现：',
+  },
   relapses: {
     waiting: '过一会儿就不再成立：',
     'new-pods': '替换 Pod 之后不再成立：',
+    trial: 'Kubarium 实际检验时不再成立：',
+    reboot: '重启机器之后不再成立：',
+    'not-back': (subject, machines) => `重启 ${machines} 之后，${subject} 没有恢复。`,
     restarts: (subject) => `${subject} 的探针失败，kubelet 因此重启了容器。`,
     'no-new-pods': (subject) => `${subject} 的新 Pod 无法就绪。`,
   },
   lostAfter: {
+    trial: '交卷时成立，但执行下面的命令之后不再成立：',
     waiting: '交卷时成立，但过一会儿就不再成立。',
     'new-pods': '交卷时成立，但替换 Pod 之后不再成立。',
   },

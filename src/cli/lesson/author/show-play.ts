@@ -15,6 +15,7 @@ import { countPeriodOf } from '../../../lesson/lesson-visitors.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { ClusterState } from '../../../trace/cluster-state.ts';
 import { moduleOf, solutionsOf } from '../../../lesson/page-parts.ts';
+import { isLastTask } from '../../../lesson/last-tasks.ts';
 import { printReview } from '../print-review.ts';
 
 /** @param asked see `findPlaythrough`. */
@@ -27,8 +28,12 @@ export function showPlay(folder: string, id: string, asked: string | undefined):
     return 1;
   }
   play(learner);
-  if (source.lesson.kind === 'challenge')
-    printReview(learner.session, { module: moduleOf(source), solutions: solutionsOf(source) });
+  const { kind = 'lesson', steps } = source.lesson;
+  const solved = { module: moduleOf(source), solutions: solutionsOf(source) };
+  const last = learner.view.steps.findLast(({ id }) => isLastTask(steps, id));
+  if (kind === 'challenge') printReview(learner.session, solved);
+  if (kind === 'lesson' && last?.solvedAt !== undefined)
+    printReview(learner.session, { ...solved, step: last.id });
   learner.printSummary();
   return 0;
 }

@@ -27,7 +27,7 @@ export async function playPair(source: LessonSource, reject: Reject): Promise<Pa
   const pair = new Pair(learner, reject);
   for (let round = 0; round < maxRounds; round++) {
     // A solution's `sed` expects the original file. A learner would correct the file in the editor.
-    restoreEditedFiles(learner.world, files);
+    restoreEditedFiles(learner, files);
     for (const action of firstSolution(source)[step.id] ?? []) await pair.do(action);
     learner.until(
       () => learner.isSolved || pair.isRestarted,
@@ -45,6 +45,7 @@ class Pair {
   readonly lines: string[] = [];
   isHelped = false;
   isRestarted = false;
+  private readonly followed = new Set<string>();
   private readonly learner: HelpedLearner;
   private readonly reject: Reject;
 
@@ -69,25 +70,37 @@ class Pair {
   async followHelp(): Promise<boolean> {
     const { learner } = this;
     this.lines.push('… the solution fails');
-    if (await this.follow(await learner.read())) return true;
+    if (await this.followAnew(await learner.read())) return true;
     const revealed: string[] = [];
     while (revealed.length < maxCauses) {
       const cause = await learner.findCause(revealed);
       if (cause === undefined || revealed.includes(cause.id)) break;
       revealed.push(cause.id);
       this.lines.push('… Find the cause');
-      if (await this.follow(cause)) return true;
+      if (await this.followAnew(cause)) return true;
     }
     return false;
+  }
+
+  /** A learner does not take a remedy again that has not helped. */
+  private async followAnew(message: HelpMessage | undefined): Promise<boolean> {
+    const isTried =
+      message && this.followed.has(message.id) && !this.learner.offersRestart(message);
+    return !isTried && (await this.follow(message));
   }
 
   private async follow(message: HelpMessage | undefined): Promise<boolean> {
     const { learner } = this;
     this.lines.push(learner.format(message));
     if (message === undefined) return false;
-    this.isRestarted = learner.offersRestart(message);
+    const isNew = !this.followed.has(message.id);
+    this.followed.add(message.id);
+    const offersRestart = learner.offersRestart(message);
+    // A note's own remedy is tried once before its restart.
+    const triesRemedy = !offersRestart || (isNew && message.is === 'note');
+    const hasRemedy = triesRemedy && learner.takeRemedy(message, this.reject.place);
+    this.isRestarted = offersRestart && !hasRemedy;
     if (this.isRestarted) return true;
-    const hasRemedy = learner.takeRemedy(message, this.reject.place);
     learner.wait(glanceMs);
     this.isHelped ||= hasRemedy;
     return hasRemedy;

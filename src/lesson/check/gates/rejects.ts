@@ -72,6 +72,8 @@ export function checkRejects(
       const cause = `reject "${name}" fails ${describeMissed(result)}, not ${fails.join(', ')}`;
       findings.report('G5', place, `${cause}${lastOutput(result)}`, undefined, own);
     }
+    for (const goal of result.unexplained)
+      findings.report('G5', place, equalSides(name, goal), undefined, own);
     if (hint !== undefined && !advised.includes(hint)) {
       const instead = advised.length === 0 ? '' : `; it triggers ${advised.join(', ')}`;
       findings.report(
@@ -84,6 +86,9 @@ export function checkRejects(
     }
   }
 }
+
+export const equalSides = (attempt: string, goal: string): string =>
+  `after "${attempt}", goal "${goal}" shows the same value as wanted and as found: compare a smaller part`;
 
 /** Checks that each button works where it appears. */
 export function checkClicks(source: LessonSource, plays: PlayResults, findings: Findings): void {

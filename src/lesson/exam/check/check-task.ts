@@ -1,5 +1,6 @@
 /** Proves the scoring of a task, by playing its solutions and wrong attempts. */
-import { valuesOf } from '../../goals/finding/finding-values.ts';
+import { equalSides } from '../../check/gates/rejects.ts';
+import { hasEqualSides, valuesOf } from '../../goals/finding/finding-values.ts';
 import type { Verdict } from '../../check/check.ts';
 import { Findings, type Gate } from '../../check/findings.ts';
 import { checkHabits, type Habit, type MissedGoal } from '../../check/gates/habits.ts';
@@ -182,6 +183,8 @@ class TaskProver {
     const stuck = candidate.act(actions);
     const score = stuck === undefined ? candidate.handIn() : undefined;
     for (const { id, isMet } of score?.goals ?? []) if (!isMet) this.missed.add(id);
+    for (const { id } of score?.goals.filter(showsNoDifference) ?? [])
+      this.findings.report('G5', place, equalSides(name, id), undefined, `${name} --seed ${seed}`);
     if (score && (mayEarnLess ? score.points <= points : score.points === points)) return true;
     const cause =
       score === undefined
@@ -198,6 +201,9 @@ class TaskProver {
   }
 }
 
+const showsNoDifference = ({ finding, wrongValue }: GoalScore): boolean =>
+  wrongValue ? wrongValue.actual === wrongValue.want : hasEqualSides(finding);
+
 export const describeScore = ({ goals }: TaskScore, separator = '; '): string =>
   goals.map((goal) => `${goal.id} ${describeGoal(goal)}`).join(separator);
 
@@ -208,11 +214,15 @@ function describeGoal({
   why,
   finding,
   ran,
+  wrongValue,
   lostAfter,
 }: GoalScore): string {
   if (lostAfter === 'new-pods') return 'is missed after the Pods are replaced';
+  if (lostAfter === 'trial') return 'is missed after its trial';
   if (blockedBy !== undefined) return `needs ${blockedBy}`;
   if (isMet) return `earns ${points}`;
+  if (wrongValue?.actual !== undefined)
+    return `is missed (${wrongValue.name}: ${wrongValue.actual}, wanted ${wrongValue.want})`;
   if (ran !== undefined) return `is missed (exit code ${ran.code}, ${JSON.stringify(ran.output)})`;
   if (why === undefined) return 'is met only in the last seconds';
   const { actual, want } = valuesOf(why, finding);

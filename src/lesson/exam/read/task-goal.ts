@@ -3,7 +3,9 @@ import { readGoal } from '../../read/goal-part.ts';
 import type { SourceLocation } from '../../read/problems.ts';
 import type { YamlPart } from '../../read/yaml-part.ts';
 import type { CommandTest, TaskGoal } from '../exam.ts';
+import type { NamedValues } from '../named-values.ts';
 import { readRequest } from '../../read/request-part.ts';
+import { readSetupRun } from '../../read/setup-part.ts';
 import { readAbout } from '../../read/review-part.ts';
 
 const stateKeys = ['assert', 'error', 'cel', 'always', 'never', 'forbid'] as const;
@@ -28,7 +30,18 @@ export function readTaskGoals(parts: readonly YamlPart[], lessonId: string): Par
 function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: string): ParsedGoal {
   const fields = part.fields(
     ['id', 'points', 'en', 'zh'],
-    [...stateKeys, 'request', 'run', 'prints', 'fails', 'needs', 'lesson', 'about'],
+    [
+      ...stateKeys,
+      'request',
+      'run',
+      'prints',
+      'values',
+      'fails',
+      'needs',
+      'lesson',
+      'about',
+      'trial',
+    ],
   );
   const id = fields.id.id();
   if (earlier.includes(id)) part.report(`duplicate goal "${id}"`);
@@ -42,18 +55,35 @@ function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: stri
   if (given.length !== 1)
     part.report(`goal "${id}" needs one of ${stateKeys.join(', ')}, request, run`);
   const [key = 'cel'] = given;
-  const { run, prints, fails, en, zh } = fields;
-  if (run === undefined) (prints ?? fails)?.report('prints and fails can only be used with run');
+  const { run, prints, values, fails, en, zh } = fields;
+  if (run === undefined)
+    (prints ?? values ?? fails)?.report('prints, values and fails can only be used with run');
+  if (prints !== undefined) values?.report('a goal has prints or values, not both');
   const test = fields.request
     ? { request: readRequest(fields.request) }
     : run === undefined
       ? { state: readGoal(part.withData({ id, [key]: fields[key]?.data() ?? 'false' })) }
-      : { command: readCommandTest(run, prints, fails) };
+      : {
+          command: {
+            ...readCommandTest(run, prints, fails),
+            ...(values && { values: readValues(values) }),
+          },
+        };
+  if (!('state' in test)) fields.trial?.report('trial can only be used with a goal on the state');
+  const trial = fields.trial && { trial: readTrialScript(fields.trial) };
   const points = fields.points.count();
   const about =
     fields.about?.text() === 'evidence' ? ({ about: 'evidence' } as const) : readAbout(fields);
   return {
-    goal: { id, points, needs, lessonId: fields.lesson?.id() ?? lessonId, test, ...about },
+    goal: {
+      id,
+      points,
+      needs,
+      lessonId: fields.lesson?.id() ?? lessonId,
+      test,
+      ...about,
+      ...trial,
+    },
     place: part.place,
     en,
     zh,
@@ -62,10 +92,30 @@ function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: stri
 
 function readCommandTest(run: YamlPart, prints?: YamlPart, fails?: YamlPart): CommandTest {
   if (fails !== undefined && fails.data() !== true) fails.report('fails can only be true');
+  return { run: run.text(), prints: prints && readPattern(prints), mustFail: fails !== undefined };
+}
+
+const readTrialScript = (part: YamlPart): string =>
+  readSetupRun(part)
+    .map((action) => {
+      if ('command' in action) return action.command;
+      if ('waitMs' in action) return `sleep ${action.waitMs / 1_000}`;
+      part.report('the trial of a task can have only commands and waits');
+      return '';
+    })
+    .join('\n');
+
+function readValues(part: YamlPart): NamedValues {
+  if (part.entries().length === 0) part.report('values needs at least one name');
+  return Object.fromEntries(part.entries().map(([name, value]) => [name, readPattern(value)]));
+}
+
+function readPattern(part: YamlPart): string {
+  const pattern = part.text();
   try {
-    RegExp(prints?.text() ?? '');
+    RegExp(pattern);
   } catch {
-    prints?.report('prints must be a regular expression');
+    part.report(`${part.name} must be a regular expression`);
   }
-  return { run: run.text(), prints: prints?.text(), mustFail: fails !== undefined };
+  return pattern;
 }

@@ -34,3 +34,11 @@ export function valuesOf({ actual, want }: Values, finding: Finding | undefined)
       return { actual, want };
   }
 }
+
+/** Whether a finding would show the same text as the wanted and as the found value. */
+export const hasEqualSides = (finding: Finding | undefined): boolean =>
+  finding?.is === 'value' &&
+  finding.relation === '==' &&
+  !finding.isNegated &&
+  finding.want !== '' &&
+  finding.actual === finding.want;

@@ -37,6 +37,7 @@ interface AutomaticHint {
   since: Ms;
   /** When the hint appeared; undefined while it is hidden. */
   shownAt?: Ms | undefined;
+  firstShownAt?: Ms;
   /** Whether the learner has done anything since the hint began to apply. */
   hasReaction: boolean;
   /** The retry loop that made the condition false, and may make it true again. */
@@ -48,6 +49,8 @@ export interface NoteState {
   readonly isShown: boolean;
   /** Undefined while the hint is only kept for reading, or between two failures of a Pod. */
   readonly appliesSince: Ms | undefined;
+  /** When it first appeared in this step. */
+  readonly firstShownAt?: Ms | undefined;
 }
 
 export class AutomaticHints {
@@ -85,8 +88,9 @@ export class AutomaticHints {
     return this.hints
       .filter(({ applies, shownAt }) => applies || shownAt !== undefined)
       .sort((a, b) => (a.shownAt ?? a.since + delayMs) - (b.shownAt ?? b.since + delayMs))
-      .map(({ id, shownAt, applies, since }) => ({
+      .map(({ id, shownAt, firstShownAt, applies, since }) => ({
         id,
+        firstShownAt,
         isShown: shownAt !== undefined,
         appliesSince: applies ? since : undefined,
       }));
@@ -133,6 +137,7 @@ export class AutomaticHints {
       if (now - (hint.trueSince ?? now) >= delayMs) this.triggered.add(hint.id);
       const isDue = hint.applies && hint.shownAt === undefined && now - hint.since >= delayMs;
       if (isDue) hint.shownAt = now;
+      if (isDue) hint.firstShownAt ??= now;
       if (isDue || this.hideIfOver(hint, now)) isChanged = true;
     }
     return isChanged || this.triggered.size > size;

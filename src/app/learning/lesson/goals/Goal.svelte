@@ -12,6 +12,7 @@
   import { describeEffects } from '../../../locales/describe-review.ts';
   import { reviewWords } from '../../review/messages.ts';
   import { lesson } from '../lesson.svelte.ts';
+  import { trials } from './trials.svelte.ts';
   import { announcer } from '../../../ui/announcer.ts';
   import { readOnce, spokenText } from '../../../ui/read-aloud.ts';
 
@@ -21,7 +22,7 @@
     isHidden,
   }: {
     goal: GoalView;
-    words: Pick<StepWords, 'goals'>;
+    words: Pick<StepWords, 'goals' | 'fails'>;
     isHidden: boolean;
   } = $props();
 
@@ -31,7 +32,14 @@
   const isWaiting = $derived(goal.why?.is === 'waiting');
   const isWorkaround = $derived(
     goal.id === lesson.goals.find(({ about, why }) => about === 'cause' && why)?.id &&
+      goal.why?.is !== 'unsent' &&
       lesson.goals.every((each) => each.about !== undefined || each.isMet),
+  );
+  const isUntried = $derived(goal.why?.is === 'unsent' && goal.why.isTrial);
+  /** The first of the untried goals shows that their test runs. */
+  const isBeingTried = $derived(
+    world.lesson?.trialAt !== undefined &&
+      goal.id === lesson.goals.find(({ why }) => why?.is === 'unsent')?.id,
   );
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lifecycle.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
@@ -54,7 +62,11 @@
   class:met={isMet}
   class:broken={brokenAt !== undefined}
   class:later={isWaiting}
-  title={goal.why?.is === 'unsent' ? messages.current.unsent : undefined}
+  title={isUntried
+    ? messages.current.trial.waits
+    : goal.why?.is === 'unsent'
+      ? messages.current.unsent
+      : undefined}
 >
   <svg viewBox="0 0 18 18" aria-hidden="true">
     <circle cx="9" cy="9" r="7.250" />
@@ -80,6 +92,19 @@
       {#each describeEffects(goal.why.effects, reviewWords.current) as text (text)}
         <small {@attach readOnce}><RichText spans={toSpans(text)} /></small>
       {/each}
+    {:else if goal.why?.is === 'trial'}
+      {#await import('./TrialMiss.svelte') then { default: TrialMiss }}
+        <small class="missed" {@attach readOnce}>
+          <TrialMiss why={goal.why} text={words.fails[goal.id] ?? []} />
+        </small>
+      {/await}
+    {:else if isBeingTried && trials.hasFailed}
+      <small {@attach readOnce}>
+        {messages.current.trial.failed}
+        <button class="there" onclick={() => trials.retry()}>{messages.current.trial.again}</button>
+      </small>
+    {:else if isBeingTried}
+      <small {@attach readOnce}>{messages.current.trial.runs}</small>
     {:else if isWorkaround}
       <small class="workaround" {@attach readOnce}>
         {world.lesson?.visitors
@@ -151,6 +176,9 @@
     from {
       stroke-dashoffset: 12;
     }
+  }
+  small.missed {
+    color: var(--warning);
   }
   small.workaround {
     color: var(--warning);

@@ -10,7 +10,7 @@
   import { spokenText } from '../../../ui/read-aloud.ts';
 
   interface Props {
-    words: Pick<StepWords, 'goals'>;
+    words: Pick<StepWords, 'goals' | 'fails'>;
     /** Whether the step's explanation is shown, which then gets the list's room. */
     isExplained?: boolean;
   }
@@ -23,7 +23,8 @@
   const metCount = $derived(lesson.goals.filter(({ isMet }) => isMet).length);
   const current = $derived(
     lesson.goals.find(
-      ({ brokenAt, why }) => brokenAt !== undefined || why?.is === 'side-effects',
+      ({ brokenAt, why }) =>
+        brokenAt !== undefined || why?.is === 'side-effects' || why?.is === 'trial',
     ) ??
       lesson.goals.find(({ why }) => why && why.is !== 'waiting' && why.is !== 'unsent') ??
       lesson.goals.find(({ isMet }) => !isMet),
@@ -38,8 +39,15 @@
   $effect(() => {
     void isFolded;
     const item = list.children[currentIndex];
-    if (item instanceof HTMLElement)
+    if (!(item instanceof HTMLElement)) return;
+    const show = (): void => {
       list.scrollTop = item.offsetTop + Math.min(0, item.offsetHeight + 8 - list.clientHeight);
+    };
+    show();
+    // The result of a trial arrives later, below its goal.
+    const observer = new ResizeObserver(show);
+    observer.observe(item);
+    return () => observer.disconnect();
   });
 </script>
 

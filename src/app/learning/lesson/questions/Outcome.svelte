@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The outcome of a solved step: the prediction's result, and what the cluster did. */
+  import { isLastTask } from '../../../../worker/for-lessons.ts';
   import type { StepWords } from '../../../../worker/protocol.ts';
   import type { Action } from '../../../workspace/actions/actions.ts';
   import Blocks from '../text/Blocks.svelte';
@@ -14,6 +15,13 @@
   import { readChanges } from '../../../ui/read-aloud.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
+
+  // A retired step has no solution to compare with.
+  const isReviewedTask = $derived.by(() => {
+    const { kind = 'lesson', steps = [] } = lesson.module?.lesson ?? {};
+    const { step: id = '', isShown, lessonEdition } = world.lesson ?? {};
+    return kind === 'lesson' && !isShown && lessonEdition === undefined && isLastTask(steps, id);
+  });
 </script>
 
 <div class="blocks outcome" {@attach readChanges} {@attach reveal}>
@@ -34,6 +42,12 @@
   {#if lesson.isChallenge}<h3>{challengeMessages.current.cause}</h3>{/if}
   <Blocks blocks={step.done} {onact} />
   <ChangeCount words={step} />
+  {#if isReviewedTask}
+    <div class="review">
+      {#await import('../../review/TaskReview.svelte') then { default: TaskReview }}<TaskReview
+        />{/await}
+    </div>
+  {/if}
   {#if lesson.isNextStepNew}<NewSteps />{/if}
 </div>
 
@@ -67,6 +81,10 @@
     stroke-width: 2;
     stroke-linecap: round;
     stroke-linejoin: round;
+  }
+  /* Room for the usual result, so that the text does not grow while it is being read. */
+  .review {
+    min-height: calc(2.9 * var(--type) + 1px);
   }
   @keyframes come {
     from {
