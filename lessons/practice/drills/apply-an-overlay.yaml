@@ -42,8 +42,10 @@ goals:
   - id: overlay
     points: 1
     needs: [base]
-    run: kubectl kustomize ~/__ns__
-    prints: '\n  name: __app__\n  namespace: __ns__(\n|$)'
+    run: |
+      kubectl kustomize ~/__ns__ | yq -o json | jq -r 'select(.metadata.name == "__app__") | "metadata.namespace: \(.metadata.namespace)"'
+    values:
+      metadata.namespace: '__ns__'
     en: The overlay puts its objects into the namespace `__ns__`
     zh: overlay 把它的对象放入命名空间 `__ns__`
   - id: applied

@@ -29,10 +29,21 @@ goals:
     needs: [token]
     run: |
       hash=$(ssh control-plane cat /etc/kubernetes/pki/ca.crt | openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | sha256sum | cut -d' ' -f1)
-      address=$(ssh control-plane grep advertise-address= /etc/kubernetes/manifests/kube-apiserver.yaml | cut -d= -f2)
-      ssh control-plane cat /opt/answers/__name__.sh | grep -v '^#' | tr -d "\"'" | tr '\t\r\n' '   ' |
-        grep -E "kubeadm +join.* ($address|control-plane):6443\b" | grep -E ' --(discovery-)?token[= ]' |
-        grep -v ' --control-plane' | grep -E " --discovery-token-ca-cert-hash[= ]+sha256:$hash\b"
+      echo wanted --discovery-token-ca-cert-hash: sha256:$hash
+      echo wanted API server: $(ssh control-plane grep advertise-address= /etc/kubernetes/manifests/kube-apiserver.yaml | cut -d= -f2)
+      line=$(ssh control-plane cat /opt/answers/__name__.sh | grep -v '^#' | tr -d "\"'" | tr '\t\r\n=' '    ')
+      part() { echo "$line" | grep -oE "$1" | head -1; }
+      echo command: $(part 'kubeadm +[a-z]+')
+      echo API server: $(part ' [a-z0-9.-]+:[0-9]{2,5}\b')
+      echo --token: $(part ' --(discovery-)?token ' | grep -q . && echo present || echo absent)
+      echo --control-plane: $(part ' --control-plane' | grep -q . && echo present || echo absent)
+      echo --discovery-token-ca-cert-hash: $(part ' --discovery-token-ca-cert-hash +[a-z0-9:]+' | awk '{print $2}')
+    values:
+      command: 'kubeadm join'
+      API server: '($wanted|control-plane):6443'
+      '--token': 'present'
+      '--control-plane': 'absent'
+      '--discovery-token-ca-cert-hash': '$wanted'
     en: The command joins a worker node, with the API server's address and the hash of the cluster's certificate authority
     zh: 命令用于加入工作节点，其中有 API 服务器的地址和集群证书颁发机构的哈希值
 explanation:

@@ -18,10 +18,11 @@ wait: 15s
 goals:
   - id: member
     points: 1
-    run: >-
-      ssh control-plane-1 "cat /opt/answers/__file__.txt; echo; cd /etc/kubernetes/pki/etcd;
-      etcdctl --cacert=ca.crt --cert=server.crt --key=server.key member list | grep __node__"
-    prints: '^\s*([0-9a-f]+)\s+\1, started'
+    run: |
+      echo wanted ID: $(ssh control-plane-1 "cd /etc/kubernetes/pki/etcd; etcdctl --cacert=ca.crt --cert=server.crt --key=server.key member list" | grep 'started, __node__' | cut -d, -f1)
+      echo ID: $(ssh control-plane-1 cat /opt/answers/__file__.txt | tr -d '\r')
+    values:
+      ID: '$wanted'
     en: '`/opt/answers/__file__.txt` has only the ID of the member `__node__`'
     zh: '`/opt/answers/__file__.txt` 中只有成员 `__node__` 的 ID'
 explanation:

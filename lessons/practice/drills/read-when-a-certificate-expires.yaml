@@ -21,10 +21,11 @@ goals:
   - id: date
     points: 1
     run: |
-      dates() { grep -oE '[A-Z][a-z]{2} +[0-9]+ [0-9:]{8} [0-9]{4}' | tr -s ' '; }
-      written=$(ssh control-plane cat /opt/answers/expiry.txt | dates)
-      echo "${written:-no date}"
-      [ "$written" = "$(ssh control-plane openssl x509 -in /root/__user__.crt -noout -enddate | dates)" ]
+      dates() { grep -oE '[A-Z][a-z]{2} +[0-9]+ [0-9:]{8} [0-9]{4}'; }
+      echo wanted notAfter: $(ssh control-plane openssl x509 -in /root/__user__.crt -noout -enddate | dates)
+      echo notAfter: $(ssh control-plane cat /opt/answers/expiry.txt | dates)
+    values:
+      notAfter: '$wanted'
     en: '`/opt/answers/expiry.txt` has the time at which the certificate expires, and no other'
     zh: '`/opt/answers/expiry.txt` 中只有证书的到期时间'
 explanation:

@@ -24,20 +24,29 @@ goals:
   - id: key
     points: 0
     needs: [key-kept]
-    run: '[ "$(openssl req -in ~/__user__.csr -noout -pubkey)" = "$(openssl pkey -in ~/__user__.key -pubout)" ]'
+    run: |
+      ending() { grep -v -e ----- | tr -d '\n' | tail -c 24; }
+      echo wanted public key: $(openssl pkey -in ~/__user__.key -pubout | ending)
+      echo public key: $(openssl req -in ~/__user__.csr -noout -pubkey | ending)
+    values:
+      public key: '$wanted'
     en: The request was made with the key `~/__user__.key`
     zh: 请求是用私钥 `~/__user__.key` 生成的
   - id: user
     points: 1
     needs: [key]
-    run: openssl req -in ~/__user__.csr -noout -subject
-    prints: \bCN ?= ?__user__(,|$)
+    run: |
+      echo CN: $(openssl req -in ~/__user__.csr -noout -subject | grep -oE '\bCN ?=[^,]*' | cut -d= -f2)
+    values:
+      CN: '__user__'
     en: The request has the common name `__user__`
     zh: 请求中的通用名称是 `__user__`
   - id: group
     points: 1
-    run: openssl req -in ~/__user__.csr -noout -subject | grep -oE '\bO ?=[^,]*'
-    prints: ^O ?= ?__group__$
+    run: |
+      echo O: $(openssl req -in ~/__user__.csr -noout -subject | grep -oE '\bO ?=[^,]*' | cut -d= -f2)
+    values:
+      O: '__group__'
     en: The request has the organization `__group__`, and no other
     zh: 请求中的组织只有 `__group__`
 explanation:

@@ -20,8 +20,15 @@ wait: 15s
 goals:
   - id: values
     points: 1
-    run: 'helm status __app__ | grep -q ''STATUS: deployed'' && helm get values __app__ -o yaml'
-    prints: '^replicaCount: 2\nui:\n +message: __message__$'
+    run: |
+      helm status __app__ | grep ^STATUS:
+      helm get values __app__ -o json | jq -r '"replicaCount: \(.replicaCount)", "ui.message: \(.ui.message)"'
+      helm get values __app__ -o json | jq -r '"keys: \(keys + (.ui // {} | keys | map("ui." + .)) | join(" "))"'
+    values:
+      STATUS: 'deployed'
+      replicaCount: '2'
+      ui.message: '__message__'
+      keys: 'replicaCount ui ui\.message'
     en: The release `__app__` is deployed with exactly the values of its first revision
     zh: Release `__app__` 已部署，配置值与第一个修订版本完全相同
 explanation:

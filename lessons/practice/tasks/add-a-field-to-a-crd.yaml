@@ -68,11 +68,23 @@ goals:
   - id: validated
     points: 2
     needs: [reports-kept]
-    run: >-
-      for spec in 'source: a, format: '{pdf,html,csv,xml,PDF,pdfx,xcsv,7} 'format: pdf'; do
-      printf 'apiVersion: __group__/v1\nkind: Report\nmetadata: {name: kubarium-check}\nspec: {%s}\n' "$spec" |
-      kubectl -n sales create --dry-run=server -f - >/dev/null 2>&1 && echo "Accepted $spec"; done; true
-    prints: '^Accepted source: a, format: pdf\s+Accepted source: a, format: html\s+Accepted source: a, format: csv$'
+    run: |
+      try() {
+        printf 'apiVersion: __group__/v1\nkind: Report\nmetadata: {name: kubarium-check}\nspec: {%s}\n' "$1" |
+          kubectl -n sales create --dry-run=server -f - >/dev/null 2>&1 && echo accepted || echo refused
+      }
+      for format in pdf html csv xml PDF pdfx xcsv 7; do echo format $format: $(try "source: a, format: $format"); done
+      echo no source: $(try 'format: pdf')
+    values:
+      format pdf: 'accepted'
+      format html: 'accepted'
+      format csv: 'accepted'
+      format xml: 'refused'
+      format PDF: 'refused'
+      format pdfx: 'refused'
+      format xcsv: 'refused'
+      format 7: 'refused'
+      no source: 'refused'
     en: The API server accepts only the formats `pdf`, `html` and `csv`, and still requires a source
     zh: API 服务器只接受 `pdf`、`html` 和 `csv` 三种格式，并且仍然要求填写数据源
   - id: defaulted
@@ -101,10 +113,13 @@ goals:
   - id: formats
     points: 1
     needs: [reports-kept]
-    run: >-
-      kubectl -n __target.ns__ get reports.__group__ weekly daily --no-headers -o custom-columns=F:.spec.format &&
-      kubectl -n __target.other__ get reports.__group__ weekly --no-headers -o custom-columns=F:.spec.format
-    prints: ^csv\s+__usual__\s+__usual__$
+    run: |
+      format() { echo $1 in $2: $(kubectl -n $2 get reports.__group__ $1 -o jsonpath='{.spec.format}'); }
+      format weekly __target.ns__; format daily __target.ns__; format weekly __target.other__
+    values:
+      weekly in __target.ns__: 'csv'
+      daily in __target.ns__: '__usual__'
+      weekly in __target.other__: '__usual__'
     en: The Report `weekly` in `__target.ns__` has the format `csv`, and the other two have `__usual__`
     zh: '`__target.ns__` 中的 Report `weekly` 格式为 `csv`，另外两个为 `__usual__`'
 explanation:

@@ -75,10 +75,13 @@ goals:
     points: 3
     needs: [rest-kept, proxied]
     lesson: nobody-lives-here
-    run: >-
-      ip=$(kubectl -n __ns__ get service __app__ -o jsonpath='{.spec.clusterIP}');
-      for node in control-plane worker-1 worker-2; do echo $node $(ssh $node "curl -s -m 2 -o /dev/null -w '%{http_code}' $ip"); done
-    prints: ^control-plane 200\nworker-1 200\nworker-2 200$
+    run: |
+      ip=$(kubectl -n __ns__ get service __app__ -o jsonpath='{.spec.clusterIP}')
+      for node in control-plane worker-1 worker-2; do echo $node: $(ssh $node "curl -s -m 2 -o /dev/null -w '%{http_code}' $ip"); done
+    values:
+      control-plane: '200'
+      worker-1: '200'
+      worker-2: '200'
     en: The Service's ClusterIP answers with status 200 from all three nodes
     zh: 从三个节点访问 Service 的 ClusterIP，都返回状态码 200
 explanation:

@@ -39,13 +39,16 @@ goals:
     about: side-effects
     points: 0
     # Flags and drop-in files also configure the kubelet, so this reads its effective configuration.
-    run: >-
-      config=$(kubectl get --raw /api/v1/nodes/__node__/proxy/configz --request-timeout=5s) &&
-      echo "$config" | jq -r '.kubeletconfig | "anonymous: \(.authentication.anonymous.enabled), authorization: \(.authorization.mode), readOnlyPort: \(.readOnlyPort // 0)"' &&
-      file=$(echo "$config" | jq -r .kubeletconfig.authentication.x509.clientCAFile) &&
-      if [ "$(ssh __node__ "cat '$file'")" = "$(ssh control-plane cat /etc/kubernetes/pki/ca.crt)" ];
-      then echo "clientCAFile is the cluster CA"; else echo "clientCAFile is not the cluster CA"; fi
-    prints: '^anonymous: false, authorization: Webhook, readOnlyPort: 0\nclientCAFile is the cluster CA$'
+    run: |
+      config=$(kubectl get --raw /api/v1/nodes/__node__/proxy/configz --request-timeout=5s) || exit
+      echo "$config" | jq -r '.kubeletconfig | "authentication.anonymous.enabled: \(.authentication.anonymous.enabled)", "authorization.mode: \(.authorization.mode)", "readOnlyPort: \(.readOnlyPort // 0)"'
+      file=$(echo "$config" | jq -r .kubeletconfig.authentication.x509.clientCAFile)
+      if [ "$(ssh __node__ "cat '$file'")" = "$(ssh control-plane cat /etc/kubernetes/pki/ca.crt)" ]; then echo clientCAFile: the cluster CA; else echo "clientCAFile: $file"; fi
+    values:
+      authentication.anonymous.enabled: 'false'
+      authorization.mode: 'Webhook'
+      readOnlyPort: '0'
+      clientCAFile: 'the cluster CA'
     en: The kubelet runs with the cluster's CA as its `clientCAFile`, refuses anonymous requests, and uses `Webhook` authorization
     zh: kubelet 正在运行，其 `clientCAFile` 是集群的 CA，拒绝匿名请求，并使用 `Webhook` 鉴权
   - id: ready
@@ -64,13 +67,16 @@ goals:
     about: cause
     points: 2
     needs: [ready]
-    run: >-
-      settings() { kubectl get --raw /api/v1/nodes/__node__/proxy/configz --request-timeout=5s |
-      jq -c '.kubeletconfig | [.authentication.anonymous.enabled, .authorization.mode, .readOnlyPort // 0, .authentication.x509.clientCAFile != null]'; };
-      before=$(settings);
-      ssh __node__ "systemctl is-active kubelet && reboot" > /dev/null 2>&1; sleep 40;
-      ssh __node__ systemctl is-active containerd kubelet && if [ "$(settings)" != "$before" ]; then echo "the security settings changed"; fi
-    prints: '^active\nactive$'
+    run: |
+      settings() { kubectl get --raw /api/v1/nodes/__node__/proxy/configz --request-timeout=5s | jq -c '.kubeletconfig | {anonymous: .authentication.anonymous.enabled, mode: .authorization.mode, readOnlyPort: (.readOnlyPort // 0), hasClientCA: (.authentication.x509.clientCAFile != null)}' | grep . || echo unreadable; }
+      echo "wanted security settings: $(settings)"
+      ssh __node__ "systemctl is-active kubelet && reboot" > /dev/null 2>&1; sleep 40
+      for unit in containerd kubelet; do echo $unit: $(ssh __node__ systemctl is-active $unit); done
+      echo "security settings: $(settings)"
+    values:
+      containerd: 'active'
+      kubelet: 'active'
+      security settings: '$wanted'
     en: After a reboot, the kubelet and containerd run again, and the kubelet keeps its security settings
     zh: 节点重启后，kubelet 和 containerd 会重新运行，且 kubelet 的安全设置不变
 explanation:

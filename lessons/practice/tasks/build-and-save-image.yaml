@@ -46,8 +46,10 @@ goals:
     points: 2
     run: |
       ssh control-plane podman build -q -t kubarium-check -f /opt/src/__app__/Dockerfile /opt/src/__app__ >/dev/null &&
-      ssh control-plane 'podman run --rm --entrypoint sh kubarium-check -c "printenv OUTPUT_FORMAT; id -u"'
-    prints: (^|\n)__format__\s+__uid__$
+      ssh control-plane 'podman run --rm --entrypoint sh kubarium-check -c "echo OUTPUT_FORMAT: \$OUTPUT_FORMAT; echo UID: \$(id -u)"'
+    values:
+      OUTPUT_FORMAT: '__format__'
+      UID: '__uid__'
     en: The Dockerfile builds an image with `OUTPUT_FORMAT` set to `__format__`, and the user `__uid__`
     zh: 用该 Dockerfile 构建的镜像中，`OUTPUT_FORMAT` 为 `__format__`，用户为 `__uid__`
   - id: image

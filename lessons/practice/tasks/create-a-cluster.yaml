@@ -44,11 +44,13 @@ goals:
   - id: networks
     points: 2
     needs: [api-server]
-    run: >-
-      ssh control-plane "export KUBECONFIG=/etc/kubernetes/admin.conf;
-      kubectl -n kube-system get pods -l component=kube-controller-manager -o yaml | grep -o 'cluster-cidr=.*';
-      kubectl get servicecidr kubernetes -o jsonpath='services={.spec.cidrs[*]}'"
-    prints: ^cluster-cidr=__pods__\nservices=__services__$
+    run: |
+      admin() { ssh control-plane kubectl --kubeconfig /etc/kubernetes/admin.conf "$@"; }
+      echo podSubnet: $(admin -n kube-system get pods -l component=kube-controller-manager -o yaml | grep -o 'cluster-cidr=.*' | cut -d= -f2)
+      echo serviceSubnet: $(admin get servicecidr kubernetes -o json | jq -r '.spec.cidrs[]')
+    values:
+      podSubnet: '__pods__'
+      serviceSubnet: '__services__'
     en: The Pod network is `__pods__`, and the Service network is `__services__`
     zh: Pod 网段是 `__pods__`，Service 网段是 `__services__`
   - id: certificate

@@ -74,10 +74,15 @@ goals:
   - id: routes
     points: 3
     needs: [all-paths]
-    run: >-
-      for path in / /__path__-docs /__path__ /__path__/v1; do echo $path $(curl -sk -m 3 --resolve __site__.example.com:30443:192.168.56.11
-      https://__site__.example.com:30443$path | head -2); done
-    prints: ^/ frontend\n/__path__-docs frontend\n/__path__ backend\n/__path__/v1 backend$
+    run: |
+      for path in / /__path__-docs /__path__ /__path__/v1; do
+        echo $path: $(curl -sk -m 3 --resolve __site__.example.com:30443:192.168.56.11 https://__site__.example.com:30443$path | head -2)
+      done
+    values:
+      '/': 'frontend'
+      '/__path__-docs': 'frontend'
+      '/__path__': 'backend'
+      '/__path__/v1': 'backend'
     en: '`frontend` answers `/` and `/__path__-docs`; `backend` answers `/__path__` and `/__path__/v1`'
     zh: '`/` 和 `/__path__-docs` 由 `frontend` 响应，`/__path__` 和 `/__path__/v1` 由 `backend` 响应'
   - id: uses-secret

@@ -34,22 +34,31 @@ wait: 30s
 goals:
   - id: release
     points: 2
-    run: helm -n __ns__ list --deployed --filter '^__release__$'
-    prints: 'nginx-__version.chart__\s'
+    run: |
+      helm list -n __ns__ -o json | jq -r '.[] | select(.name == "__release__") | "release: \(.name)", "status: \(.status)", "chart: \(.chart)", "revision: \(.revision)"'
+    values:
+      release: '__release__'
+      status: 'deployed'
+      chart: 'nginx-__version.chart__'
     en: The release `__release__` in `__ns__` is deployed, with chart version `__version.chart__`
     zh: '`__ns__` 中的 Release `__release__` 已部署，Chart 版本为 `__version.chart__`'
   - id: replicas
     points: 1
-    run: >-
-      helm -n __ns__ get manifest __release__ | grep replicas:;
-      kubectl -n __ns__ get deployments -l app.kubernetes.io/instance=__release__ -o jsonpath='ready: {.items[*].status.readyReplicas}'
-    prints: '^replicas: __replicas__\s+ready: __replicas__$'
+    run: |
+      helm -n __ns__ get manifest __release__ | grep replicas:
+      kubectl -n __ns__ get deployments -l app.kubernetes.io/instance=__release__ -o jsonpath='readyReplicas: {.items[*].status.readyReplicas}'
+    values:
+      replicas: '__replicas__'
+      readyReplicas: '__replicas__'
     en: The release's values ask for __replicas__ replicas, and they are ready
     zh: Release 的 values 要求 __replicas__ 个副本，且均已就绪
   - id: port-in-values
     points: 0
-    run: helm -n __ns__ get manifest __release__ | grep -E 'type:|nodePort:'
-    prints: 'type: NodePort[^]*nodePort: "?__port__'
+    run: |
+      helm -n __ns__ get manifest __release__ | yq -o json | jq -r 'select(.kind == "Service") | "type: \(.spec.type)", "nodePort: \([.spec.ports[].nodePort | values] | first)"'
+    values:
+      type: 'NodePort'
+      nodePort: '__port__'
     en: The release's values set the Service's type and node port
     zh: Service 的类型和节点端口由 Release 的 values 设置
   - id: service

@@ -63,7 +63,9 @@ goals:
     run: >-
       ip=$(kubectl -n __data__ get pod reports -o jsonpath='{.status.podIP}');
       for from in monitor deploy/__app__; do echo $from: $(kubectl -n __ns__ exec $from -- wget -T 2 -qO- $ip:__port__ 2>/dev/null || echo blocked); done
-    prints: '^monitor: reports\ndeploy/__app__: blocked$'
+    values:
+      monitor: 'reports'
+      deploy/__app__: 'blocked'
     en: The Pod `reports` in `__data__` is blocked for `__app__`, but not for the Pod `monitor`
     zh: '`__app__` 无法连接 `__data__` 中的 Pod `reports`，而 Pod `monitor` 可以'
   - id: store

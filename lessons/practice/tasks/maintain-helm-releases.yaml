@@ -39,15 +39,23 @@ docs:
 goals:
   - id: upgraded
     points: 1
-    run: helm list -n __ns__ --no-headers
-    prints: '__app__\s+__ns__\s+([2-9]|\d\d+)\s.*deployed\s+podinfo-6\.11\.2'
+    run: |
+      helm list -n __ns__ -o json | jq -r '.[] | select(.name == "__app__") | "release: \(.name)", "status: \(.status)", "chart: \(.chart)", "revision: \(.revision)"'
+    values:
+      release: '__app__'
+      status: 'deployed'
+      chart: 'podinfo-6\.11\.2'
+      revision: '[2-9]|\d\d+'
     en: The release `__app__` was upgraded to the chart version `6.11.2`
     zh: Release `__app__` 已升级到 Chart 版本 `6.11.2`
   - id: values-kept
     points: 2
     needs: [upgraded]
-    run: helm get values __app__ -n __ns__ -o json | jq -r '.ui.message, .service.externalPort'
-    prints: ^Internal\s+80$
+    run: |
+      helm get values __app__ -n __ns__ -o json | jq -r '"ui.message: \(.ui.message)", "service.externalPort: \(.service.externalPort)"'
+    values:
+      ui.message: 'Internal'
+      service.externalPort: '80'
     en: It still has `ui.message` set to `Internal`, and `service.externalPort` set to 80
     zh: 它的 `ui.message` 仍为 `Internal`，`service.externalPort` 仍为 80
   - id: uninstalled
@@ -61,9 +69,14 @@ goals:
   - id: installed
     points: 2
     run: |
-      helm list -n __new__ --no-headers &&
-      helm get values __new__ -n __new__ -o json | jq -r '.replicaCount, .service.type'
-    prints: (^|\n)__new__\s+__new__\s.*deployed\s+podinfo-__version__\s[\s\S]*\n2\s+NodePort$
+      helm list -n __new__ -o json | jq -r '.[] | select(.name == "__new__") | "release: \(.name)", "status: \(.status)", "chart: \(.chart)", "revision: \(.revision)"'
+      helm get values __new__ -n __new__ -o json | jq -r '"replicaCount: \(.replicaCount)", "service.type: \(.service.type)"'
+    values:
+      release: '__new__'
+      status: 'deployed'
+      chart: 'podinfo-__version__'
+      replicaCount: '2'
+      service.type: 'NodePort'
     en: The release `__new__` uses `podinfo` `__version__`, with `replicaCount` set to 2 and `service.type` set to `NodePort`
     zh: Release `__new__` 使用 `podinfo` `__version__`，`replicaCount` 为 2，`service.type` 为 `NodePort`
 explanation:

@@ -37,15 +37,23 @@ docs:
 goals:
   - id: upgraded
     points: 1
-    run: helm list -n __ns__ --no-headers
-    prints: '__app__\s+__ns__\s+([2-9]|\d\d+)\s.*deployed\s+apache-11\.2\.14'
+    run: |
+      helm list -n __ns__ -o json | jq -r '.[] | select(.name == "__app__") | "release: \(.name)", "status: \(.status)", "chart: \(.chart)", "revision: \(.revision)"'
+    values:
+      release: '__app__'
+      status: 'deployed'
+      chart: 'apache-11\.2\.14'
+      revision: '[2-9]|\d\d+'
     en: The release `__app__` was upgraded to the chart version `11.2.14`
     zh: Release `__app__` 已升级到 Chart 版本 `11.2.14`
   - id: values-kept
     points: 2
     needs: [upgraded]
-    run: helm get values __app__ -n __ns__ -o json | jq -r '.message, .service.type'
-    prints: ^Internal\s+ClusterIP$
+    run: |
+      helm get values __app__ -n __ns__ -o json | jq -r '"message: \(.message)", "service.type: \(.service.type)"'
+    values:
+      message: 'Internal'
+      service.type: 'ClusterIP'
     en: It still has `message` set to `Internal`, and `service.type` set to `ClusterIP`
     zh: 它的 `message` 仍为 `Internal`，`service.type` 仍为 `ClusterIP`
   - id: uninstalled
@@ -59,9 +67,14 @@ goals:
   - id: installed
     points: 2
     run: |
-      helm list -n __new__ --no-headers &&
-      helm get values __new__ -n __new__ -o json | jq -r '.replicaCount, .service.type'
-    prints: (^|\n)__new__\s+__new__\s.*deployed\s+nginx-__version__\s[\s\S]*\n2\s+ClusterIP$
+      helm list -n __new__ -o json | jq -r '.[] | select(.name == "__new__") | "release: \(.name)", "status: \(.status)", "chart: \(.chart)", "revision: \(.revision)"'
+      helm get values __new__ -n __new__ -o json | jq -r '"replicaCount: \(.replicaCount)", "service.type: \(.service.type)"'
+    values:
+      release: '__new__'
+      status: 'deployed'
+      chart: 'nginx-__version__'
+      replicaCount: '2'
+      service.type: 'ClusterIP'
     en: The release `__new__` uses `nginx` `__version__`, with `replicaCount` set to 2 and `service.type` set to `ClusterIP`
     zh: Release `__new__` 使用 `nginx` `__version__`，`replicaCount` 为 2，`service.type` 为 `ClusterIP`
 explanation:

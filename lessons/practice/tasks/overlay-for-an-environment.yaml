@@ -112,8 +112,11 @@ goals:
   - id: settings
     points: 3
     needs: [names, generated]
-    run: kubectl -n shop-__env__ exec deployment/__env__-catalog -- sh -c 'echo $LOG_LEVEL $CURRENCY'
-    prints: '^__level__ EUR$'
+    run: |
+      kubectl -n shop-__env__ exec deployment/__env__-catalog -- sh -c 'echo LOG_LEVEL: $LOG_LEVEL; echo CURRENCY: $CURRENCY'
+    values:
+      LOG_LEVEL: '__level__'
+      CURRENCY: 'EUR'
     en: The containers get `LOG_LEVEL=__level__` and `CURRENCY=EUR`
     zh: 容器得到了 `LOG_LEVEL=__level__` 和 `CURRENCY=EUR`
 explanation:

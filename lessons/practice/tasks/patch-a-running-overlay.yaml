@@ -111,10 +111,13 @@ goals:
   - id: labels
     points: 2
     needs: [base-kept, applied, ready, selectors-kept]
-    run: >-
-      ssh control-plane kubectl kustomize /opt/booking/prod | yq -o json |
-      jq -r 'select(.metadata.name == "booking") | (select(.kind == "Service"), (select(.kind == "Deployment") | ., .spec.template)) | .metadata.labels.team'
-    prints: (^|\n)__team__\s+__team__\s+__team__$
+    run: |
+      ssh control-plane kubectl kustomize /opt/booking/prod | yq -o json | jq -r 'select(.metadata.name == "booking")
+        | "\(.kind) team: \(.metadata.labels.team)", (select(.kind == "Deployment") | "template team: \(.spec.template.metadata.labels.team)")'
+    values:
+      Service team: '__team__'
+      Deployment team: '__team__'
+      template team: '__team__'
     en: 'The overlay adds `team: __team__` to the Service, the Deployment and its Pod template'
     zh: '覆盖为 Service、Deployment 及其 Pod 模板添加了 `team: __team__`'
   - id: variable-removed

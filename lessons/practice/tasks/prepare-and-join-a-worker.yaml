@@ -53,9 +53,12 @@ goals:
   - id: kernel-now
     points: 0
     lesson: only-a-computer
-    run: >-
-      ssh __node__ "sysctl net.ipv4.ip_forward; lsmod | grep ^br_netfilter"
-    prints: ip_forward = 1\nbr_netfilter
+    run: |
+      echo net.ipv4.ip_forward: $(ssh __node__ sysctl -n net.ipv4.ip_forward)
+      echo br_netfilter: $(ssh __node__ lsmod | grep -q ^br_netfilter && echo loaded || echo not loaded)
+    values:
+      net.ipv4.ip_forward: '1'
+      br_netfilter: 'loaded'
     en: '`net.ipv4.ip_forward` is 1 and `br_netfilter` is loaded'
     zh: '`net.ipv4.ip_forward` 为 1，且 `br_netfilter` 已加载'
   - id: swap
@@ -69,8 +72,12 @@ goals:
     points: 2
     needs: [kernel-now]
     lesson: only-a-computer
-    run: ssh __node__ "sysctl net.ipv4.ip_forward; lsmod | grep ^br_netfilter"
-    prints: 'ip_forward = 1\nbr_netfilter'
+    run: |
+      echo net.ipv4.ip_forward: $(ssh __node__ sysctl -n net.ipv4.ip_forward)
+      echo br_netfilter: $(ssh __node__ lsmod | grep -q ^br_netfilter && echo loaded || echo not loaded)
+    values:
+      net.ipv4.ip_forward: '1'
+      br_netfilter: 'loaded'
     en: After that reboot, `net.ipv4.ip_forward` is 1 and `br_netfilter` is loaded
     zh: 这次重启之后，`net.ipv4.ip_forward` 为 1，且 `br_netfilter` 已加载
 explanation:

@@ -47,8 +47,12 @@ wait: 20s
 goals:
   - id: versions
     points: 2
-    run: ssh __node__ dpkg -l kubeadm kubectl kubelet | awk '/^[hi]i/ {print $2, $3}' | sort
-    prints: '^kubeadm __release__-\S+\nkubectl __release__-\S+\nkubelet __release__-\S+$'
+    run: |
+      ssh __node__ dpkg -l kubeadm kubectl kubelet | awk '/^[hi]i/ {print $2 ":", $3}'
+    values:
+      kubeadm: '__release__-\S+'
+      kubectl: '__release__-\S+'
+      kubelet: '__release__-\S+'
     en: The packages `kubeadm`, `kubelet` and `kubectl` are installed in version `__release__`
     zh: 已安装 `__release__` 版本的软件包 `kubeadm`、`kubelet` 和 `kubectl`
   - id: held

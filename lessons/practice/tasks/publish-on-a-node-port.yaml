@@ -76,8 +76,12 @@ goals:
   - id: answers
     points: 2
     needs: [node-port, selector]
-    run: for node in control-plane worker-1 worker-2; do curl -sS -m 3 http://$node:__port__; done
-    prints: '^(Welcome to __app__\s*){3}$'
+    run: |
+      for node in control-plane worker-1 worker-2; do echo "$node: $(curl -sS -m 3 http://$node:__port__ 2>&1)"; done
+    values:
+      control-plane: 'Welcome to __app__'
+      worker-1: 'Welcome to __app__'
+      worker-2: 'Welcome to __app__'
     en: The application answers on port `__port__` of all three nodes
     zh: 三个节点的 `__port__` 端口都能访问该应用
 explanation:

@@ -59,8 +59,12 @@ goals:
     zh: 该 Release 曾回滚到修订版本 __good.revision__
   - id: chart-kept
     points: 0
-    run: helm list -n __ns__ --no-headers
-    prints: (^|\n)__app__\s.*deployed\s+podinfo-__chart__\s
+    run: |
+      helm list -n __ns__ -o json | jq -r '.[] | select(.name == "__app__") | "release: \(.name)", "status: \(.status)", "chart: \(.chart)", "revision: \(.revision)"'
+    values:
+      release: '__app__'
+      status: 'deployed'
+      chart: 'podinfo-__chart__'
     en: The release uses the chart version `__chart__`
     zh: 该 Release 使用 Chart 版本 `__chart__`
   - id: values

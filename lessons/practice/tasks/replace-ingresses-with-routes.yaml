@@ -120,10 +120,14 @@ goals:
     zh: Gateway 不转发其他主机的请求，在 `api.example.com` 上只转发 `/__prefix__` 及其下级路径
   - id: rewrite
     points: 2
-    run: >-
-      ip=$(kubectl -n __ns__ get service edge-nginx -o jsonpath='{.spec.clusterIP}') &&
-      ssh control-plane "curl -sS -m 2 -H 'Host: api.example.com' $ip/__prefix__/stops $ip/__prefix__/lines/7" | grep -o '^GET [^ ]*'
-    prints: '^GET /stops\nGET /lines/7$'
+    run: |
+      ip=$(kubectl -n __ns__ get service edge-nginx -o jsonpath='{.spec.clusterIP}') || exit
+      for path in /__prefix__/stops /__prefix__/lines/7; do
+        echo $path: $(ssh control-plane "curl -sS -m 2 -H 'Host: api.example.com' $ip$path" | grep -oE '^GET [^ ]*|<title>[^<]*')
+      done
+    values:
+      '/__prefix__/stops': 'GET /stops'
+      '/__prefix__/lines/7': 'GET /lines/7'
     en: For `/__prefix__/stops` and `/__prefix__/lines/7`, the backend receives `/stops` and `/lines/7`
     zh: 请求 `/__prefix__/stops` 和 `/__prefix__/lines/7` 时，后端收到的是 `/stops` 和 `/lines/7`
   - id: ingresses-deleted

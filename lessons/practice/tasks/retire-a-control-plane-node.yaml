@@ -86,10 +86,11 @@ goals:
   - id: expiry
     points: 1
     lesson: certificates-and-users
-    run: >-
-      ssh control-plane-1 'echo wanted: $(openssl x509 -in /etc/kubernetes/pki/etcd/ca.crt -noout -enddate | cut -d= -f2);
-      echo written: $(cat /opt/answers/etcd-ca.txt)'
-    prints: '^wanted: (.+ GMT)\nwritten: (notAfter=|Not After ?: )?\1$'
+    run: |
+      echo wanted notAfter: $(ssh control-plane-1 openssl x509 -in /etc/kubernetes/pki/etcd/ca.crt -noout -enddate | cut -d= -f2)
+      echo notAfter: $(ssh control-plane-1 cat /opt/answers/etcd-ca.txt | tr -d '\r')
+    values:
+      notAfter: '(|notAfter=|Not After ?: )$wanted'
     en: '`/opt/answers/etcd-ca.txt` has the expiry time of `/etc/kubernetes/pki/etcd/ca.crt`'
     zh: '`/opt/answers/etcd-ca.txt` 中是 `/etc/kubernetes/pki/etcd/ca.crt` 的过期时间'
 explanation:

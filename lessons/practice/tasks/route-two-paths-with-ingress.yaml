@@ -54,15 +54,21 @@ goals:
   - id: prefix
     points: 3
     needs: [prefix-rule]
-    run: "curl -sS -m 3 -H 'Host: __host__' worker-1:30080/__app__ worker-1:30080/__app__/7/details"
-    prints: ^__app__-api\s+__app__-api$
+    run: |
+      for path in /__app__ /__app__/7/details; do echo $path: $(curl -sS -m 3 -H 'Host: __host__' worker-1:30080$path 2>&1 | head -2); done
+    values:
+      '/__app__': '__app__-api'
+      '/__app__/7/details': '__app__-api'
     en: '`/__app__` and `/__app__/7/details` reach the Service `__app__`'
     zh: '`/__app__` 和 `/__app__/7/details` 到达 Service `__app__`'
   - id: nothing-else
     points: 0
-    run: >-
-      for path in / /__app__-old /status/disk; do curl -s -m 3 -o /dev/null -w "$path %{http_code}\n" -H 'Host: __host__' worker-1:30080$path; done
-    prints: ^/ 404\s+/__app__-old 404\s+/status/disk 404$
+    run: |
+      for path in / /__app__-old /status/disk; do curl -s -m 3 -o /dev/null -w "$path: %{http_code}\n" -H 'Host: __host__' worker-1:30080$path; done
+    values:
+      '/': '404'
+      '/__app__-old': '404'
+      '/status/disk': '404'
     en: '`/`, `/__app__-old` and `/status/disk` get the status 404'
     zh: '`/`、`/__app__-old` 和 `/status/disk` 返回状态码 404'
   - id: exact-rule

@@ -79,8 +79,11 @@ goals:
   - id: one-key
     points: 2
     needs: [from-the-secret, no-other-key, container-kept]
-    run: kubectl -n __ns__ exec deployment/gateway -- sh -c 'ls __dir__; cat __dir__/token'
-    prints: '^token\s+t-58d1c0$'
+    run: |
+      kubectl -n __ns__ exec deployment/gateway -- sh -c 'echo files: $(ls __dir__); echo token: $(cat __dir__/token)'
+    values:
+      files: 'token'
+      token: 't-58d1c0'
     en: '`__dir__` contains only the file `token`, with the value of `api-token`'
     zh: '`__dir__` 中只有文件 `token`，内容是 `api-token` 的值'
   - id: mode

@@ -66,11 +66,12 @@ goals:
   - id: alias
     points: 3
     needs: [services-resolve]
-    run: >-
-      kubectl -n __ns__ delete pod __set__-0 > /dev/null; sleep 35;
-      echo Pod: $(kubectl -n __ns__ get pod __set__-0 -o jsonpath='{.status.podIP}');
-      kubectl -n __ns__ exec client -- nslookup __alias__.corp.example
-    prints: '^Pod: (\S+)\n(?![^]*Name:[^]*Address: (?!\1(\n|$)))[^]*Address: \1(\n|$)'
+    run: |
+      kubectl -n __ns__ delete pod __set__-0 > /dev/null; sleep 35
+      echo wanted __alias__.corp.example: $(kubectl -n __ns__ get pod __set__-0 -o jsonpath='{.status.podIP}')
+      echo __alias__.corp.example: $(kubectl -n __ns__ exec client -- nslookup __alias__.corp.example | grep -A1 ^Name: | awk '/^Address/ {print $2}' | sort -u)
+    values:
+      '__alias__.corp.example': '$wanted'
     en: After `__set__-0` is replaced, `__alias__.corp.example` resolves only to its new address
     zh: '`__set__-0` 被替换后，`__alias__.corp.example` 只解析为它的新地址'
 explanation:

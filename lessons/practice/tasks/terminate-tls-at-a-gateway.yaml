@@ -87,11 +87,13 @@ goals:
     zh: 网站使用该证书，通过 HTTPS 响应 `/` 和 `/rooms/7`
   - id: redirect
     points: 2
-    run: >-
-      ip=$(kubectl -n __ns__ get service edge-nginx -o jsonpath='{.spec.clusterIP}') &&
-      for request in "$ip/" "-X POST $ip/rooms/7"; do
-      ssh control-plane "curl -sS -m 3 -o /dev/null -w '%{http_code} %{redirect_url}\n' -H 'Host: __app__.example.com' $request"; done
-    prints: '^301 https://__app__\.example\.com(:443)?/\n301 https://__app__\.example\.com(:443)?/rooms/7$'
+    run: |
+      ip=$(kubectl -n __ns__ get service edge-nginx -o jsonpath='{.spec.clusterIP}') || exit
+      send() { echo $1 $2: $(ssh control-plane "curl -sS -m 3 -o /dev/null -w '%{http_code} %{redirect_url}' -H 'Host: __app__.example.com' -X $1 $ip$2"); }
+      send GET /; send POST /rooms/7
+    values:
+      GET /: '301 https://__app__\.example\.com(|:443)/'
+      POST /rooms/7: '301 https://__app__\.example\.com(|:443)/rooms/7'
     en: HTTP requests get a `301` redirect to the same host and path over HTTPS
     zh: HTTP 请求以 `301` 重定向到 HTTPS，主机和路径不变
 explanation:

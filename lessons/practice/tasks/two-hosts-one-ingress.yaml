@@ -89,8 +89,11 @@ goals:
   - id: second-host
     points: 2
     needs: [only-the-ingress, second-rule]
-    run: "curl -sS -m 3 -H 'Host: __second__.example.com' worker-1:30080/ worker-1:30080/chapter/2"
-    prints: 'user manual\s+user manual'
+    run: |
+      for path in / /chapter/2; do echo $path: $(curl -sS -m 3 -H 'Host: __second__.example.com' worker-1:30080$path 2>&1 | head -2); done
+    values:
+      '/': 'user manual'
+      '/chapter/2': 'user manual'
     en: '`__second__.example.com`, with every path, reaches `manual`'
     zh: '`__second__.example.com` 的所有路径都到达 `manual`'
   - id: two-hosts

@@ -70,10 +70,12 @@ goals:
   - id: at-boot
     about: cause
     points: 1
-    run: >-
-      ssh __node__ "systemctl is-active containerd && reboot" > /dev/null 2>&1; sleep 40;
-      ssh __node__ systemctl is-active containerd kubelet
-    prints: '^active\nactive$'
+    run: |
+      ssh __node__ "systemctl is-active containerd && reboot" > /dev/null 2>&1; sleep 40
+      for unit in containerd kubelet; do echo $unit: $(ssh __node__ systemctl is-active $unit); done
+    values:
+      containerd: 'active'
+      kubelet: 'active'
     en: After a reboot, containerd and the kubelet run again
     zh: 节点重启后，containerd 和 kubelet 会重新运行
 explanation:
