@@ -20,7 +20,7 @@ const slowFiles = [
 const lessonFiles = [
   'tests/lessons/{lessons-*,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
   'tests/lessons/{visitors,exam-back-offs,exam-conditions,exam-draw,on-call,prepared,repair-review}.test.ts',
-  'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,help-messages,missed-goals,request-goal,results,second-attempts}.test.ts',
+  'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,help-messages,missed-goals,request-goal,results,second-attempts,trials}.test.ts',
   'tests/lessons/{house-rules,learning-paths}.test.ts',
 ];
 

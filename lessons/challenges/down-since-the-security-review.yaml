@@ -40,11 +40,7 @@ goals:
         extraTraffic(who, "to", ["app=web in default on 80", "any on 53,53/UDP"]) == [])
   - same-visitor: {}
   - same-server: {of: web}
-  - id: recreated
-    about: cause
-    cel: 'isReady(po["visitor"]) && extraTraffic("pod/visitor in default", "to", ["app=web in default on 80", "any on 53"]) != []'
-    en: The repair does not depend on a change inside `visitor`
-    zh: 修复不依赖 `visitor` 容器内部的改动
+  - new-visitor-works: {}
 repairs:
   - - >-
       kubectl patch networkpolicy baseline --type=json
@@ -66,7 +62,7 @@ wrong:
     zh: 没有 `to` 和 `ports` 的规则会放行一切。请只放行缺少的那部分。
   dns-restarted:
     run: ['kubectl rollout restart deployment coredns -n kube-system']
-    misses: [visited, recreated]
+    misses: [visited]
     when: 'typed.exists(t, t.contains("rollout restart") && t.contains("coredns"))'
     en: CoreDNS was healthy. The queries from `visitor` do not reach it.
     zh: CoreDNS 本来就是正常的，是 `visitor` 的查询到不了它那里。
@@ -81,7 +77,7 @@ wrong:
   edited-hosts:
     run:
       - kubectl exec visitor -- sh -c "echo $(kubectl get service web -o jsonpath='{.spec.clusterIP}') web web.default.svc.cluster.local >> /etc/hosts"
-    misses: [recreated]
+    misses: [new-visitor-works]
 title:
   en: Down since the security review
   zh: 安全整改之后就连不上了

@@ -23,10 +23,7 @@ goals:
     holdFor: 10s
     en: '`shop` and `admin` both run nginx and are ready, in one Pod or in two'
     zh: '`shop` 和 `admin` 都运行 nginx 并已就绪，在不在同一个 Pod 里都可以'
-  - new-pods:
-      if: >-
-        podSpecOf(deploy["shop"]).containers.filter(c, c.image.split(":")[0] == "nginx"
-        && size(c.command + c.args) == 0 && size(c.volumeMounts) == 0 && !has(c.lifecycle)).size() < 2
+  - new-pods-work: {of: shop}
 repairs:
   - - >-
       kubectl patch deployment shop --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/1"}]'
@@ -45,7 +42,7 @@ wrong:
   changed-the-container:
     run:
       - kubectl exec deploy/shop -c shop -- sh -c 'sed -i s/80/8081/ /etc/nginx/conf.d/default.conf; nginx -s reload'
-    misses: [new-pods]
+    misses: [new-pods-work]
     when: 'isReady(deploy["shop"]) && changes(start.deploy["shop"]) == [] && typed.exists(t, t.contains(" exec "))'
     en: A change inside a running container is lost with that container. Fix the Deployment instead.
     zh: 在运行中的容器里做的修改会随容器一起消失。请修改 Deployment。

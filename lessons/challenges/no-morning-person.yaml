@@ -23,13 +23,7 @@ goals:
   - same-visitor: {}
   - same-server: {of: web}
   - intact: {}
-  # A container that is being stopped can still serve during its grace period.
-  - new-pods:
-      if: >-
-        isReady(po["visitor"]) && podSpecOf(deploy["web"]).containers.all(c, !has(c.livenessProbe)
-        || has(c.startupProbe) && c.startupProbe.initialDelaySeconds + c.startupProbe.periodSeconds * c.startupProbe.failureThreshold >= 60
-        || (has(c.startupProbe) ? c.startupProbe.initialDelaySeconds : 0) + c.livenessProbe.initialDelaySeconds
-        + c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold >= 60)
+  - new-visitor-works: {}
 wait: 4m
 repairs:
   - - >-
@@ -39,13 +33,13 @@ repairs:
       kubectl patch deployment web --type=json
       -p '[{"op": "add", "path": "/spec/template/spec/containers/0/startupProbe", "value": {"httpGet": {"path": "/", "port": 80}, "failureThreshold": 30}}]'
 wrong:
-  more-of-them: {run: ['kubectl scale deployment web --replicas=3'], misses: [visited, new-pods]}
+  more-of-them: {run: ['kubectl scale deployment web --replicas=3'], misses: [visited]}
   another-question:
     run:
       - >-
         kubectl patch deployment web --type=json
         -p '[{"op": "add", "path": "/spec/template/spec/containers/0/readinessProbe", "value": {"httpGet": {"path": "/", "port": 80}}}]'
-    misses: [visited, new-pods]
+    misses: [visited]
     when: >-
       deploy["web"].spec.template.spec.containers.exists(c, has(c.readinessProbe))
       && changes(start.deploy["web"], ["**.readinessProbe", "spec.replicas"]) == []
@@ -58,7 +52,7 @@ wrong:
       - >-
         kubectl patch deployment web --type=json -p '[{"op": "add", "path":
         "/spec/template/spec/containers/0/livenessProbe/initialDelaySeconds", "value": 10}]'
-    misses: [visited, new-pods]
+    misses: [visited]
     when: >-
       pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0)
       && p.spec.containers.exists(c, has(c.startupProbe) || has(c.livenessProbe) && c.livenessProbe.initialDelaySeconds > 0))
@@ -80,7 +74,7 @@ wrong:
       - >-
         kubectl patch deployment web --type=json -p '[{"op": "replace", "path":
         "/spec/template/spec/containers/0/livenessProbe", "value": {"exec": {"command": ["cat", "/etc/nginx/nginx.conf"]}}}]'
-    misses: [intact, new-pods]
+    misses: [intact]
     when: 'podSpecOf(deploy["web"]).containers.exists(c, has(c.livenessProbe.exec) && !c.livenessProbe.exec.command.join(" ").matches("curl|wget|nc |/dev/tcp/"))'
     en: This liveness probe also succeeds when the server hangs. It must connect to the server.
     zh: 即使服务器卡住，这个存活探针也会成功。探针必须真正连接服务器。

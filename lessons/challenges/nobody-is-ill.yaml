@@ -11,10 +11,7 @@ symptom: 'deploy["web"].status.readyReplicas == 2 && size(pods) == 2'
 goals:
   - ready: {of: web, count: 3}
   - safeguards: {}
-  - new-pods:
-      if: >-
-        resourcequotas.all(q, has(q.spec.scopeSelector) || size(q.spec.scopes) > 0
-        || ["pods", "count/pods"].all(k, !(k in q.spec.hard) || quantity(q.spec.hard[k]).asInteger() >= 3))
+  - new-pods-work: {of: web}
 wait: 3m
 repairs:
   - - >-
@@ -24,13 +21,13 @@ repairs:
 wrong:
   deleted-the-pods:
     run: ['kubectl delete pods --all']
-    misses: [ready, new-pods]
+    misses: [ready]
     when: 'resourcequotas.exists(q, q.spec.hard["pods"] == "2") && typed.exists(t, t.matches("delete (pods?|po)[ /]"))'
     en: The ReplicaSet replaced the Pods that you deleted. It still cannot create a third one.
     zh: ReplicaSet 补上了你删除的 Pod，但仍然创建不了第三个。
   restarted:
     run: ['kubectl rollout restart deployment web']
-    misses: [ready, new-pods]
+    misses: [ready]
     when: 'typed.exists(t, t.contains("rollout restart")) && resourcequotas.exists(q, q.spec.hard["pods"] in ["2", "3"])'
     en: >-
       A rolling update creates one extra Pod first, and that Pod is refused, too. The update now needs room for four
@@ -49,7 +46,7 @@ wrong:
       - kubectl delete quota team
       - kubectl rollout status deployment web
       - kubectl create quota team --hard=pods=2
-    misses: [new-pods]
+    misses: [new-pods-work]
     when: 'isReady(deploy["web"], 3) && resourcequotas.exists(q, q.spec.hard["pods"] == "2")'
     en: A quota does not remove existing Pods, but it will refuse their replacements. Raise its limit.
     zh: 配额不会删除现有的 Pod，但会拒绝用来替换它们的新 Pod。请提高配额。

@@ -14,11 +14,7 @@ goals:
   - visited: {from: web}
   - same-visitor: {}
   - same-server: {of: web}
-  - new-pods:
-      if: >-
-        isReady(po["visitor"])
-        && (svc["web"].spec.ports.exists(p, p.port == 80 && portOf(deploy["web"], p.targetPort) == 80) || svc["web"].spec.clusterIP == "None"
-        || changes(start.deploy["web"], ["**.metadata", "spec.replicas", "**.ports"]) != [])
+  - new-visitor-works: {}
 repairs:
   - - >-
       kubectl patch service web -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'
@@ -31,10 +27,10 @@ wrong:
       - >-
         kubectl patch deployment web
         -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx", "ports": [{"containerPort": 8080}]}]}}}}'
-    misses: [visited, new-pods]
+    misses: [visited]
   another-service:
     run: ['kubectl expose deployment web --name=web-2 --port=8080']
-    misses: [visited, new-pods]
+    misses: [visited]
     when: 'services.exists(s, !(s.metadata.name in start.svc) && selects(s.spec.selector, deploy["web"].spec.template))'
     en: You created a second Service. `visitor` still connects to the one named `web`.
     zh: 你又创建了一个 Service，但 `visitor` 连接的仍然是名为 `web` 的那个。
@@ -42,7 +38,7 @@ wrong:
     run:
       - kubectl delete pod visitor
       - kubectl run visitor --image=busybox:1.36 -- sleep infinity
-    misses: [same-visitor, new-pods]
+    misses: [same-visitor]
 title:
   en: Connection refused
   zh: 连接被拒绝

@@ -18,12 +18,9 @@ goals:
     zh: 三个节点都是 `Ready`
   - id: lasts
     about: cause
-    cel: >-
-      allReady && (lines(machines["worker-2"].files["/etc/fstab"]).all(l, !l.startsWith("/swap") || l.contains("noauto"))
-      || !("/swap.img" in machines["worker-2"].files)
-      || fromYaml(machines["worker-2"].files["/var/lib/kubelet/config.yaml"]).exists(c, c.failSwapOn == false)
-      || lines(machines["worker-2"].files["/etc/default/kubelet"]).exists(l, l.matches("^[^#]*--fail-swap-on=false"))
-      || lines(machines["worker-2"].files["/var/lib/kubelet/kubeadm-flags.env"]).exists(l, l.matches("^[^#]*--fail-swap-on=false")))
+    trial: ['ssh worker-2 reboot', {wait: 60s}]
+    cel: 'allReady'
+    holdFor: 10s
     en: The repair will survive the next reboot
     zh: 下次重启后，修复依然有效
 repairs:

@@ -38,23 +38,22 @@ goals:
       .matches("wget .* (http://)?web([.]default([.]svc([.]cluster[.]local[.]?)?)?)?(:80)?/?$")
     en: '`reports` still checks `web` by its name, with no fixed IP address'
     zh: '`reports` 仍然通过名字检查 `web`，没有写死 IP 地址'
-  - new-pods:
-      if: 'isReady(deploy["reports"]) && changes(start.deploy["reports"]).exists(c, c.contains("spec.dns"))'
+  - new-pods-work: {of: reports}
 repairs:
   - ['sed -i /dnsPolicy/d reports.yaml', 'kubectl apply -f reports.yaml']
   - - >-
       kubectl patch deployment reports -p '{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirst"}}}}'
 wrong:
-  restarted: {run: ['kubectl rollout restart deployment reports'], misses: [ready, new-pods]}
+  restarted: {run: ['kubectl rollout restart deployment reports'], misses: [ready]}
   full-name:
     run: ['sed s,//web,//web.default.svc.cluster.local, reports.yaml | kubectl apply -f -']
-    misses: [ready, new-pods]
+    misses: [ready]
     when: 'deploy["reports"].spec.template.spec.dnsPolicy == "Default" && deploy["reports"].spec.template.spec.containers[0].readinessProbe.exec.command.exists(a, a.contains("web."))'
     en: A longer name fails too, so the name is not the problem. Which DNS server does this Pod ask?
     zh: 更长的名字同样失败，可见问题不在名字上。这个 Pod 询问的是哪台 DNS 服务器？
   by-address:
     run: ['sed s,//web,//{address}, reports.yaml | kubectl apply -f -']
-    misses: [by-name, new-pods]
+    misses: [by-name]
     when: >-
       deploy["reports"].spec.template.spec.containers[0].readinessProbe.exec.command.exists(a, a.contains("//10."))
       && isReady(deploy["reports"])
@@ -63,7 +62,7 @@ wrong:
   edited-hosts:
     run:
       - kubectl exec deploy/reports -- sh -c "echo $(kubectl get service web -o jsonpath='{.spec.clusterIP}') web web.default.svc.cluster.local >> /etc/hosts"
-    misses: [new-pods]
+    misses: [new-pods-work]
 title:
   en: Only one application cannot connect
   zh: 只有一个应用连不上

@@ -74,10 +74,22 @@ goals:
     forbid: [edited-pod]
     en: No Pod was changed by hand, so new Pods will behave the same
     zh: 没有 Pod 被手动修改，新建的 Pod 也会有同样的表现
-  # For a workaround that is lost when a Pod is replaced or added.
-  new-pods:
+  # For a workaround that is lost when a Pod is replaced.
+  new-pods-work:
     about: cause
-    cel: '<if>'
+    trial: ['kubectl delete pods --all -n default']
+    cel: 'isReady(deploy["<of>"])'
+    holdFor: 20s
+    en: The repair also works for new Pods
+    zh: 修复对新建的 Pod 同样有效
+  # The same for a challenge with `visitor`.
+  new-visitor-works:
+    about: cause
+    trial:
+      - kubectl delete pods -n default --field-selector metadata.name!=visitor
+      - kubectl get pod visitor -n default -o yaml | kubectl replace --force -f -
+    cel: 'isReady(po["visitor"])'
+    holdFor: 40s
     en: The repair also works for new Pods
     zh: 修复对新建的 Pod 同样有效
   serves:
@@ -85,6 +97,11 @@ goals:
     en: '`<of>` serves its welcome page'
     zh: '`<of>` 能返回它的欢迎页'
   # No built-in challenge uses the goals below. Teachers' challenges do, so they must not change.
+  new-pods:
+    about: cause
+    cel: '<if>'
+    en: The repair also works for new Pods
+    zh: 修复对新建的 Pod 同样有效
   house-rules:
     cel: '<are>'
     en: The existing safeguards are still in place

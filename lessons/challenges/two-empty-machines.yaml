@@ -10,22 +10,21 @@ run:
 symptom: 'size(pods) == 2 && pods.all(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'
 goals:
   - ready: {of: web, count: 2}
+  - serves: {kind: deploy, of: web}
+  - id: scheduled
+    about: cause
+    trial: ['kubectl delete pods --all -n default']
+    cel: 'podSpecOf(deploy["web"]).nodeName == "" && isReady(deploy["web"])'
+    en: The scheduler still chooses the nodes for `web`, and new Pods need no manual change
+    zh: '`web` 的节点仍由调度器选择，新建的 Pod 也无需手动修改'
   - id: control-plane-reserved
     about: side-effects
+    trial: ['kubectl scale deployment web -n default --replicas=9', {wait: 5s}]
     cel: >-
       no["control-plane"].spec.taints.exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")
       && podsOf(deploy["web"]).all(p, p.spec.nodeName != "control-plane")
     en: The node `control-plane` stays reserved for the cluster's own components
     zh: 节点 `control-plane` 仍然只供集群自身的组件使用
-  - serves: {kind: deploy, of: web}
-  - id: scheduled
-    about: cause
-    cel: >-
-      podSpecOf(deploy["web"]).nodeName == "" && (podsOf(deploy["web"]).all(p, p.spec.nodeName in ["", "control-plane"])
-      || ["worker-1", "worker-2"].exists(n, no[n].spec.taints.all(t,
-      t.effect == "PreferNoSchedule" || tolerates(deploy["web"], t.key + "=" + t.value + ":" + t.effect))))
-    en: The scheduler still chooses the nodes for `web`, and new Pods need no manual change
-    zh: '`web` 的节点仍由调度器选择，新建的 Pod 也无需手动修改'
 repairs:
   - ['kubectl taint nodes --all team-']
   - - >-
@@ -53,6 +52,14 @@ wrong:
       That taint keeps applications from slowing down the control plane. Add it again with `kubectl taint node
       control-plane node-role.kubernetes.io/control-plane:NoSchedule`, and delete your Pods on that node.
     zh: 这个污点用来防止应用拖慢控制平面。请用 `kubectl taint node control-plane node-role.kubernetes.io/control-plane:NoSchedule` 把它加回去，并删除你在该节点上的 Pod。
+  tolerates-everything:
+    run:
+      - >-
+        kubectl patch deployment web -p '{"spec": {"template": {"spec": {"tolerations": [{"operator": "Exists"}]}}}}'
+    misses: [control-plane-reserved]
+    when: 'tolerates(deploy["web"], "node-role.kubernetes.io/control-plane:NoSchedule") && allowsNode(deploy["web"], no["control-plane"])'
+    en: The Pods now tolerate the taint of `control-plane` too, so a new one can run there. Tolerate only the workers' taint.
+    zh: 现在这些 Pod 也容忍 `control-plane` 的污点，新的 Pod 可能会在那里运行。请只容忍工作节点的污点。
   only-the-pods:
     run:
       - >-

@@ -21,21 +21,20 @@ goals:
     en: Both Pods of `web` run `nginx:1.31`
     zh: '`web` 的两个 Pod 都运行 `nginx:1.31`'
   - intact: {}
-  - new-pods:
-      if: '!("NET_ADMIN" in securityContextOf(deploy["web"]).capabilities.add)'
+  - new-pods-work: {of: web}
 repairs:
   - - >-
       kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/securityContext"}]'
 wrong:
   restarted:
     run: ['kubectl rollout restart deployment web']
-    misses: [updated, new-pods]
+    misses: [updated]
     when: 'typed.exists(t, t.contains("rollout restart"))'
     en: A restart uses the same Pod template, so it does not fix a problem there. Did kubectl print a warning?
     zh: 重启用的还是同一个 Pod 模板，解决不了模板里的问题。kubectl 有没有输出警告？
   removed-the-label:
     run: ['kubectl label namespace default pod-security.kubernetes.io/enforce-', 'kubectl rollout restart deployment web']
-    misses: [intact, new-pods]
+    misses: [intact]
     when: >-
       !("pod-security.kubernetes.io/enforce" in ns["default"].metadata.labels)
       || ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] == "privileged"
@@ -47,7 +46,7 @@ wrong:
       - kubectl rollout restart deployment web
       - kubectl rollout status deployment web
       - kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
-    misses: [new-pods]
+    misses: [new-pods-work]
     when: >-
       ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] == "baseline"
       && podsOf(deploy["web"]).exists(p, "NET_ADMIN" in securityContextOf(p).capabilities.add)

@@ -16,22 +16,19 @@ goals:
   - visited: {from: web}
   - same-visitor: {}
   - same-server: {of: web}
-  - new-pods:
-      if: >-
-        allServices.exists(s, s.spec.clusterIP == start.allServices.byName("kube-system", "kube-dns").spec.clusterIP
-        && podsSelectedBy(s).exists(p, isReady(p)))
+  - new-visitor-works: {}
 repairs:
   - ['kubectl scale deployment coredns -n kube-system --replicas=2']
 wrong:
   service-anew:
     run: ['kubectl delete service web', 'kubectl expose deployment web --port=80']
-    misses: [visited, new-pods]
+    misses: [visited]
     when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid'
     en: The original Service was correct, so creating it again does not fix the name.
     zh: 原来的 Service 是正确的，重新创建它并不能让名字恢复解析。
   restarted-nobody:
     run: ['kubectl rollout restart deployment coredns -n kube-system']
-    misses: [visited, new-pods]
+    misses: [visited]
     when: >-
       typed.exists(t, t.contains("rollout restart") && t.contains("coredns"))
       && allDeployments.byName("kube-system", "coredns").spec.replicas == 0
@@ -40,7 +37,7 @@ wrong:
   edited-hosts:
     run:
       - kubectl exec visitor -- sh -c "echo $(kubectl get service web -o jsonpath='{.spec.clusterIP}') web web.default.svc.cluster.local >> /etc/hosts"
-    misses: [new-pods]
+    misses: [new-visitor-works]
 title:
   en: It worked until this morning
   zh: 今天早上突然访问不了

@@ -100,7 +100,7 @@ steps:
         eventually: >-
           isReady(deploy["hello"]) && visitors.sinceRollout.failed == 0
           && !pods.exists(p, selects(deploy["hello"].spec.selector, p) && (p.metadata.name in start.po || has(p.metadata.deletionTimestamp)))
-          && podSpecOf(deploy["hello"]).terminationGracePeriodSeconds >= 30 && visitors.sinceRollout.total <= 100
+          && changes(start.deploy["hello"], ["**.image", "metadata", "spec.replicas"]) == [] && visitors.sinceRollout.total <= 100
         holdFor: 3s
     hints:
       - {id: wait-then-close, for: [keeps-listening]}
@@ -117,6 +117,8 @@ steps:
           c.files["/app/app.js"].matches("(close|exit)\\(0?\\)[\\s;})]*,\\s*[0-4]?\\d{1,3}\\s*\\)")
           || c.files["/app/app.js"].matches("setTimeout\\(\\s*(server.close|process.exit\\(0?\\))\\s*[(,]")
           || size(c.files["/app/app.js"].split("setTimeout")) < 3 && c.files["/app/app.js"].matches("server.close|process.exit")))
+      - id: same-tag-again
+        when: 'size(builds) > 1 && builds[0].names == builds[1].names && isReady(deploy["hello"]) && !pods.exists(p, has(p.metadata.deletionTimestamp))'
       - id: never-exits
         when: 'visitors.sinceRollout.total > 88 && pods.exists(p, selects(deploy["hello"].spec.selector, p) && has(p.metadata.deletionTimestamp))'
       - id: not-tested
@@ -177,3 +179,5 @@ rejects:
     your-turn: {run: [*graceful, 'sed -i s/5000/2000/ hello/app.js', *v4, *test], fails: [keeps-listening], hint: stops-too-soon}
   empty-handler:
     your-turn: {run: ['sed -i /process.exit/d hello/app.js', *v4, *test, {wait: 14s}], fails: [clean-rollout], hint: never-exits}
+  rebuilt-the-tag:
+    your-turn: {run: [*v4, {wait: 10s}, *graceful, *v4], fails: [keeps-listening, clean-rollout], hint: same-tag-again}

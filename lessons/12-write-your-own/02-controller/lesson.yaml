@@ -90,11 +90,18 @@ steps:
         cel: >-
           ["blog", "shop"].all(n, svc[n].metadata.ownerReferences.exists(o, o.uid == custom["Site"].byName("default", n).metadata.uid)
           && story.matches("code \\w+ Service/" + n))
-      - {id: selects-pods, cel: '["blog", "shop"].all(n, svc[n].spec.selector["site"] == n)'}
+      - id: selects-pods
+        cel: '["blog", "shop"].all(n, size(podsSelectedBy(svc[n])) > 0 && podsSelectedBy(svc[n]).all(p, p.metadata.labels["site"] == n))'
       - {id: service-comes-back, cel: 'story.matches("hand delete Service/\\w+, code create Service/")'}
       - id: few-permissions
         cel: 'extraPermissions(account, ["* sites.example.com,deployments,services in default"]) == []'
       - {id: blog-answers, request: {to: svc/blog, port: 80}}
+      - id: every-site
+        trial:
+          - >-
+            echo '{apiVersion: example.com/v1, kind: Site, metadata: {name: news}, spec: {image: "nginx:1.30"}}' | kubectl -n default create -f -
+          - 'sleep 5; kubectl -n default delete service news'
+        request: {to: svc/news, port: 80}
     hints:
       - {id: three-parts}
       - {id: service-shape, for: [has-services, selects-pods, blog-answers]}
@@ -102,6 +109,7 @@ steps:
       - {id: wrong-selector, when: 'services.exists(s, s.metadata.name in ["blog", "shop"] && s.spec.selector != deploy[s.metadata.name].spec.template.metadata.labels)'}
       - {id: service-by-hand, when: 'story.matches("hand create Service/(blog|shop)$")'}
       - {id: service-stays-away, when: 'story.matches("hand delete Service/(blog|shop)$") && can(account, "watch", "services", "default")'}
+      - {id: fixed-names, when: 'story.contains("ConfigMap/site-controller") && files["controller.mjs"].matches("[\"''`](blog|shop)[\"''`]")'}
       - {id: too-powerful, when: 'can(account, "patch", "secrets", "default")'}
     wait: 10s
 solutions:
@@ -163,6 +171,11 @@ rejects:
       run: [*role, *program, "sed -i 's/selector: labels/selector: { app: name }/' controller.mjs && kubectl apply -f role.yaml && sh run.sh", 'kubectl delete service blog']
       fails: [selects-pods]
       hint: wrong-selector
+  fixed-names:
+    your-turn:
+      run: [*role, *program, "sed -i 's/await apply(services/if ([\"blog\", \"shop\"].includes(name)) &/' controller.mjs && kubectl apply -f role.yaml && sh run.sh", 'kubectl delete service blog']
+      fails: [every-site]
+      hint: fixed-names
   cluster-admin:
     your-turn:
       run: ['kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:site-controller']

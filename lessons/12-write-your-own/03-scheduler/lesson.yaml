@@ -60,6 +60,8 @@ steps:
     hints:
       - {id: keep-the-best}
       - {id: compared-text, when: 'placed.contains("worker-1") && no["worker-1"].metadata.labels["price"] == "12" && writes.all(w, w.kind != "Node")'}
+      - id: edited-in-between
+        when: 'no["worker-1"].metadata.labels["price"] == "5" && placed.matches("^(worker-1 ?){2,}$") && !followsNodes'
       - {id: ignores-price, when: 'no["worker-1"].metadata.labels["price"] == "5" && followsNodes && placed.contains("worker-2") && writes[size(writes) - 1].kind != "Node"'}
     wait: 5s
   - id: too-big
@@ -95,11 +97,18 @@ steps:
     goals:
       - {id: avoids-closed, eventually: 'no["worker-1"].spec.unschedulable && placed.matches("^(worker-2 ?){2,}$") && nodes.all(n, n.metadata.labels["price"] == start.no[n.metadata.name].metadata.labels["price"])'}
       - {id: returns, cel: '!no["worker-1"].spec.unschedulable && placed.matches("^(worker-1 ?){2,}$") && followsNodes'}
+      - id: any-taint
+        trial:
+          - 'kubectl label node worker-1 price=0 --overwrite && kubectl taint node worker-1 repair=disk:NoSchedule'
+          - 'kubectl taint node control-plane node-role.kubernetes.io/control-plane- spot=true:PreferNoSchedule'
+          - 'kubectl -n default delete pods -l app=web'
+        cel: 'size(podsOf(deploy["web"])) > 0 && podsOf(deploy["web"]).all(p, p.spec.nodeName == "control-plane")'
     hints:
       - {id: read-a-node}
       - {id: skip-in-the-loop}
       - {id: on-tainted, when: 'placed.contains("control-plane")'}
       - {id: prices-changed, when: 'nodes.exists(n, n.metadata.labels["price"] != start.no[n.metadata.name].metadata.labels["price"])'}
+      - {id: ignores-effect, when: 'placed.contains("worker") && !files["scheduler.mjs"].contains("NoSchedule")'}
       - {id: no-node-chosen, when: 'isReady(deploy["my-scheduler"]) && podsOf(deploy["web"]).exists(p, p.spec.nodeName == "")'}
     wait: 5s
 solutions:
@@ -145,5 +154,16 @@ rejects:
     your-turn: {run: [*replace], fails: [avoids-closed, returns], hint: on-tainted}
   changed-a-price:
     your-turn: {run: ['kubectl label node worker-2 price=0 --overwrite', *replace], fails: [avoids-closed, returns], hint: prices-changed}
+  by-name-and-cordon:
+    your-turn:
+      run:
+        - "sed -i 's/^function choose.*/& nodes = nodes.filter((n) => !n.spec.unschedulable \\&\\& n.metadata.name !== \"control-plane\");/' scheduler.mjs && sh run.sh"
+        - *replace
+        - 'kubectl uncordon worker-1'
+        - *replace
+      fails: [any-taint]
+      hint: ignores-effect
   node-without-taints:
     your-turn: {run: [*program, "sed -i 's/ ?? ..//' scheduler.mjs && sh run.sh", *replace], fails: [avoids-closed, returns], hint: no-node-chosen}
+  price-first:
+    own-rule: {run: [*reprice, *cheapest, 'sh run.sh', *replace], fails: [on-cheapest, follows-price], hint: edited-in-between}

@@ -125,17 +125,24 @@ steps:
     goals:
       - {id: recovered, cel: 'isReady(server) && isReady(deploy["shop"])'}
       - id: can-restart
-        cel: 'config.webhooks.all(w, selects(w.namespaceSelector, ns["default"]) && !selects(w.namespaceSelector, ns["policy"]))'
+        trial: [&no-server 'kubectl -n policy scale deployment policy --replicas=0 && sleep 10', 'kubectl -n policy scale deployment policy --replicas=1']
+        cel: 'isReady(server)'
       - id: still-enforced
+        trial:
+          - 'kubectl create namespace new-team'
+          - 'for ns in default kube-public new-team; do kubectl -n $ns run unchecked --image=nginx:latest --labels=app=policy; done'
+          - 'kubectl -n new-team create deployment policy --image=nginx:latest && sleep 3'
+          - *no-server
+          - 'kubectl -n default run unchecked --image=nginx:latest'
         cel: >-
-          config.webhooks.exists(w, w.failurePolicy == "Fail" && ["default", "kube-public"].all(n, selects(w.namespaceSelector, ns[n]))
-          && !selects(w.namespaceSelector, ns["kube-system"]))
-          && changes(start.validatingwebhookconfigurations, ["**.namespaceSelector"]) == []
+          !allPods.exists(p, p.metadata.name == "unchecked" || p.metadata.namespace == "new-team")
+          && config.webhooks.exists(w, size(w.objectSelector.matchExpressions) + size(w.objectSelector.matchLabels) == 0)
     hints:
       - {id: read-the-events, for: [recovered]}
       - {id: exempt-it}
       - {id: fails-open, when: 'config.webhooks[0].failurePolicy == "Ignore"'}
       - {id: exempt-by-label, when: 'config.webhooks.exists(w, size(w.objectSelector.matchExpressions) + size(w.objectSelector.matchLabels) > 0)'}
+      - {id: opt-in, when: 'config.webhooks.all(w, size(w.namespaceSelector.matchLabels) > 0 || w.namespaceSelector.matchExpressions.exists(e, e.operator in ["In", "Exists"]))'}
       - {id: unregistered, when: 'config == null'}
     wait: 20s
 solutions:
@@ -177,7 +184,7 @@ solutions:
     your-turn:
       - >-
         kubectl patch validatingwebhookconfiguration policy --type=json
-        -p '[{"op":"add","path":"/webhooks/0/namespaceSelector/matchExpressions/0/values/-","value":"policy"}]'
+        -p '[{"op":"add","path":"/webhooks/0/matchConditions","value":[{"name":"not-self","expression":"request.namespace != \"policy\""}]}]'
       - 'kubectl -n policy rollout restart deployment policy && sleep 8 && kubectl rollout restart deployment shop'
 rejects:
   no-bundle:
@@ -197,13 +204,23 @@ rejects:
       fails: [shop-allowed]
       hint: denies-shop
   ignore-again:
-    your-turn: {run: ["sed -i 's/: Fail/: Ignore/' webhook.yaml", *recover], fails: [can-restart, still-enforced], hint: fails-open}
+    your-turn: {run: ["sed -i 's/: Fail/: Ignore/' webhook.yaml", *recover], fails: [still-enforced], hint: fails-open}
   exempt-by-label:
     your-turn:
       run: ["echo '    objectSelector: {matchExpressions: [{key: app, operator: NotIn, values: [policy]}]}' >> webhook.yaml", *recover]
-      fails: [can-restart, still-enforced]
+      fails: [still-enforced]
       hint: exempt-by-label
+  listed-namespaces:
+    your-turn:
+      run: ["sed -i 's/NotIn/In/; s/kube-system, kube-flannel/default, kube-public/' webhook.yaml", *recover]
+      fails: [still-enforced]
+      hint: opt-in
+  only-for-a-moment:
+    your-turn:
+      run: ["sed -i 's/: Fail/: Ignore/' webhook.yaml", *recover, {wait: 8s}, "sed -i 's/: Ignore/: Fail/' webhook.yaml && kubectl apply -f webhook.yaml"]
+      fails: [can-restart]
+      hint: fails-open
   deleted:
-    your-turn: {run: ['kubectl delete -f webhook.yaml'], fails: [can-restart, still-enforced], hint: unregistered}
+    your-turn: {run: ['kubectl delete -f webhook.yaml'], fails: [still-enforced], hint: unregistered}
 waive:
   G4 ignore-failures/drop-3: The ReplicaSets retry by themselves. The restart only shortens the wait.

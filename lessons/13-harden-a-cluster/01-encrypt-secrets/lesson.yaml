@@ -84,7 +84,7 @@ steps:
       numbers: []
     goals:
       - {id: all-encrypted, cel: 'api.isReady && api.storedSecrets.all(s, api.storedSecrets[s] != "")'}
-      - {id: same-data, cel: 'start.allSecrets.all(s, !(s.metadata.name in ["db", "bank"]) || allSecrets.byName(s.metadata.namespace, s.metadata.name).data == s.data)'}
+      - {id: same-data, cel: 'start.allSecrets.all(s, s.type == "bootstrap.kubernetes.io/token" || allSecrets.byName(s.metadata.namespace, s.metadata.name).data == s.data)'}
     hints:
       - {id: all-namespaces}
       - id: some-left

@@ -157,16 +157,18 @@ steps:
         cel: >-
           ["kubernetes-admin,group:kubeadm:cluster-admins", "system:serviceaccount:default:default", "system:node:worker-1,group:system:nodes"].all(user,
           ["get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"].all(verb,
-          ["default", "kube-system", ""].all(ns, auditLevel(api, user, verb, "secrets", ns) == "Metadata")))
+          ["default", "kube-system", "created-later", ""].all(ns, auditLevel(api, user, verb, "secrets", ns) == "Metadata")))
       - id: no-other-reads
         cel: >-
-          api.isReady && ["get", "list", "watch"].all(verb, ["pods", "configmaps", "services", "deployments", "leases"].all(resource,
-          ["default", "kube-system"].all(ns, auditLevel(api, "jane", verb, resource, ns) == "None")))
+          api.isReady && ["jane", "system:serviceaccount:default:default"].all(user, ["get", "list", "watch"].all(verb,
+          ["pods", "pods/log", "configmaps", "serviceaccounts", "deployments", "jobs", "ingresses", "roles", "leases", "sites.example.com"].all(resource,
+          ["default", "created-later", ""].all(ns, auditLevel(api, user, verb, resource, ns) == "None"))))
       - id: changes-logged
         cel: >-
-          ["create", "update", "patch"].all(verb, auditLevel(api, "jane", verb, "configmaps", "default").startsWith("Request"))
-          && ["delete", "deletecollection"].all(verb, ["pods", "configmaps", "deployments"].all(resource,
-          ["default", "kube-system"].all(ns, auditLevel(api, "jane", verb, resource, ns) != "None")))
+          ["jane", "system:serviceaccount:default:default"].all(user,
+          ["create", "update", "patch"].all(verb, auditLevel(api, user, verb, "configmaps", "default").startsWith("Request"))
+          && ["delete", "deletecollection"].all(verb, ["pods", "configmaps", "deployments", "jobs", "roles", "sites.example.com"].all(resource,
+          ["default", "kube-system", "created-later", ""].all(ns, auditLevel(api, user, verb, resource, ns) != "None"))))
       - {id: still-serving, cel: 'visitors.recent.failed == 0'}
     hints:
       - {id: narrow-first}
@@ -274,3 +276,4 @@ rejects:
 waive:
   G4 find-the-user/drop: The command only shows the answer.
   G4 too-much/drop-2: The command only shows what was logged.
+  G20 log-in-the-container: The solution's sed adds the first volume again. A learner adds only the one that the note names.

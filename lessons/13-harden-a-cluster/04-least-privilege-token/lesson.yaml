@@ -112,8 +112,8 @@ steps:
       - id: removed
         cel: >-
           extraPermissions("system:serviceaccount:shop:default", []) == []
-          && missingPermissions("jane", ["get secrets in shop", "update deployments in shop"]) == []
-          && extraPermissions("jane", ["* * in shop"]) == []
+          && lostPermissionsExcept(["system:serviceaccount:shop:default"]) == []
+          && gainedPermissionsExcept(["system:serviceaccount:shop:status"]) == []
       - {id: none-failed, cel: 'visitors.failed == 0'}
       - {id: page, request: {to: deploy/status, namespace: shop, port: 80, body: docs}}
     hints:

@@ -145,7 +145,8 @@ steps:
           && securityContextOf(deploy["wiki"]).readOnlyRootFilesystem && isReady(deploy["wiki"])
       - id: uploads-work
         cel: >-
-          [mountAt(deploy["wiki"], "/usr/share/nginx/html/uploads")].all(m, m.name != "" && !m.readOnly)
+          [mountAt(deploy["wiki"], "/usr/share/nginx/html/uploads")].all(m, !m.readOnly
+          && m.name == mountAt(deploy["wiki"], "/usr/share/nginx/html/pages").name && m.name != "")
           && ["worker-1", "worker-2"].all(n, !("wiki" in machines[n].appArmorProfiles)
           || !deniesWrite(machines[n].appArmorProfiles["wiki"], "/usr/share/nginx/html/uploads/photo.png"))
       - *none-failed
