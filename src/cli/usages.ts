@@ -124,7 +124,7 @@ export const usages = {
   },
   lesson: {
     usage: [
-      'lesson check [ID...] [--watch] [--all | --seeds N] [--step STEP | --dead-ends] [--threads N] [--port P] [--folder lessons]',
+      'lesson check [ID...] [--watch] [--all | --seeds N] [--step STEP | --dead-ends] [--no-pairs] [--threads N] [--port P] [--folder lessons]',
       'lesson check [ID...] --messages [--mistakes N] [--seed N] [--step STEP]',
       'lesson play ID [WAY] [--seed N | --cause CAUSE]',
       'lesson par ID',
@@ -146,6 +146,7 @@ export const usages = {
       watch: true,
       all: true,
       'dead-ends': true,
+      'no-pairs': true,
       messages: true,
       mistakes: 'how many mistakes to make in each lesson',
       accept: true,

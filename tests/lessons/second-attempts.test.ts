@@ -1,6 +1,7 @@
 /** Help for a correction that an earlier attempt blocks, and the comparison with a solution. */
 import { expect, test } from 'vitest';
 import { playPair } from '../../src/cli/lesson/messages/check-pairs.ts';
+import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
 import { after, learnerAt, read } from './helped-learners.ts';
 
@@ -84,7 +85,7 @@ test('the comparison names the field on which a goal depends, and leaves the ses
 
 test.each([
   ['a-pod-drifts-away', 'another-family', 'helped', /\[run kubectl delete deployment shop\]/],
-  ['one-too-many', 'another-number', 'helped', /you have 4 where a solution has 3/],
+  ['one-too-many', 'another-number', 'helped', /--replicas=3/],
   ['a-pod-drifts-away', 'one-condition', 'restart', /Restart this step/],
 ])('in %s, the solution after the reject %s is %s', async (id, name, outcome, expected) => {
   const source = readLesson(read, id).value;
@@ -98,4 +99,24 @@ test('a pair is a dead end if nothing names its obstacle', async () => {
   const reject = source.proofs.rejects['kept-the-image'];
   const run = [{ ...reject.run[0], command: 'alias kubectl=true' }];
   expect((await playPair(source, { ...reject, run })).outcome).toBe('dead-end');
+});
+
+test('a note offers a restart only once it has outlasted a correction', async () => {
+  const source = readLesson(read, 'api-request').value;
+  const { step, run } = source.proofs.rejects['quota-deleted'];
+  const learner = HelpedLearner.at(
+    source,
+    source.lesson.steps.find(({ id }) => id === step),
+  );
+  expect(await after(learner, ...run)).toMatch(/^note\/quota-changed: [^[]*$/);
+  expect(await after(learner, 'kubectl create configmap other -n finance')).toMatch(
+    /^note\/quota-changed: .*\[restart\]$/,
+  );
+});
+
+test('a variation of the task’s command that finds the answer is not corrected', async () => {
+  const learner = learnerAt('statefulsets', 2);
+  expect(await after(learner, 'kubectl exec client -- nslookup cassandra-1.ring')).toBe(
+    '(no message)',
+  );
 });

@@ -119,6 +119,7 @@ steps:
           typed.exists(t, t.contains(" drain ") && !t.contains("--ignore-daemonsets"))
           && nodes.exists(n, n.spec.unschedulable)
       - id: not-replaceable
+        lasting: true
         when: 'no[here].spec.unschedulable && typed.exists(t, t.contains(" drain ") && t.contains(here)) && !typed.exists(t, t.contains("--force"))'
     wait: 90s
   - id: your-turn

@@ -10,7 +10,7 @@ curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling, tr
 world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
-  dead: 'nodes.filter(n, !machines[n.metadata.name].isOn)'
+  dead: 'nodes.filter(n, n.metadata.name != "control-plane" && !machines[n.metadata.name].isOn)'
   closed: 'nodes.filter(n, n.spec.unschedulable)'
   # A node that runs a Pod of the shop.
   busy: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp))[0].spec.nodeName'

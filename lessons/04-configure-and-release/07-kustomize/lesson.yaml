@@ -125,6 +125,8 @@ steps:
       - {id: no-namespace, when: 'configmaps.exists(c, c.data["CURRENCY"] == "USD") && production == null && files["production/kustomization.yaml"].contains("USD") && !files["production/kustomization.yaml"].contains("namespace: production")'}
       - id: settings-replaced
         when: 'containers.exists(c, c.namespace == "production" && !("GREETING" in c.env)) && files["production/kustomization.yaml"].matches("behavior: *.?replace")'
+      - id: greeting-copied
+        when: 'containers.exists(c, c.namespace == "production") && lines(files["production/kustomization.yaml"]).exists(l, l.matches("^[^#]*GREETING")) && files["production/kustomization.yaml"].contains("merge")'
       - id: base-edited
         when: >-
           fromYaml(files["base/deployment.yaml"]) != fromYaml(start.files["base/deployment.yaml"])
@@ -176,3 +178,10 @@ rejects:
       run: ["sed -i 's/replicas: 1/replicas: 3/' base/deployment.yaml"]
       fails: [from-an-overlay, three-pods, settings-merged, base-unchanged]
       hint: base-edited
+  copied-the-greeting:
+    your-turn:
+      run:
+        - {write: production/kustomization.yaml, from: solutions/without-patch.yaml}
+        - "sed -i 's/CURRENCY=USD/&, GREETING=hello/' production/kustomization.yaml && kubectl apply -k production"
+      fails: [settings-merged]
+      hint: greeting-copied

@@ -120,6 +120,8 @@ steps:
       - {id: check-flannel, for: [module-at-boot, runs-a-pod]}
       - id: only-written
         when: 'typed.exists(t, t.matches("(>|tee|vi).*/etc/sysctl")) && typed[size(typed) - 1].contains("join") && machines["worker-1"].isOn && !machines["worker-1"].isForwarding'
+      - id: half-joined
+        when: 'machines["worker-1"].kubeadm.outcome == "failed" && machines["worker-1"].kubeadm.problem.contains("already exists")'
       - id: kubelet-is-down
         when: 'machines["worker-1"].units["kubelet"] == "activating" && "kubelet-start" in machines["worker-1"].kubeadm.done && !("containerd" in machines["worker-1"].daemons)'
       - id: ready-is-not-enough
@@ -183,6 +185,16 @@ rejects:
         - 'kubectl scale deployment web --replicas=4'
       fails: [checks-are-met, runtime-is-enabled, module-at-boot, runs-a-pod]
       hint: ready-is-not-enough
+  joined-twice:
+    your-turn:
+      run:
+        - 'ssh worker-1 sysctl -w net.ipv4.ip_forward=1'
+        - 'ssh -t worker-1 $(ssh control-plane kubeadm token create --print-join-command)  # ^C after 15s'
+        - 'ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)'
+      fails: [rejoined, checks-are-met, runtime-is-enabled, module-at-boot, runs-a-pod]
+      hint: half-joined
 waive:
   G4 try-it-out/one-more: A third replica shows the stuck Pod just as well.
   G4 try-it-out/one-more-2: A third replica shows the stuck Pod just as well.
+  G20 ignored-the-warning: &scaled-early The note's remedy makes the join work. The solution has scaled web before that, so no new Pod is created.
+  G20 joined-twice: *scaled-early

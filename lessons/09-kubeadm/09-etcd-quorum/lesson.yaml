@@ -39,7 +39,7 @@ steps:
     hints:
       - {id: ask-etcd}
       - {id: only-drained, when: 'dead == null && nodes.exists(n, n.spec.unschedulable)'}
-      - {id: not-the-leader, when: 'dead != null && machines[start.leader].isOn'}
+      - {id: not-the-leader, when: 'machines.exists(m, m != start.leader && !machines[m].isOn)'}
     wait: 5s
   - id: business-as-usual
     subject: nodes

@@ -34,7 +34,7 @@ steps:
           && c.data["ClusterConfiguration"].contains("podSubnet: 10.244.0.0/16"))
     hints:
       - {id: use-the-button}
-      - {id: no-endpoint, when: 'first.kubeadm.outcome == "done" && typed.exists(t, t.contains("kubeadm init") && !t.matches(" phase |--config|--dry-run")) && !typed.exists(t, t.contains("control-plane-endpoint"))'}
+      - {id: no-endpoint, when: 'allConfigmaps.exists(c, c.metadata.name == "kubeadm-config" && !c.data["ClusterConfiguration"].contains("controlPlaneEndpoint")) && "kube-apiserver" in first.daemons'}
     wait: 5s
   - id: second-node
     subject:
@@ -51,7 +51,7 @@ steps:
       - {id: second-joined, cel: 'second.kubeadm.outcome == "done" && second.raft.role in ["leader", "follower"] && "control-plane-2" in no'}
     hints:
       - {id: three-parts}
-      - {id: joined-as-worker, when: 'second.kubeadm.command == "join" && second.kubeadm.outcome == "done" && !("/etc/kubernetes/manifests/etcd.yaml" in machines["control-plane-2"].files)'}
+      - {id: joined-as-worker, when: '"control-plane-2" in no && "kubelet" in second.daemons && !("/etc/kubernetes/manifests/kube-apiserver.yaml" in machines["control-plane-2"].files)'}
     quiz:
       id: two-nodes
       options: [one-may-fail, none-may-fail]
@@ -106,7 +106,7 @@ steps:
     hints:
       - {id: remove-then-join}
       - {id: new-key}
-      - {id: old-member, when: 'third.kubeadm.problem.contains("etcd cluster is not healthy")'}
+      - {id: old-member, when: 'third.kubeadm.outcome == "failed" && (third.kubeadm.problem.contains("etcd cluster is not healthy") || third.kubeadm.problem.contains("already exists"))'}
       - {id: key-expired, when: 'third.kubeadm.problem.matches("kubeadm-certs|decod|decrypt")'}
     wait: 20s
 solutions:

@@ -175,3 +175,5 @@ rejects:
       run: [*power-off]
       fails: [has-rules, prepared, recovered]
       hint: tested-too-early
+waive:
+  G20 tested-too-early: The solution switches the node off again before its Pods are ready. The message after the reject says to restart the step.

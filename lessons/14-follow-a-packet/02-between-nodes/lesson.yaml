@@ -93,6 +93,9 @@ steps:
     hints:
       - {id: does-it-arrive}
       - {id: compare-the-routes}
+      - id: other-node
+        lasting: true
+        when: 'typed.exists(t, t.contains("worker-1") && t.matches("ip r[a-z]* (replace|del|change)"))'
       - {id: pod-deleted, when: '!("stock" in po) || po["stock"].metadata.uid != start.po["stock"].metadata.uid'}
     wait: 30s
 solutions:
@@ -166,3 +169,8 @@ rejects:
       hint: wrong-device
   new-pod:
     your-turn: {run: ['kubectl delete pod stock', 'kubectl apply -f stock.yaml'], fails: [name-the-node, stock-answers, same-pod], hint: pod-deleted}
+  route-on-the-other-node:
+    your-turn:
+      run: ['ssh worker-1 sudo ip route replace {home} via {back} dev flannel.1 onlink']
+      fails: [name-the-node, stock-answers]
+      hint: other-node

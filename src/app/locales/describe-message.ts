@@ -58,7 +58,7 @@ function describeFact(
     case 'command': {
       const { problems, isUnfinished } = fact.explanation;
       return [
-        ...problems.map((problem) => describeProblem(problem, texts)),
+        ...new Set(problems.map((problem) => describeProblem(problem, texts))),
         problems.length === 0 ? texts.command.withheld : '',
         isUnfinished ? texts.command.unfinished : '',
       ];

@@ -202,6 +202,7 @@ async function check(
     isRestoreOnly,
     hasMutants: !isRestoreOnly,
     usesCache: !isRestoreOnly,
+    hasPairs: !isRestoreOnly && args.flags['no-pairs'] !== true,
   };
   await checkAll(folder, ids, options, onVerdict, numberFlag(args, 'threads', Infinity));
   const outcome = requested.length === 0 ? checkFolder(folder) : { problems: [] };
@@ -217,7 +218,9 @@ async function printMessages(
   folder: string,
   requested: readonly string[],
 ): Promise<number> {
-  const other = ['all', 'seeds', 'dead-ends', 'threads'].find((flag) => flag in args.flags);
+  const other = ['all', 'seeds', 'dead-ends', 'no-pairs', 'threads'].find(
+    (flag) => flag in args.flags,
+  );
   if (other !== undefined) throw new UsageError(`--messages cannot be combined with --${other}`);
   const { checkMessages } = await import('../lesson/messages/check-messages.ts');
   const step = textFlag(args, 'step');

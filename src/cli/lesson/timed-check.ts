@@ -17,6 +17,8 @@ export interface FolderCheckOptions extends Pick<
 > {
   /** Whether plays are read from the cache on disk and written to it. */
   readonly usesCache: boolean;
+  /** Whether each reject is followed by the solution: see G20. */
+  readonly hasPairs?: boolean;
 }
 
 /** A verdict, with the real seconds that the check took. */
@@ -27,7 +29,7 @@ export interface TimedVerdict extends Verdict {
 export async function timedCheck(
   root: string,
   id: string,
-  { usesCache, ...options }: FolderCheckOptions,
+  { usesCache, hasPairs = false, ...options }: FolderCheckOptions,
 ): Promise<TimedVerdict> {
   const startedAt = performance.now();
   const cache = usesCache && !isPractice(id) && !isIncident(id) ? new FilePlayCache(id) : noCache;
@@ -48,10 +50,15 @@ export async function timedCheck(
   // Other commands start faster without the views.
   const gate = hasSubjects ? await import('./subjects/run-subject-gate.ts') : undefined;
   const subjects = await gate?.runSubjectGate(folder, id, options.step, cache);
-  const warnings = [...(verdict.warnings ?? []), ...(subjects?.warnings ?? [])];
+  const mayPlayPairs =
+    hasPairs && (subjects ?? verdict).problems.length === 0 && !isPractice(id) && !isIncident(id);
+  const pairGate = mayPlayPairs ? await import('./messages/run-pair-gate.ts') : undefined;
+  const pairs = await pairGate?.runPairGate(folder, id, options.step, cache);
+  const warnings = [verdict, subjects, pairs].flatMap((each) => each?.warnings ?? []);
   return {
     ...verdict,
     ...subjects,
+    ...pairs,
     ...(warnings.length > 0 && { warnings }),
     seconds: (performance.now() - startedAt) / 1_000,
   };

@@ -88,11 +88,15 @@ const descriptions: readonly Source[] = [
 export function allMessages(situation: Situation): HelpMessage[] {
   const of = (sources: readonly Source[]): HelpMessage[] =>
     sources.flatMap((source) => source(situation) ?? []);
-  if (hasJustStarted(situation)) return of([requestedCause, fileError, standInOffer]);
+  const withCause = (unasked: HelpMessage[]): HelpMessage[] => {
+    const cause = requestedCause(situation, unasked[0]);
+    return cause ? [cause, ...unasked] : unasked;
+  };
+  if (hasJustStarted(situation)) return withCause(of([fileError, standInOffer]));
   const ofState = of(causesInState).map((message) =>
     isOtherProblem(message, situation) ? { ...message, isOtherProblem: true } : message,
   );
-  return [...of([requestedCause, ...causesOfAction]), ...ofState, ...of(descriptions)];
+  return withCause([...of(causesOfAction), ...ofState, ...of(descriptions)]);
 }
 
 export const chooseMessage = (situation: Situation): HelpMessage | undefined =>

@@ -39,8 +39,15 @@ export function goalMessage(
   };
 }
 
-export const isLost = ({ brokenAt, why }: UnmetGoal): boolean =>
-  brokenAt !== undefined || why?.is === 'used' || why?.is === 'too-many';
+export const isLost = ({ brokenAt, why, finding }: UnmetGoal): boolean =>
+  brokenAt !== undefined || why?.is === 'used' || why?.is === 'too-many' || isReplaced(finding);
+
+/** Whether an object that had to be kept was deleted and created again. */
+const isReplaced = (finding: Finding | undefined): boolean =>
+  finding?.is === 'value' &&
+  finding.subject.field === 'metadata.uid' &&
+  finding.relation === 'same' &&
+  !finding.isNegated;
 
 /** Returns the goal whose object the last attempt wrote, or else the first. */
 export function aimedGoal({ goals, actions }: Situation): UnmetGoal | undefined {

@@ -116,7 +116,7 @@ export type HelpFact =
     }
   | { readonly is: 'unapplied'; readonly path: string }
   /** A hint with `when`. */
-  | { readonly is: 'note'; readonly note: string }
+  | { readonly is: 'note'; readonly note: string; readonly isRestartOptional?: boolean }
   | { readonly is: 'diagnosis'; readonly diagnosis: Diagnosis }
   /** With `needsRepeat`, the learner must enter the failed line again after the action. */
   | {

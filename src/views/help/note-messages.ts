@@ -1,29 +1,37 @@
 /** The messages that the lesson's author wrote for particular mistakes. */
 import type { NoteState } from '../../lesson/progress/hints/automatic-hints.ts';
-import { isChange } from './attempts.ts';
+import { isAttempt, isChange } from './attempts.ts';
 import { isLost } from './goal-messages.ts';
 import type { HelpMessage } from './message.ts';
 import type { Situation } from './situation.ts';
 
-/** Once a goal is lost, the note's own remedy cannot solve the step. */
-const messageOf = (
-  goals: Situation['goals'],
+/** Offers a restart once a goal is lost, or a note without a button has outlasted a correction. */
+function messageOf(
+  { goals, actions, request }: Situation,
   note: NoteState | undefined,
-): HelpMessage | undefined =>
-  note && {
+): HelpMessage | undefined {
+  if (note === undefined) return undefined;
+  const { id, firstShownAt = Infinity } = note;
+  const wasCorrected = actions.some(
+    (each) => each.at > firstShownAt && isAttempt(each) && !/save|visit/.test(each.type),
+  );
+  const hasButton = request.text?.hints[id]?.some(
+    (block) => 'command' in block || 'visit' in block || 'fault' in block,
+  );
+  const isRestartOptional = wasCorrected && !hasButton && !goals.some(isLost);
+  const action = isRestartOptional || goals.some(isLost) ? ({ do: 'restart' } as const) : undefined;
+  return {
     is: 'note',
-    id: `note/${note.id}`,
-    note: note.id,
-    action: goals.some(isLost) ? { do: 'restart' } : undefined,
+    id: `note/${id}`,
+    note: id,
+    action,
+    ...(isRestartOptional && { isRestartOptional }),
   };
+}
 
 /** The note that the last action set off. After a failed command it needs no delay, since nothing is changing. */
-export function noteOnAction({
-  goals,
-  notes,
-  command,
-  actions,
-}: Situation): HelpMessage | undefined {
+export function noteOnAction(situation: Situation): HelpMessage | undefined {
+  const { notes, command, actions } = situation;
   const last = actions.at(-1);
   // Saving a file, and the same command that fails on it again, are one attempt.
   const isSameAttempt = ({ type, state, text }: Situation['actions'][number]): boolean =>
@@ -33,7 +41,7 @@ export function noteOnAction({
     : undefined;
   const since = (first ?? last)?.at ?? Infinity;
   return messageOf(
-    goals,
+    situation,
     notes.findLast(
       ({ appliesSince = -1, isShown }) => appliesSince >= since && (isShown || command?.hasFailed),
     ),
@@ -41,16 +49,20 @@ export function noteOnAction({
 }
 
 /** A note that the last change set off. An older one may be about a mistake that no longer matters. */
-export function noteOnAttempt({ goals, notes, actions }: Situation): HelpMessage | undefined {
+export function noteOnAttempt(situation: Situation): HelpMessage | undefined {
+  const { notes, actions } = situation;
   const since = actions.findLast(isChange)?.at ?? 0;
   return messageOf(
-    goals,
+    situation,
     notes.findLast(({ appliesSince = since, isShown }) => isShown && appliesSince >= since),
   );
 }
 
-export const noteOnState = ({ goals, notes }: Situation): HelpMessage | undefined =>
-  messageOf(
-    goals,
-    notes.findLast(({ isShown }) => isShown),
-  );
+export const noteOnState = (situation: Situation): HelpMessage | undefined =>
+  shownNotes(situation)[0];
+
+/** Returns all notes that still hold, the newest first. */
+export const shownNotes = (situation: Situation): HelpMessage[] =>
+  situation.notes
+    .toReversed()
+    .flatMap((note) => (note.isShown ? (messageOf(situation, note) ?? []) : []));

@@ -1,5 +1,6 @@
 /** The message about an object of an earlier attempt, because of which a command is refused. */
 import type { ApiObject } from '../../api/object.ts';
+import type { PersistentVolume } from '../../api/types.gen.ts';
 import type { Finding, Subject } from '../../lesson/goals/finding/finding.ts';
 import { deleteCommand } from '../../lesson/comparison/remedies.ts';
 import { compareCommands } from './compare-commands.ts';
@@ -23,6 +24,9 @@ export function objectInTheWay(situation: Situation): HelpMessage | undefined {
   );
   if (obstacle === undefined) return undefined;
   const { object, isTarget } = obstacle;
+  // A bound volume or claim is not deleted while it is in use. The lesson's note knows its users.
+  const isBound = (object as PersistentVolume).status?.phase === 'Bound';
+  if (isBound && situation.notes.some(({ isShown }) => isShown)) return undefined;
   const { kind, metadata } = object;
   const { name, namespace } = metadata;
   const context = / --context[= ]\S+/.exec(command?.line ?? '')?.[0] ?? '';
@@ -81,10 +85,12 @@ function isCauseOf(error: string, object: ApiObject): boolean {
 
 /** Whether the object that a command creates again may be a wrong one. */
 function mustBeReplaced(
-  { kind, metadata: { uid } }: ApiObject,
+  object: ApiObject,
   { line, action }: LastLine,
-  { actions, goals, advancedAt }: Situation,
+  situation: Situation,
 ): boolean {
+  const { actions, goals, advancedAt, notes } = situation;
+  const { uid } = object.metadata;
   const since = actions.slice(actions.findLastIndex(({ written }) => written.includes(uid)));
   const isRepeated =
     since[0] !== action &&
@@ -92,7 +98,10 @@ function mustBeReplaced(
     since.every(({ type }) => type !== 'save');
   const open = goals.filter(({ objects }) => objects.includes(uid));
   const isRight = open.length === 0 ? advancedAt >= (since[0]?.at ?? 0) : open.every(isInProgress);
-  return kind !== 'Namespace' && !isRepeated && !isRight;
+  const isKnownWrong =
+    findingAbout(object, situation) !== undefined ||
+    notes.some(({ isShown, appliesSince = -1 }) => isShown && appliesSince >= (since[0]?.at ?? 0));
+  return object.kind !== 'Namespace' && !isRepeated && (isKnownWrong || !isRight);
 }
 
 function findingAbout({ kind, metadata }: ApiObject, situation: Situation): Finding | undefined {

@@ -12,6 +12,7 @@ import { isAttempt } from './attempts.ts';
 import { causesOfGoals, diagnosisMessage } from './diagnosis-messages.ts';
 import { aimedGoal, goalMessage, isLost } from './goal-messages.ts';
 import type { HelpMessage } from './message.ts';
+import { shownNotes } from './note-messages.ts';
 import { objectInTheWay } from './obstacle-messages.ts';
 import type { Situation, UnmetGoal } from './situation.ts';
 import { nearSolution, unappliedFile } from './solution-commands.ts';
@@ -25,12 +26,18 @@ const none: HelpMessage = {
 };
 const comparing: HelpMessage = { is: 'comparing', id: 'comparing', isNeutral: true };
 
-/** The answer stays until the next attempt, error or answer. */
-export function requestedCause(situation: Situation): HelpMessage | undefined {
+/**
+ * The answer stays until the next attempt, error or answer.
+ * @param unasked the message that the learner has without asking.
+ */
+export function requestedCause(
+  situation: Situation,
+  unasked: HelpMessage | undefined,
+): HelpMessage | undefined {
   const { request, actions, goals } = situation;
   const { askedAt, revealed } = request;
   if (askedAt === undefined) return undefined;
-  const causes = knownCauses(situation);
+  const causes = knownCauses(situation, unasked);
   const [next] = causes.toSorted((a, b) => revealed.indexOf(a.id) - revealed.indexOf(b.id));
   if (askedAt === 'now') return next ?? none;
   const isOutdated =
@@ -46,7 +53,7 @@ export function requestedCause(situation: Situation): HelpMessage | undefined {
 }
 
 /** Returns all that may be said on request: what the rules know, what a comparison shows, and then the symptoms. */
-function knownCauses(situation: Situation): HelpMessage[] {
+function knownCauses(situation: Situation, unasked: HelpMessage | undefined): HelpMessage[] {
   const { goals, causes, command, disclosure, actions, request } = situation;
   const ofGoals = goals
     .filter(({ why }) => why !== undefined)
@@ -76,6 +83,7 @@ function knownCauses(situation: Situation): HelpMessage[] {
     wrongPlace(situation, true),
     command?.plain?.isWithheld ? failedCommand(situation, true) : undefined,
     failedVisit(situation, true),
+    ...shownNotes(situation).filter(({ id }) => id !== unasked?.id),
     ...diagnoses.filter(isCertain).map(diagnosisMessage),
     ...ofGoals.filter(({ finding }) => namesCause(finding)),
     comparedCause(situation),

@@ -70,9 +70,12 @@ export function differentCommand(situation: Situation): HelpMessage | undefined 
   if (nearest === undefined) return undefined;
   const { command, difference, isDone } = nearest;
   const fact = { is: 'difference', id: `difference/${last.line}`, ...difference } as const;
+  // Where only an answer is wanted, any command may be a way to find it.
+  const onlyLooks =
+    isLooking(last.line) || (last.action.written.length === 0 && goals.every(({ asks }) => asks));
   const isHarmless =
     last.action.written.length === 0 &&
-    (last.hasFailed || isLooking(last.line) || /\b(curl|wget)\b/.test(last.line));
+    (last.hasFailed || onlyLooks || /\b(curl|wget)\b/.test(last.line));
   const wrongAnswer = goals.some(({ answeredAt = -1 }) => answeredAt >= last.action.at);
   // The task may ask for a variation of its command. That can still lack a flag.
   if (isDone || (isHarmless && !last.hasFailed && isAskedFor(difference, situation))) {
@@ -94,7 +97,7 @@ export function differentCommand(situation: Situation): HelpMessage | undefined 
     ({ why, finding }) => why?.is === 'unused' || finding?.is === 'command',
   );
   const isAim = (last.hasFailed || wrongAnswer) && !namesOtherThing(difference);
-  if (isLooking(last.line) && !isAim && !isCounted) return undefined;
+  if (onlyLooks && !isAim && !isCounted) return undefined;
   return { ...fact, action: { do: isHarmless ? 'run' : 'replace', command } };
 }
 

@@ -65,11 +65,16 @@
       }
       case 'more':
         return nextLevel();
-      default:
+      default: {
         // A note may name the button for a restart, which is otherwise inside "I'm stuck".
-        return helpLevels().find(
+        const level = helpLevels().find(
           ({ id, label }) => id === action?.do || (id === 'restart' && namesButton(label)),
         );
+        const isOptional = message.is === 'note' && message.isRestartOptional;
+        return level && isOptional && !namesButton(level.label)
+          ? { ...level, label: words.orRestart }
+          : level;
+      }
     }
   });
 

@@ -96,6 +96,7 @@ export const messages = {
     `Use ${count === 1 ? 'a stand-in' : 'stand-ins'}${retries ? ' and run again' : ''}`,
   actions: { run: 'Use', replace: 'Undo yours, and use', look: 'Try', visit: 'Open' },
   atLine: (line: number) => `Line ${line} of the file: `,
+  orRestart: 'Or restart this step',
   fix: 'Fix',
   goToLine: 'Go to the line',
 };

@@ -79,6 +79,7 @@ export const messages: typeof english = {
   useStandIns: (_count, retries) => `使用替身镜像${retries ? '并重新运行' : ''}`,
   actions: { run: '改用', replace: '撤销你的命令，改用', look: '试试', visit: '打开' },
   atLine: (line) => `文件第 ${line} 行：`,
+  orRestart: '或者重做这一步',
   fix: '修正',
   goToLine: '转到这一行',
 };

@@ -55,8 +55,6 @@ export async function checkMessages(
     if (trial.reject === undefined) continue;
     const { outcome, lines } = await playPair(source, trial.reject);
     report.lines.push(`  then the solution: ${outcome}`, ...lines.map((line) => `    ${line}`));
-    const cause = `${trial.name}: the solution fails afterwards, and no message has a remedy that works`;
-    if (outcome === 'dead-end') report.problems.push({ ...trial.place, gate: 'G18', cause });
   }
   return report;
 }
