@@ -109,6 +109,8 @@ steps:
       - {id: on-tainted, when: 'placed.contains("control-plane")'}
       - {id: prices-changed, when: 'nodes.exists(n, n.metadata.labels["price"] != start.no[n.metadata.name].metadata.labels["price"])'}
       - {id: ignores-effect, when: 'placed.contains("worker") && !files["scheduler.mjs"].contains("NoSchedule")'}
+      - id: tested-only-open
+        when: '!no["worker-1"].spec.unschedulable && placed.matches("^(worker-1 ?){2,}$") && !followsNodes'
       - {id: no-node-chosen, when: 'isReady(deploy["my-scheduler"]) && podsOf(deploy["web"]).exists(p, p.spec.nodeName == "")'}
     wait: 5s
 solutions:
@@ -165,5 +167,7 @@ rejects:
       hint: ignores-effect
   node-without-taints:
     your-turn: {run: [*program, "sed -i 's/ ?? ..//' scheduler.mjs && sh run.sh", *replace], fails: [avoids-closed, returns], hint: no-node-chosen}
+  opened-first:
+    your-turn: {run: ['kubectl uncordon worker-1', *program, 'sh run.sh', *replace], fails: [avoids-closed, returns], hint: tested-only-open}
   price-first:
     own-rule: {run: [*reprice, *cheapest, 'sh run.sh', *replace], fails: [on-cheapest, follows-price], hint: edited-in-between}
