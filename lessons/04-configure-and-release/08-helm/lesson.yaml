@@ -175,3 +175,5 @@ rejects:
       run: ['kubectl delete deployment demo-podinfo -n playground']
       fails: [catalog-upgraded, greets-open, demo-removed]
       hint: deleted-by-hand
+waive:
+  G20 too-far-back: The solution types the revision number 4. After one more rollback it is 5, which the learner reads in the history.
