@@ -25,7 +25,7 @@ test('a missed trial says what was tried, survives a reload, and runs again afte
   await run(page, tolerate('{"operator":"Exists"}'));
   await advanceUntil(page, isTesting);
   await run(page, 'sleep 3');
-  const missed = /Kubarium ran kubectl scale deployment web.*control-plane/;
+  const missed = /Kubarium ran kubectl scale deployment web.*At that time: .*control-plane\./;
   await expect(goals).toContainText(missed, { timeout: 120_000 });
   await waitUntilStored(page, '"trial"');
   await reloadHeld(page);

@@ -24,7 +24,8 @@
     return [before, ...commands, after];
   });
   const found = $derived.by((): readonly Span[] => {
-    if (why.finding) return toSpans(describeFinding(why.finding, words.findings));
+    if (why.finding)
+      return toSpans(words.findings.atThatTime(describeFinding(why.finding, words.findings)));
     if (why.response === undefined) return [words.notTrue];
     const { actual, want } = describeRequest(why.response, words.requestOutcomes);
     return [{ code: why.response.request }, messages.current.trial.got(actual, want)];
