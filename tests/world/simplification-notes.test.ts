@@ -107,7 +107,6 @@ const simplifications: readonly Row[] = [
   ['agnhostCommand', 'docker run registry.k8s.io/e2e-test-images/agnhost:2.39 webhook'],
   ['ulimit', 'ulimit -n 5'],
   ['bashSyntax', `kubectl exec shell -- sh -c '[[ a ]]'`],
-  ['wgetCertificate', 'wget -q https://control-plane:6443/version'],
   ['appArmorRules', profile('deny network')],
   ['nsenterProcesses', `ssh worker-1 'nsenter -t $(pgrep kube-proxy) -p ps'`],
   ['apiMetrics', 'kubectl get --raw /metrics | grep deprecated_apis'],

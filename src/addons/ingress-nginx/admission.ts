@@ -7,6 +7,7 @@ import type { Ingress } from '../../api/types.gen.ts';
 import type { Connection } from '../../host/index.ts';
 import { type ClientMessage, klog } from '../../k8s/client/index.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
+import { presentCertificate } from '../../host/net/server-certificate.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { decodeCertificate } from '../../lib/x509/certificate.ts';
 import { isKeyOf } from '../../lib/x509/keys.ts';
@@ -40,6 +41,7 @@ export function serveAdmission(parts: ControllerParts, store: IngressStore): voi
     const certificate = decodeCertificate(read('validating-webhook-certificate'));
     if (certificate === undefined || !isKeyOf(certificate, read('validating-webhook-key')))
       return respond(0, 'remote error: tls: internal error');
+    if (presentCertificate(connection, message.request, certificate)) return;
     const problem = trust && handshakeProblem(certificate, trust, process.site);
     if (problem !== undefined) return respond(0, problem);
     const { uid, object } = (body as AdmissionReview | undefined)?.request ?? {};

@@ -16,6 +16,7 @@ import {
   resources,
 } from '../../k8s/client/index.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
+import { presentCertificate } from '../../host/net/server-certificate.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import { decodeCertificate, encodeCertificate } from '../../lib/x509/certificate.ts';
@@ -125,6 +126,7 @@ export class Webhook {
     const stored = this.secrets.store.get(this.secretKey)?.data?.['tls.crt'];
     const certificate = decodeCertificate(decodeBase64(stored ?? '') ?? '');
     if (certificate === undefined) return respond(0, 'remote error: tls: internal error');
+    if (presentCertificate(connection, message.request, certificate)) return;
     const problem = trust && handshakeProblem(certificate, trust, this.component.process.site);
     if (problem !== undefined) return respond(0, problem);
     type Review = { readonly request?: { readonly uid?: string; readonly object?: ApiObject } };

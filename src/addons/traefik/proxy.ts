@@ -10,13 +10,22 @@ import {
 import { listenOrExit, pathOf } from '../../images/http-server.ts';
 import { matchesHost } from '../../images/nginx/server.ts';
 import { fromTlsRequest, toTlsResponse } from '../../k8s/client/tls-port.ts';
+import { presentCertificate } from '../../host/net/server-certificate.ts';
 import type { Certificate } from '../../lib/x509/certificate.ts';
-import { type VerifyOptions, handshakeProblem } from '../../lib/x509/verify.ts';
+import { handshakeProblem } from '../../lib/x509/verify.ts';
 import { type Router, matches } from './routers.ts';
 
 type Reply = (response: HttpResponse) => void;
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
+
+/** The self-signed certificate for a host that no Secret covers. */
+const defaultCertificate: Certificate = {
+  commonName: 'TRAEFIK DEFAULT CERT',
+  organizations: [],
+  issuer: 'TRAEFIK DEFAULT CERT',
+  names: ['traefik.default'],
+};
 
 export class TraefikProxy {
   /** The highest priority first. */
@@ -48,7 +57,10 @@ export class TraefikProxy {
         );
     };
     if (!isHttpRequest(request)) return reply(httpResponse(400, '400 Bad Request', plain));
-    const problem = tls?.trust && this.verify(tls.trust);
+    const certificate = tls && this.certificateFor(tls.hello?.serverName ?? tls.trust?.host ?? '');
+    if (tls && presentCertificate(from, tls, certificate)) return;
+    const problem =
+      certificate && tls.trust && handshakeProblem(certificate, tls.trust, this.process.site);
     if (problem) return reply(httpResponse(0, problem));
     const [path, host = ''] = [pathOf(request), request.headers['host']];
     if (entryPoint === 'traefik' && path === '/ping') return reply(httpResponse(200, 'OK', plain));
@@ -70,14 +82,11 @@ export class TraefikProxy {
     this.forward(router, { ...request, headers, acceptsStream: false }, reply);
   }
 
-  /** Returns the error of a client that verifies the certificate. The default one is self-signed. */
-  private verify(trust: VerifyOptions): string | undefined {
+  private certificateFor(host: string): Certificate {
     const found = this.certificates.find(({ names, commonName }) =>
-      (names ?? [commonName]).some((name) => matchesHost(name, trust.host)),
+      (names ?? [commonName]).some((name) => matchesHost(name, host)),
     );
-    return found
-      ? handshakeProblem({ ...found, names: [trust.host] }, trust, this.process.site)
-      : 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+    return found ?? defaultCertificate;
   }
 
   private forward(router: Router, request: HttpRequest, reply: Reply): void {

@@ -11,6 +11,7 @@ import type { Cgroup } from '../cgroup.ts';
 import type { Process } from '../process.ts';
 import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
 import { type CallOutcome, outcomeOf } from './call-tracer.ts';
+import { presentedCertificate } from './server-certificate.ts';
 import type { FabricMachine } from './fabric.ts';
 import type { Segment } from './net-event.ts';
 import type { Flight } from './nic.ts';
@@ -302,7 +303,8 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
     const { payload, call, command } = packet;
     this.namespace.stack.dataTap?.(this, payload);
     const isFromVisitor = this.callRole === 'server';
-    if (this.callRole === 'caller') this.endCall(outcomeOf(payload));
+    if (this.callRole === 'caller' && !presentedCertificate(payload))
+      this.endCall(outcomeOf(payload));
     else if (isFromVisitor) this.owner.machine.calls.arrive(call, this.owner.pid);
     const workMs = this.server?.cpu.takeRequestMs(isFromVisitor) ?? 0;
     if (workMs === 0) this.deliver(payload, call, command);

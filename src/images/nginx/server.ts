@@ -8,13 +8,15 @@ import {
   httpResponse,
   isHttpRequest,
 } from '../../host/net/http.ts';
-import { fromTlsRequest, toTlsResponse, unrecognizedNameError } from '../../k8s/client/tls-port.ts';
-import { decodeCertificate } from '../../lib/x509/certificate.ts';
 import {
-  type VerifyOptions,
-  handshakeProblem,
-  opensslHandshakeProblem,
-} from '../../lib/x509/verify.ts';
+  fromTlsRequest,
+  type TlsRequest,
+  toTlsResponse,
+  unrecognizedNameError,
+} from '../../k8s/client/tls-port.ts';
+import { presentCertificate } from '../../host/net/server-certificate.ts';
+import { type Certificate, decodeCertificate } from '../../lib/x509/certificate.ts';
+import { handshakeProblem } from '../../lib/x509/verify.ts';
 import {
   type NginxConfig,
   type ListenPort,
@@ -100,7 +102,10 @@ export class NginxListener {
     const tls = fromTlsRequest(payload);
     const request = tls?.request ?? (isHttpRequest(payload) ? payload : undefined);
     if (request === undefined) return;
-    const problem = port.isTls && tls ? this.handshake(port, request, tls.trust) : undefined;
+    const shown =
+      port.isTls && tls?.hello ? this.certificateFor(port, serverNameOf(tls)) : undefined;
+    if (tls && presentCertificate(connection, tls, shown)) return;
+    const problem = port.isTls && tls ? this.handshake(port, tls) : undefined;
     if (tls !== undefined && problem !== undefined)
       return connection.send(toTlsResponse(tls.id, httpResponse(0, problem)), 'TLS alert');
     const context = this.createRequest(request, connection, port, number);
@@ -128,32 +133,26 @@ export class NginxListener {
     resume();
   }
 
-  /**
-   * Returns the error of a failed TLS handshake.
-   *
-   * Simplified (Container images): If a client does not verify the certificate, nginx takes the TLS server
-   * name from the Host header.
-   */
-  private handshake(port: ListenPort, request: HttpRequest, trust: VerifyOptions | undefined) {
-    const { scope } = serverFor(port, trust?.host ?? request.headers['host'] ?? '');
-    if (directiveArgs(scope, 'ssl_reject_handshake')?.[0] === 'on') return unrecognizedNameError;
-    return trust && this.verifyCertificate(port, trust);
-  }
-
-  /** Returns the error of a client that verifies the certificate for the host that it asked for. */
-  private verifyCertificate(port: ListenPort, trust: VerifyOptions): string | undefined {
-    const { files, site } = this.process;
-    const path = [serverFor(port, trust.host), ...port.servers]
+  /** Returns the certificate for a TLS server name, or undefined if the handshake is rejected. */
+  private certificateFor(port: ListenPort, name: string): Certificate | undefined {
+    if (rejectsHandshake(port, name)) return undefined;
+    const path = [serverFor(port, name), ...port.servers]
       .map(({ scope }) => directiveArgs(scope, 'ssl_certificate')?.[0])
       .find((one) => one !== undefined);
-    const certificate = decodeCertificate(files.read(absolutePath(path ?? '')) ?? '');
-    if (certificate === undefined) return undefined;
+    return decodeCertificate(this.process.files.read(absolutePath(path ?? '')) ?? '');
+  }
+
+  /** Returns the error of a failed TLS handshake. */
+  private handshake(port: ListenPort, tls: TlsRequest): string | undefined {
+    if (rejectsHandshake(port, serverNameOf(tls))) return unrecognizedNameError;
+    const { trust } = tls;
+    const certificate = trust && this.certificateFor(port, trust.host);
+    if (trust === undefined || certificate === undefined) return undefined;
     // OpenSSL uses the common name if there are no alternative names.
     const names = (certificate.names ?? [certificate.commonName]).map((name) =>
       matchesHost(name, trust.host) ? trust.host : name,
     );
-    const verify = trust.acceptsCommonName ? opensslHandshakeProblem : handshakeProblem;
-    return verify({ ...certificate, names }, trust, site);
+    return handshakeProblem({ ...certificate, names }, trust, this.process.site);
   }
 
   private createRequest(
@@ -191,6 +190,18 @@ export class NginxListener {
     };
   }
 }
+
+/**
+ * Returns the TLS server name of a request.
+ *
+ * Simplified (Container images): If a client neither verifies nor prints the certificate, nginx takes the TLS
+ * server name from the Host header.
+ */
+const serverNameOf = ({ hello, trust, request }: TlsRequest): string =>
+  hello?.serverName ?? trust?.host ?? request.headers['host'] ?? '';
+
+const rejectsHandshake = (port: ListenPort, name: string): boolean =>
+  directiveArgs(serverFor(port, name).scope, 'ssl_reject_handshake')?.[0] === 'on';
 
 /** Whether a certificate's name, which may start with `*.`, covers a host. */
 export const matchesHost = (name: string, host: string): boolean =>

@@ -45,8 +45,9 @@ import { etcdFileProblem, startProblem } from './start-up.ts';
 import { ResourceRegistry, type Resource } from './resource.ts';
 import { ServiceAddresses } from './service-addresses.ts';
 import { type EntryReader, readerFor } from './stored.ts';
-import { failedHandshake } from './tls.ts';
+import { failedHandshake, servingCertificate } from './tls.ts';
 import { rejectPlainHttp } from '../client/tls-port.ts';
+import { presentCertificate } from '../../host/net/server-certificate.ts';
 import { releaseOf } from '../client/release.ts';
 import { kindsIn } from '../../api/schema/availability.ts';
 import { withReload } from './encryption-reload.ts';
@@ -336,6 +337,8 @@ class ClientConnection implements ConnectionHandler, RequestConnection {
     const message = payload as ClientMessage;
     if (message.type === 'request') {
       assert(!this.open.has(message.id), 'a connection numbers its requests:', message.id);
+      const shown = message.request.hello && servingCertificate(this.server);
+      if (presentCertificate(this.connection, message.request, shown)) return;
       const response = this.isHandshakeDone
         ? undefined
         : failedHandshake(this.server, message.request.trust);

@@ -2,8 +2,8 @@
  * Checks the server's and the clients' certificates. The files are reread when they change.
  *
  * Simplified (Certificates and TLS): There is no TLS handshake: certificates are checked with a
- * connection's first request. Most programs in Pods do not verify certificates. `curl` and Node.js do,
- * but only those of the API server, the kubelet, etcd, nginx, Node.js and an Ingress.
+ * connection's first request. Most programs in Pods do not verify certificates. `curl`, GNU `wget` and Node.js do,
+ * but only those of the API server, the kubelet, etcd, nginx, Node.js, an Ingress and a Gateway.
  */
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import { type Certificate, decodeCertificate } from '../../lib/x509/certificate.ts';
@@ -39,12 +39,15 @@ function decodeFile({ process }: Server, path: string | undefined): DecodedFile 
   return file;
 }
 
+export const servingCertificate = (server: Server): Certificate | undefined =>
+  decodeFile(server, server.options.certificateFile)?.certificate;
+
 /** Returns the TLS failure for a client that does not trust this server, if any. */
 export function failedHandshake(
   server: Server,
   trust: VerifyOptions | undefined,
 ): NetworkFailure | undefined {
-  const shown = trust && decodeFile(server, server.options.certificateFile)?.certificate;
+  const shown = trust && servingCertificate(server);
   const body = trust && shown && handshakeProblem(shown, trust, server.site);
   return body === undefined ? undefined : { status: 0, reason: 'tls', body };
 }
@@ -61,9 +64,10 @@ export function clientCertificateProblem(
     (certificate.issuerKey ?? certificate.issuer) &&
     decodeFile(server, server.options.clientCaFile)?.authorities;
   if (trust && signers.get(certificate) !== trust) {
-    const problem = signerProblem(certificate, trust);
+    const problem = signerProblem(certificate, trust, server.site);
     if (problem !== undefined) return problem;
-    signers.set(certificate, trust);
+    // An intermediate can expire before the holder's certificate does.
+    if (certificate.intermediates === undefined) signers.set(certificate, trust);
   }
   return expiryProblem(certificate, server.site);
 }

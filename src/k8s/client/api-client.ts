@@ -168,6 +168,7 @@ export class ApiClient {
             : request.headers,
       credential: request.credential ?? credential,
       trust: this.options.trust ?? request.trust,
+      hello: request.hello,
       body: request.body,
       because: request.because,
       sentBy: request.sentBy,

@@ -15,8 +15,7 @@ it('parses the kubeconfig that it writes', () => {
     url: 'https://172.30.0.10:6443',
     trust: {
       host: '172.30.0.10',
-      authority: 'kubernetes',
-      authorityKey: 'public key of kubernetes',
+      authorities: [{ commonName: 'kubernetes', organizations: [] }],
     },
     credential: {
       type: 'certificate',

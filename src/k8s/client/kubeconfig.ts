@@ -142,13 +142,14 @@ function userOf(user: KubeconfigEntry, read: ReadFile): KubeconfigUser {
 export function certificateCredential(text: string): Credential | undefined {
   const found = decodeCertificate(text);
   if (found === undefined) return undefined;
-  const { commonName, organizations, key, issuerKey, notAfter } = found;
+  const { commonName, organizations, key, issuerKey, notAfter, intermediates } = found;
   return {
     type: 'certificate',
     commonName,
     organizations,
     ...(issuerKey === undefined ? { issuer: issuerOf(found), ...(key && { key }) } : { issuerKey }),
     ...(notAfter === undefined ? {} : { notAfter }),
+    ...(intermediates && { intermediates }),
   };
 }
 

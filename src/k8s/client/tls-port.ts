@@ -11,7 +11,7 @@ import {
   httpResponse,
   isHttpRequest,
 } from '../../host/net/http.ts';
-import type { ApiRequest, ClientMessage, Method, ServerMessage, VerifyOptions } from './wire.ts';
+import type { ApiRequest, ClientMessage, Method, ServerMessage } from './wire.ts';
 
 /** The error of a Go client that gets a plain HTTP response to an HTTPS request. */
 export const plainHttpResponseError = 'http: server gave HTTP response to HTTPS client';
@@ -93,16 +93,20 @@ export function fromTls(
   });
 }
 
+export interface TlsRequest extends Pick<ApiRequest, 'trust' | 'hello'> {
+  readonly id: number;
+  readonly request: HttpRequest;
+}
+
 /** Converts an HTTPS request. Returns undefined for any other payload. */
-export function fromTlsRequest(
-  payload: unknown,
-): { id: number; request: HttpRequest; trust: VerifyOptions | undefined } | undefined {
+export function fromTlsRequest(payload: unknown): TlsRequest | undefined {
   const message = payload as ClientMessage;
   if (message.type !== 'request') return undefined;
-  const { method, path, query = {}, headers = {}, body, trust } = message.request;
+  const { method, path, query = {}, headers = {}, body, trust, hello } = message.request;
   const search = queryText(query);
   const text = typeof body === 'string' ? body : body === undefined ? '' : JSON.stringify(body);
-  return { id: message.id, request: httpRequest(method, path + search, headers, text), trust };
+  const request = httpRequest(method, path + search, headers, text);
+  return { id: message.id, request, ...(trust && { trust }), ...(hello && { hello }) };
 }
 
 function queryText(query: NonNullable<ApiRequest['query']>): string {

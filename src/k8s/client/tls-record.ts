@@ -6,10 +6,10 @@ const recordStart = '\x17\x03\x03';
 
 const isTlsMessage = (payload: unknown): boolean =>
   isObject(payload) &&
-  /^(request|response)$/.test(String(payload['type'])) &&
+  /^(request|response|certificate)$/.test(String(payload['type'])) &&
   isObject(payload[String(payload['type'])]);
 
-/** Returns the text of an HTTPS request or response, or undefined for any other payload. */
+/** Returns the text of an HTTPS message, or undefined for any other payload. */
 export const toTlsRecord = (payload: unknown): string | undefined =>
   isTlsMessage(payload) ? recordStart + JSON.stringify(payload) : undefined;
 

@@ -4,7 +4,9 @@
  * same data to bytes for real clients.
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
+import type { Certificate } from '../../lib/x509/certificate.ts';
 import type { VerifyOptions } from '../../lib/x509/verify.ts';
+import type { CertificateQuery } from '../../host/net/server-certificate.ts';
 import type { Reason } from './reason.ts';
 import type { SendingProgram } from '../../host/net/sending-program.ts';
 
@@ -22,6 +24,7 @@ export type Credential =
       readonly issuerKey?: string;
       /** The expiry time, in ms since 1970. */
       readonly notAfter?: number;
+      readonly intermediates?: readonly Certificate[];
     }
   | { readonly type: 'token'; readonly token: string };
 
@@ -40,6 +43,8 @@ export interface ApiRequest {
   readonly credential?: Credential;
   /** Absent if the client does not verify the server. */
   readonly trust?: VerifyOptions;
+  /** Set by a client that prints the server's certificate. */
+  readonly hello?: CertificateQuery;
   /** Decoded JSON, or text when the content type is none that the client decodes (YAML). */
   readonly body?: Json;
   /** Why the client asks: for the trace and "why?"; the server never acts on it. */

@@ -3,6 +3,8 @@
  * The real one is a gRPC stream (server/etcdserver/api/v3rpc).
  */
 import type { Connection, ConnectionHandler, Endpoint } from '../../host/index.ts';
+import type { Certificate } from '../../lib/x509/certificate.ts';
+import { type CertificateQuery, presentCertificate } from '../../host/net/server-certificate.ts';
 import type { Respond } from './health.ts';
 import type { EtcdAnswer, EtcdMessage, EtcdRequest, StoreEvent } from './protocol.ts';
 import type { Store } from './store.ts';
@@ -11,6 +13,7 @@ import type { Watch, Watches } from './watches.ts';
 
 /** The part of the server that client connections use. */
 export interface ClientRequestHandler {
+  readonly certificate: Certificate | undefined;
   readonly hasPeers: boolean;
   readonly revision: number;
   readonly watches: Watches;
@@ -28,6 +31,7 @@ interface WebRequest {
   readonly request: {
     readonly path: string;
     readonly trust?: ClientHello['trust'];
+    readonly hello?: CertificateQuery;
     readonly credential?: ClientHello['certificate'];
   };
 }
@@ -96,8 +100,10 @@ export class ClientConnection implements ConnectionHandler {
     this.server.watches.remove(watch);
   }
 
-  private serveWeb({ id, request: { path, trust, credential } }: WebRequest): void {
+  private serveWeb({ id, request }: WebRequest): void {
     const { server, connection } = this;
+    const { path, trust, credential } = request;
+    if (presentCertificate(connection, request, request.hello && server.certificate)) return;
     const respond: Respond = (status, body) => {
       if (connection.isOpen)
         connection.send({ type: 'response', id, response: { status, body } }, String(status));

@@ -13,6 +13,7 @@ import type {
   Process,
   Signal,
 } from '../../host/index.ts';
+import type { Certificate } from '../../lib/x509/certificate.ts';
 import { memberNameOf } from './bootstrap.ts';
 import { ClientConnection, type ClientRequestHandler } from './client-connection.ts';
 import { type RaftCommand, catchRevisionError, hasPut, errorAnswer } from './database.ts';
@@ -33,7 +34,7 @@ import { Replica, type StateMachine } from './replica.ts';
 import type { AnswerCallback } from './pending-requests.ts';
 import { snapshotText } from './snapshot-file.ts';
 import { type EtcdFlags, exitFatally } from './start-up.ts';
-import { type ClientHello, verifyHandshake } from './tls.ts';
+import { type ClientHello, servingCertificate, verifyHandshake } from './tls.ts';
 import { parseEndpointUrl } from './urls.ts';
 import { Watches } from './watches.ts';
 import { etcdVersionOf, storageVersionOf } from './version.ts';
@@ -150,6 +151,10 @@ export class EtcdServer implements Daemon, ClientRequestHandler, StateMachine {
       error: rejection.server,
     });
     return rejection.client;
+  }
+
+  get certificate(): Certificate | undefined {
+    return servingCertificate(this.process, this.flags);
   }
 
   readonly serveHttp = (path: string, respond: Respond): void => {

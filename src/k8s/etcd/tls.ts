@@ -79,6 +79,12 @@ export function clientHelloFor(
   };
 }
 
+/** Returns the certificate that the server presents to its clients, if they use TLS. */
+export const servingCertificate = (process: Process, flags: EtcdFlags): Certificate | undefined =>
+  flags.get('listen-client-urls')?.includes('https:')
+    ? decodeCertificate(textAt(process, flags.get('cert-file')))
+    : undefined;
+
 /** Verifies a handshake on both sides. Returns undefined if it succeeds. */
 export function verifyHandshake(
   process: Process,
@@ -92,7 +98,7 @@ export function verifyHandshake(
   });
   if (hello === undefined) return refused('EOF', 'first record does not look like a TLS handshake');
   const { trust, certificate } = hello;
-  const serverCertificate = decodeCertificate(textAt(process, flags.get('cert-file')));
+  const serverCertificate = servingCertificate(process, flags);
   const serverCertError =
     serverCertificate && trust && handshakeProblem(serverCertificate, trust, process.site);
   if (serverCertError)
@@ -107,9 +113,11 @@ export function verifyHandshake(
       'remote error: tls: certificate required',
       "client didn't provide a certificate",
     );
-  const expiry = expiryProblem(certificate, process.site);
-  const problem = expiry ?? signerProblem(certificate, signer);
+  const problem =
+    expiryProblem(certificate, process.site) ?? signerProblem(certificate, signer, process.site);
   if (problem === undefined) return undefined;
-  const alert = expiry ? 'expired certificate' : 'unknown certificate authority';
+  const alert = problem.includes('has expired')
+    ? 'expired certificate'
+    : 'unknown certificate authority';
   return refused(`remote error: tls: ${alert}`, `failed to verify certificate: ${problem}`);
 }

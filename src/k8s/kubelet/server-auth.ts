@@ -79,7 +79,7 @@ export class ServerAuth {
       const trust = verifyOptionsFor(machine.files.read(config.clientCaFile), '');
       const hasIssuer = (credential.issuerKey ?? credential.issuer) !== undefined;
       const problem =
-        (hasIssuer && trust ? signerProblem(credential, trust) : undefined) ??
+        (hasIssuer && trust ? signerProblem(credential, trust, machine.site) : undefined) ??
         (credential.notAfter === undefined ? undefined : expiryProblem(credential, machine.site));
       const groups = [...credential.organizations, 'system:authenticated'];
       return problem === undefined ? { username: credential.commonName, groups } : undefined;

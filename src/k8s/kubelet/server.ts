@@ -21,6 +21,7 @@ import { attach, exec } from './streaming/commands.ts';
 import { portForward } from './streaming/port-forward.ts';
 import { ResponseWriter, type StreamSession } from './streaming/response-writer.ts';
 import { rejectPlainHttp } from '../client/tls-port.ts';
+import { presentCertificate } from '../../host/net/server-certificate.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 
@@ -109,6 +110,8 @@ export class KubeletServer {
     const { id } = message;
     if (message.type === 'request') {
       const { request } = message;
+      const shown = request.hello && servingCertificateOf(this.kubelet);
+      if (presentCertificate(connection, request, shown)) return;
       const body = this.handshakeProblem(request, connection);
       if (body !== undefined)
         return connection.send({

@@ -69,8 +69,6 @@ export const simplificationNotes = {
     'a change to insecure-registries applies at once here. The real Docker needs a restart first.',
   githubProxy:
     'every GitHub proxy works here. Many of the real ones have closed, so check yours before you rely on it.',
-  wgetCertificate:
-    'wget does not verify certificates here. The real one refuses a certificate that it does not trust. Test with curl.',
   bashSyntax:
     'sh accepts {syntax} here. In the real image, sh is dash, which does not. Run the script with bash.',
   nsenterProcesses:

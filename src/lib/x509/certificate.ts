@@ -58,6 +58,8 @@ export interface Certificate extends CertificateSubject {
   readonly names?: readonly string[];
   /** The other extensions that a user set, in openssl's syntax: `{ keyUsage: 'critical,cRLSign' }`. */
   readonly extensions?: Readonly<Record<string, string>>;
+  /** The further certificates in its file, which the holder presents with it. */
+  readonly intermediates?: readonly Certificate[];
 }
 
 /** Returns the text of a certificate file. */
@@ -93,9 +95,11 @@ export const decodeCertificates = memoize(
   32,
 );
 
-/** Parses the first certificate in a file. Returns undefined if there is none. */
-export const decodeCertificate = (text: string): Certificate | undefined =>
-  decodeCertificates(text)[0];
+/** Parses the first certificate in a file, with its intermediates. Returns undefined if there is none. */
+export const decodeCertificate = memoize((text): Certificate | undefined => {
+  const [first, ...intermediates] = decodeCertificates(text);
+  return first && intermediates.length > 0 ? { ...first, intermediates } : first;
+}, 32);
 
 /** Parses the content of a simulated certificate or request. */
 export function decodeFields(base64: string): Certificate | undefined {

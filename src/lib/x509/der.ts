@@ -1,6 +1,6 @@
 /**
  * Reads real certificates, requests and keys, which users paste into the simulation. Only the
- * names, dates and public keys are read (RFC 5280, 2986, 5208, 5915, 8017).
+ * names, dates, public keys and CA constraints are read (RFC 5280, 2986, 5208, 5915, 8017).
  */
 import { textOf } from '../../kernel/bytes.ts';
 import { parseTime } from '../../kernel/calendar.ts';
@@ -11,7 +11,7 @@ interface DerValue {
   readonly content: Uint8Array;
 }
 
-const tags = { integer: 2, bits: 3, octets: 4, sequence: 0x30, dns: 0x82, ip: 0x87 };
+const tags = { boolean: 1, integer: 2, bits: 3, octets: 4, sequence: 0x30, dns: 0x82, ip: 0x87 };
 
 /** Marks the public key of a real key pair. The key follows in hexadecimal. */
 export const realKeyPrefix = 'der:';
@@ -95,11 +95,23 @@ function nameOf(name: DerValue | undefined) {
   };
 }
 
-/** Finds the subjectAltName extension (2.5.29.17) at any depth. */
+/** Finds an extension by its identifier at any depth, and returns its fields. */
+function extensionIn(values: readonly DerValue[], id: string): DerValue[] {
+  return hexOf(values[0]?.content.subarray(0, 4)) === id
+    ? fieldsOf(values.at(-1)?.content)
+    : values.filter(({ tag }) => tag & 0x20).flatMap((one) => extensionIn(childrenOf(one), id));
+}
+
+/** Returns the basicConstraints extension (2.5.29.19) of a CA, in openssl's syntax. */
+function constraintsIn(values: readonly DerValue[]): string | undefined {
+  const [flag, length] = extensionIn(values, '551d13');
+  if (flag?.tag !== tags.boolean || !flag.content[0]) return undefined;
+  return `CA:TRUE${length === undefined ? '' : `,pathlen:${length.content[0]}`}`;
+}
+
+/** Returns the names in the subjectAltName extension (2.5.29.17). */
 function altNamesIn(values: readonly DerValue[]): string[] {
-  if (hexOf(values[0]?.content.subarray(0, 4)) !== '551d11')
-    return values.filter(({ tag }) => tag & 0x20).flatMap((one) => altNamesIn(childrenOf(one)));
-  return fieldsOf(values.at(-1)?.content).flatMap(({ tag, content }) =>
+  return extensionIn(values, '551d11').flatMap(({ tag, content }) =>
     tag === tags.dns
       ? textOf(content)
       : tag === tags.ip && content.length === 4
@@ -130,7 +142,7 @@ export function decodeRealCertificate(base64: string) {
   const key = keyOfInfo(childrenOf(info));
   if (key === undefined) return undefined;
   const [notBefore = 0, notAfter = 0] = childrenOf(validity).map(timeOf);
-  const names = altNamesIn(extensions);
+  const [names, basicConstraints] = [altNamesIn(extensions), constraintsIn(extensions)];
   return {
     ...nameOf(subject),
     key,
@@ -139,5 +151,6 @@ export function decodeRealCertificate(base64: string) {
     notBefore,
     notAfter,
     ...(names[0] && { names }),
+    ...(basicConstraints && { extensions: { basicConstraints } }),
   };
 }

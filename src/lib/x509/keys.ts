@@ -2,8 +2,8 @@
  * Simulated key pairs. A private key is any text, and its public key is a hash of that text.
  *
  * Simplified (Certificates and TLS): A certificate names its public key and that of its CA, and
- * programs check that a private key belongs to it. Nothing is really signed or encrypted, and the
- * key usages of a certificate are not checked. `openssl x509 -text` always names RSA as the algorithm.
+ * programs check that a private key belongs to it. Nothing is really signed or encrypted, and only
+ * a CA's key usages are checked. `openssl x509 -text` always names RSA as the algorithm.
  */
 import { bytesOf } from '../../kernel/bytes.ts';
 import { hexIdFrom } from '../../kernel/fnv.ts';

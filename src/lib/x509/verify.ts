@@ -10,19 +10,17 @@ import {
   publicKeyOf,
   writtenSubject,
 } from './certificate.ts';
-import { realKeyPrefix } from './der.ts';
+import { buildChain, type ChainOptions, isAuthorityName, issuerOf } from './chain.ts';
+import { chainErrors, formatVerifyError, type OpensslVerifyError } from './openssl-errors.ts';
 
-/** The host name and CA against which a client verifies a server's certificate. */
-export interface VerifyOptions {
+export { isSelfSigned, issuerOf, issuerSubjectOf } from './chain.ts';
+
+/** The host name and CAs against which a client verifies a server's certificate. */
+export interface VerifyOptions extends Omit<ChainOptions, 'clock'> {
   /** The name or address that the client connected to. */
   readonly host: string;
-  /** The name and public key of the CA that must have signed the certificate. */
-  readonly authority: string;
-  readonly authorityKey: string;
-  /** The further CAs of a bundle. */
-  readonly others?: readonly Pick<VerifyOptions, 'authority' | 'authorityKey'>[];
-  /** Whether the common name counts if there is no alternative name, as it does for curl. */
-  readonly acceptsCommonName?: boolean;
+  /** Whether the client has OpenSSL's errors, and accepts a common name if there is no alternative name. */
+  readonly usesOpenssl?: boolean;
 }
 
 export const yearMs = 365 * 86_400_000;
@@ -31,7 +29,10 @@ export const backdateMs = 300_000;
 
 type Clock = Pick<Site, 'clock' | 'now'>;
 
-const isAuthority = (name: string): boolean => name === 'kubernetes' || name.endsWith('-ca');
+const unknownAuthority = 'x509: certificate signed by unknown authority';
+const because = (reason: string, authority: string): string =>
+  ` (possibly because of "${reason}" while trying to verify candidate authority certificate "${authority}")`;
+
 const isIp = (name: string): boolean => /^[\d.]+$|:/.test(name);
 
 /**
@@ -46,7 +47,7 @@ export function validityOf(
 
   return {
     notBefore: notBefore ?? madeAt - backdateMs,
-    notAfter: notAfter ?? madeAt + (isAuthority(commonName) ? 10 : 1) * yearMs,
+    notAfter: notAfter ?? madeAt + (isAuthorityName(commonName) ? 10 : 1) * yearMs,
   };
 }
 
@@ -79,11 +80,8 @@ export function verifyOptionsFor(
   authority: string | undefined,
   host: string,
 ): VerifyOptions | undefined {
-  const [first, ...others] = decodeCertificates(authority ?? '').map((found) => ({
-    authority: found.commonName,
-    authorityKey: publicKeyOf(found),
-  }));
-  return first && { host, ...first, ...(others.length > 0 && { others }) };
+  const authorities = decodeCertificates(authority ?? '');
+  return authorities.length === 0 ? undefined : { host, authorities };
 }
 
 /** Returns an error message if the certificate is not valid for the host. */
@@ -107,11 +105,7 @@ export function nameProblem(
 }
 
 /** The options for a client without a CA file. Public CAs have signed nothing in the simulation. */
-export const publicCaVerifyOptions = (host: string): VerifyOptions => ({
-  host,
-  authority: '',
-  authorityKey: '',
-});
+export const publicCaVerifyOptions = (host: string): VerifyOptions => ({ host, authorities: [] });
 
 /** The file of the CAs that a system trusts. It has only those that a user has added. */
 export const systemBundle = '/etc/ssl/certs/ca-certificates.crt';
@@ -122,47 +116,43 @@ export const systemVerifyOptions = (
   host: string,
 ): VerifyOptions => verifyOptionsFor(files.read(systemBundle), host) ?? publicCaVerifyOptions(host);
 
-/** Returns the issuer's name. The default is kubeadm's CA. */
-export const issuerOf = ({ commonName, issuer }: Certificate): string =>
-  issuer ?? (isAuthority(commonName) ? commonName : 'kubernetes');
-
-/** Returns the issuer's subject as `/O=dev/CN=ca`. */
-export const issuerSubjectOf = (certificate: Certificate): string =>
-  certificate.issuerKey === publicKeyOf(certificate)
-    ? writtenSubject(certificate)
-    : (certificate.issuerSubject ?? `/CN=${issuerOf(certificate)}`);
-
-/** Whether a certificate is signed with its own key. */
-export const isSelfSigned = (certificate: Certificate): boolean =>
-  certificate.issuerKey === publicKeyOf(certificate) ||
-  issuerSubjectOf(certificate) === writtenSubject(certificate);
-
-/** Returns an error message unless one of the given CAs signed the certificate. */
+/** Returns an error message unless a valid chain leads from the certificate to one of the CAs. */
 export function signerProblem(
   certificate: Certificate,
-  trust: Omit<VerifyOptions, 'host'>,
+  { authorities }: Pick<VerifyOptions, 'authorities'>,
+  site?: Clock,
 ): string | undefined {
-  const issuer = issuerOf(certificate);
-  const authorities = [trust, ...(trust.others ?? [])];
-  if (authorities.some((one) => isSignedBy(certificate, one))) return undefined;
-  const hint =
-    ' (possibly because of "crypto/rsa: verification error" while trying to verify candidate ' +
-    `authority certificate "${issuer}")`;
-  const hasNamesake = authorities.some(({ authority }) => authority === issuer);
-  return `x509: certificate signed by unknown authority${hasNamesake ? hint : ''}`;
+  const { certificates, isTrusted, faults } = buildChain(certificate, {
+    authorities,
+    clock: site?.clock,
+  });
+  const [fault] = faults;
+  const signer = fault && certificates[fault.depth];
+  if (signer === undefined) {
+    if (isTrusted) return undefined;
+    const issuer = issuerOf(certificates.at(-1) ?? certificate);
+    return authorities.some(({ commonName }) => commonName === issuer)
+      ? unknownAuthority + because('crypto/rsa: verification error', issuer)
+      : unknownAuthority;
+  }
+  if (fault?.type === 'expired') return site && expiryProblem(signer, site);
+  if (fault?.type === 'pathLength')
+    return 'x509: too many intermediates for path length constraint';
+  const reason = 'x509: invalid signature: parent certificate cannot sign this kind of certificate';
+  return signer.extensions === undefined && signer.names === undefined
+    ? 'x509: certificate is not authorized to sign other certificates'
+    : unknownAuthority + because(reason, signer.commonName);
 }
 
-/** The CA of a real certificate is known by name only, and must be a real one too. */
-function isSignedBy(
+/** Returns a certificate's chain, and the errors that OpenSSL finds in it. Names are not checked. */
+export function verifyWithOpenssl(
   certificate: Certificate,
-  { authority, authorityKey }: Omit<VerifyOptions, 'host'>,
-): boolean {
-  const { key, issuerKey } = certificate;
-  if (issuerKey !== undefined) return issuerKey === authorityKey;
-  const commonName = issuerOf(certificate);
-  return key?.startsWith(realKeyPrefix)
-    ? authority === commonName && authorityKey.startsWith(realKeyPrefix)
-    : authorityKey === publicKeyOf({ commonName, organizations: [] });
+  trust: Omit<VerifyOptions, 'host'>,
+  site: Clock,
+): { readonly chain: readonly Certificate[]; readonly errors: readonly OpensslVerifyError[] } {
+  const chain = buildChain(certificate, { ...trust, clock: site.clock });
+  const hasExpired = expiryProblem(certificate, site) !== undefined;
+  return { chain: chain.certificates, errors: chainErrors(chain, trust.authorities, hasExpired) };
 }
 
 /**
@@ -173,20 +163,11 @@ export function handshakeProblem(
   trust: VerifyOptions,
   site: Clock,
 ): string | undefined {
+  const [error] = trust.usesOpenssl ? verifyWithOpenssl(certificate, trust, site).errors : [];
+  if (error !== undefined) return formatVerifyError(error);
   const problem =
     expiryProblem(certificate, site) ??
-    nameProblem(certificate, trust.host, trust.acceptsCommonName) ??
-    signerProblem(certificate, trust);
+    nameProblem(certificate, trust.host, trust.usesOpenssl) ??
+    signerProblem(certificate, trust, site);
   return problem && `tls: failed to verify certificate: ${problem}`;
-}
-
-/** Like `handshakeProblem`, for a client that uses OpenSSL. It verifies the issuer first. */
-export function opensslHandshakeProblem(
-  certificate: Certificate,
-  trust: VerifyOptions,
-  site: Clock,
-): string | undefined {
-  const problem = signerProblem(certificate, trust);
-  if (problem === undefined) return handshakeProblem(certificate, trust, site);
-  return isSelfSigned(certificate) ? 'self-signed certificate' : problem;
 }

@@ -3,7 +3,7 @@
  *
  * Simplified (Certificates and TLS): `cfssl` has the commands genkey, gencert, sign, certinfo,
  * print-defaults and version, and is the same in every version. `certinfo` prints only names, dates
- * and the serial number. No program follows a chain through an intermediate CA.
+ * and the serial number.
  */
 import type { Program } from '../../host/index.ts';
 import { refuseNotSimulated } from '../../host/options.ts';

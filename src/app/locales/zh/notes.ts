@@ -61,7 +61,6 @@ export const messages: typeof english = {
     healthCheck: '这里不会运行镜像的 HEALTHCHECK，容器不会变为 healthy 或 unhealthy。',
     dockerRestart: '在这里，修改 insecure-registries 会立即生效；真实的 Docker 需要先重启。',
     githubProxy: '在这里，所有 GitHub 代理都可用。现实中许多代理已经关闭，使用前请先确认。',
-    wgetCertificate: '这里的 wget 不校验证书；真实的 wget 会拒绝不受信任的证书。请用 curl 测试。',
     bashSyntax:
       '这里的 sh 支持 {syntax}；真实镜像中的 sh 是 dash，不支持这种写法。请用 bash 运行脚本。',
     nsenterProcesses:

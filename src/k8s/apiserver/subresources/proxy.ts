@@ -171,7 +171,7 @@ function locateNode(
 
 function forwardToKubelet(context: RequestContext, path: string): void {
   // The client's trust is about the API server's certificate, not the kubelet's.
-  const { trust: _, ...request } = context.request;
+  const { trust: _, hello: _hello, ...request } = context.request;
   const { name } = splitSchemeNamePort(context);
   forwardTo(context, name, {
     ...request,

@@ -2,7 +2,7 @@
 import { signerProblem, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { Inbox, select, sleep } from '../../../host/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
-import { decodeCertificate } from '../../../k8s/client/index.ts';
+import { decodeCertificate, publicKeyOf } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { serverUrlOf } from '../configuration.ts';
 import {
@@ -128,7 +128,8 @@ function keepKubeconfig(
 ): void {
   const { url, trust } = loadKubeconfig(call, path);
   const exists = `a kubeconfig file "${path}" exists`;
-  if (trust?.authorityKey !== verifyOptionsFor(authority, '')?.authorityKey)
+  const [own, wanted] = [trust?.authorities[0], decodeCertificate(authority)];
+  if ((own && publicKeyOf(own)) !== (wanted && publicKeyOf(wanted)))
     throw new KubeadmError(
       `${exists} but does not contain a trusted CA in its current context's cluster. Total CA certificates found: ${trust ? 1 : 0}`,
     );

@@ -12,7 +12,9 @@ import {
 } from '../../../host/net/exchange.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import type { Connection, Endpoint } from '../../../host/socket.ts';
+import { presentedCertificate } from '../../../host/net/server-certificate.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import type { Certificate } from '../../../lib/x509/certificate.ts';
 
 /** An open connection, with the number that curl shows for it. */
 export interface PooledConnection {
@@ -20,6 +22,11 @@ export interface PooledConnection {
   readonly ip: string;
   readonly connection: Connection;
   readonly inbox: Inbox<ConnectionEvent>;
+}
+
+interface PoolOptions extends ExchangeOptions {
+  /** Takes the server's certificate, if the request has asked for it. */
+  readonly presented?: (certificate: Certificate) => void;
 }
 
 /** The ranges that Calico and its guides use for Pods. */
@@ -86,7 +93,7 @@ export class ConnectionPool {
     server: string,
     remote: Endpoint,
     payload: unknown,
-    options: ExchangeOptions,
+    options: PoolOptions,
   ): Coroutine<ExchangeResult> {
     const { site } = this.process;
     const startedAt = site.now;
@@ -110,6 +117,11 @@ export class ConnectionPool {
         phase === 'connect' ? hintFor(this.process, connection.remote) : undefined,
       );
       const ms = site.now - startedAt;
+      const certificate = event?.type === 'received' && presentedCertificate(event.payload);
+      if (certificate) {
+        options.presented?.(certificate);
+        continue;
+      }
       if (event?.type === 'received') return { type: 'answer', payload: event.payload, ms };
       if (event?.type !== 'opened') {
         this.drop(server);

@@ -1,8 +1,23 @@
 /** curl's TLS settings, and its messages for a failed handshake (lib/vtls/openssl.c). */
-import { decodeCertificate } from '../../../lib/x509/certificate.ts';
+import {
+  type Certificate,
+  decodeCertificate,
+  writtenSubject,
+} from '../../../lib/x509/certificate.ts';
 import { isKeyOf } from '../../../lib/x509/keys.ts';
-import { issuerOf, systemVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
+import { opensslErrorTexts, parseVerifyError } from '../../../lib/x509/openssl-errors.ts';
+import {
+  issuerOf,
+  issuerSubjectOf,
+  nameProblem,
+  systemVerifyOptions,
+  type VerifyOptions,
+  verifyOptionsFor,
+  verifyWithOpenssl,
+} from '../../../lib/x509/verify.ts';
+import { formatValidity } from '../openssl/certificate-text.ts';
 import { normalizePath, type Process } from '../../../host/index.ts';
+import { isIp } from '../../../host/net/address.ts';
 import type { CurlOptions } from './curl-options.ts';
 import type { Handshake } from './http-messages.ts';
 
@@ -43,12 +58,52 @@ export function curlHandshake(
   if (authorityFile !== undefined && !authority?.includes('CERTIFICATE-----'))
     return { code: 77, message: `error setting certificate file: ${authorityFile}` };
   const trust = verifyOptionsFor(authority, host) ?? systemVerifyOptions(files, host);
-  return { ...shown, trust: { ...trust, acceptsCommonName: true } };
+  return { ...shown, trust: { ...trust, usesOpenssl: true } };
+}
+
+/** Returns the lines of `-v` about the server's certificate. A chain that fails has none. */
+export function describeCertificate(
+  { files, site }: Process,
+  certificate: Certificate,
+  host: string,
+  trust: VerifyOptions | undefined,
+): string[] {
+  const [error] = verifyWithOpenssl(
+    certificate,
+    trust ?? systemVerifyOptions(files, host),
+    site,
+  ).errors;
+  if (trust && error) return [];
+  const formatName = (written: string): string => written.slice(1).replaceAll('/', '; ');
+  const [from, to] = formatValidity(certificate, site);
+  const lines = [
+    '* SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384',
+    '* Server certificate:',
+    `*  subject: ${formatName(writtenSubject(certificate))}`,
+    `*  start date: ${from}`,
+    `*  expire date: ${to}`,
+  ];
+  if (trust && nameProblem(certificate, host, true))
+    return [...lines, `*  subjectAltName does not match ${host}`];
+  if (trust) lines.push(describeMatch(certificate, host));
+  return [
+    ...lines,
+    `*  issuer: ${formatName(issuerSubjectOf(certificate))}`,
+    error
+      ? `*  SSL certificate verify result: ${opensslErrorTexts[error.code]} (${error.code}), continuing anyway.`
+      : '*  SSL certificate verify ok.',
+  ];
+}
+
+function describeMatch({ names, commonName }: Certificate, host: string): string {
+  if (names === undefined && commonName === host) return `*  common name: ${host} (matched)`;
+  const name = names?.includes(host) === false ? host.replace(/^[^.]+/, '*') : host;
+  return `*  subjectAltName: host "${host}" matched cert's ${isIp(host) ? 'IP address!' : `"${name}"`}`;
 }
 
 /**
  * Translates a handshake error into curl's.
- * @param problem the error in Go's wording.
+ * @param problem the error from `handshakeProblem`, or the server's alert.
  */
 export function handshakeFailure(problem: string, host: string): CurlFailure {
   const alert = {
@@ -58,11 +113,7 @@ export function handshakeFailure(problem: string, host: string): CurlFailure {
   }[problem.split('remote error: tls: ')[1] ?? ''];
   if (alert)
     return { code: 56, message: `OpenSSL SSL_read: OpenSSL/3.0.16: error:${alert}, errno 0` };
-  const reason = problem.includes('expired')
-    ? 'certificate has expired'
-    : problem.includes('self-signed')
-      ? problem
-      : 'unable to get local issuer certificate';
+  const reason = opensslErrorTexts[parseVerifyError(problem)?.code ?? 20];
   const why = /valid for|IP SANs/.test(problem)
     ? `SSL: no alternative certificate subject name matches target host name '${host}'`
     : `SSL certificate problem: ${reason}`;

@@ -1,7 +1,5 @@
 /**
- * curl 7.88 for HTTP, with its messages (lib/connect.c, lib/multi.c, src/tool_operate.c). HTTPS
- * requests to the API server use its own message format. The certificates of the API server and
- * etcd are verified; for other servers, any --cacert is accepted.
+ * curl 7.88 for HTTP, with its messages (lib/connect.c, lib/multi.c, src/tool_operate.c).
  */
 import { type Process, type Program, normalizePath, sleep } from '../../../host/index.ts';
 import type { ExchangeResult } from '../../../host/net/exchange.ts';
@@ -15,7 +13,12 @@ import { ConnectionPool, type PooledConnection } from './connection-pool.ts';
 import { expandFileName, expandUrl } from './curl-glob.ts';
 import { type CurlOptions, parseCurlOptions, curlSpec } from './curl-options.ts';
 import { formatProgressMeter } from './curl-progress.ts';
-import { type CurlFailure, handshakeFailure, curlHandshake } from './curl-tls.ts';
+import {
+  type CurlFailure,
+  curlHandshake,
+  describeCertificate,
+  handshakeFailure,
+} from './curl-tls.ts';
 import { formatUrl, parseUrl, redirectTarget, type WebAddress } from '../../../lib/web/url.ts';
 import { type Handshake, requestTo, responseOf } from './http-messages.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
@@ -25,6 +28,7 @@ import { printDownloadNote } from '../../../host/missing-files.ts';
 import { downloadKey } from '../../../lib/web/downloads.ts';
 import { resolveUrl } from '../../../lib/web/resolve-url.ts';
 import { copyStream, startsStream } from './curl-stream.ts';
+import { parseVerifyError } from '../../../lib/x509/openssl-errors.ts';
 import { refuseFile } from '../../../host/file-refusals.ts';
 import { noteLoadLoop } from './load-loop.ts';
 
@@ -242,10 +246,12 @@ function* fetch(
   );
   const spent = process.site.now - startedAt;
   const left = (ms: number | undefined) => (ms === undefined ? undefined : Math.max(0, ms - spent));
+  const printsCertificate = options.isVerbose && scheme === 'https' && pooled === undefined;
+  const hello = printsCertificate ? { hello: { serverName: host } } : {};
   const result = yield* connections.exchange(
     server,
     { ip, port },
-    payloadOf(address, options, handshake),
+    payloadOf(address, options, { ...handshake, ...hello }),
     {
       note: `${methodOf(options)} ${address.path}`,
       connectTimeoutMs: left(options.connectTimeoutMs),
@@ -253,7 +259,11 @@ function* fetch(
       opened: () => {
         if (pooled === undefined)
           logVerbose(process, options, `* Connected to ${host} (${ip}) port ${port} (#${number})`);
-        logRequest(process, address, options);
+        if (!printsCertificate) logRequest(process, address, options);
+      },
+      presented: (certificate) => {
+        for (const line of describeCertificate(process, certificate, host, handshake.trust))
+          logVerbose(process, options, line);
       },
     },
   );
@@ -268,12 +278,17 @@ function* fetch(
   if (response === undefined) return { code: 1, message: 'Received HTTP/0.9 when not allowed' };
   if (response.status === 0 && response.body === unrecognizedNameError)
     return { code: 35, message: 'error:0A000458:SSL routines::tlsv1 unrecognized name' };
-  if (response.status === 0 && response.body.includes('self-signed'))
+  if (response.status === 0 && parseVerifyError(response.body))
     return handshakeFailure(response.body, host);
   // Servers on the internet have publicly trusted certificates.
-  if (handshake.trust?.authorityKey === '' && options.authorityFile === undefined && !isPublic(ip))
+  if (
+    handshake.trust?.authorities.length === 0 &&
+    options.authorityFile === undefined &&
+    !isPublic(ip)
+  )
     return handshakeFailure('unknown authority', host);
   if (response.status === 0) return handshakeFailure(response.body, host);
+  if (printsCertificate) logRequest(process, address, options);
   logResponseHead(process, options, response);
   if (startsStream(result.payload)) {
     const stream = connections.detach(server);

@@ -11,8 +11,7 @@ import { parseUrl, redirectTarget, type WebAddress } from '../../../lib/web/url.
 import { byteLength } from '../../../kernel/bytes.ts';
 import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
 import { joinPath } from '../file-helpers.ts';
-import { showNote } from '../../../host/not-simulated.ts';
-import { isPublic } from '../../../host/net/address.ts';
+import { wgetHandshakeErrors, wgetTrust } from './wget-tls.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   refused: 'Connection refused',
@@ -23,10 +22,13 @@ const reasons: Readonly<Record<string, string>> = {
 
 const stamp = ({ site }: Process): string => formatDate(site.clock, '%F %T');
 
-/** Downloads a URL. Exits with 4 for a network failure and 8 for an error response. */
+/** Downloads a URL. Exits with 4 for a network failure, 5 for a refused certificate and 8 for an error response. */
 export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coroutine<number> {
   const log = (text: string) => {
-    if (!words.has('q') && (!words.has('no-verbose') || /ERROR|failed|unable/i.test(text)))
+    if (
+      !words.has('q') &&
+      (!words.has('no-verbose') || /ERROR|failed|unable|does not match/i.test(text))
+    )
       process.printError(text);
   };
   let address = parseUrl(url);
@@ -44,18 +46,13 @@ export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coro
       return 1;
     }
     log(`--${stamp(process)}--  ${address.scheme}://${address.authority}${address.path}\n`);
-    let response: HttpResponse | 'timeout' | undefined = yield* sendRequest(
-      process,
-      address,
-      words,
-      log,
-    );
+    let response: Outcome = yield* sendRequest(process, address, words, log);
     for (let left = Number(words.value('t') ?? 1); response === 'timeout' && left > 1; left--) {
       log('Retrying.\n\n');
       yield* sleep(1000);
       response = yield* sendRequest(process, address, words, log);
     }
-    if (typeof response !== 'object') return 4;
+    if (typeof response !== 'object') return response === 'untrusted' ? 5 : 4;
     const { status, reason, headers } = response;
     log(`HTTP request sent, awaiting response... ${words.has('S') ? '' : `${status} ${reason}`}\n`);
     if (words.has('S')) {
@@ -78,6 +75,7 @@ export function* gnuWget(process: Process, url: string, words: ParsedArgs): Coro
   return 8;
 }
 
+type Outcome = HttpResponse | 'timeout' | 'untrusted' | undefined;
 type Log = (text: string) => void;
 
 function* sendRequest(
@@ -85,8 +83,9 @@ function* sendRequest(
   address: WebAddress,
   words: ParsedArgs,
   log: Log,
-): Coroutine<HttpResponse | 'timeout' | undefined> {
+): Coroutine<Outcome> {
   const { host, port, path, authority } = address;
+  const trust = address.scheme === 'https' ? wgetTrust(process, host, words, log) : undefined;
   const isAddress = /^[\d.]+$/.test(host);
   const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
   if (!isAddress)
@@ -107,7 +106,11 @@ function* sendRequest(
   const result = yield* exchange(
     process,
     { ip, port },
-    requestTo(address, { method: data === undefined ? 'GET' : 'POST', headers, body: data }),
+    requestTo(
+      address,
+      { method: data === undefined ? 'GET' : 'POST', headers, body: data },
+      trust && { trust },
+    ),
     {
       note: `GET ${path}`,
       timeoutMs: Number(words.value('T') ?? 900) * 1000,
@@ -119,8 +122,11 @@ function* sendRequest(
     return undefined;
   }
   const response = result.type === 'answer' ? responseOf(result.payload) : undefined;
-  if (response && address.scheme === 'https' && !isPublic(ip) && !words.has('no-check-certificate'))
-    showNote(process, 'wgetCertificate');
+  const errors = response && wgetHandshakeErrors(response, trust, ip);
+  if (errors !== undefined) {
+    log(errors);
+    return errors.includes('certificate') ? 'untrusted' : undefined;
+  }
   if (response !== undefined) return response;
   const isLost = result.type === 'answer' || result.phase === 'answer';
   log(

@@ -11,8 +11,8 @@ export interface ClientRequest {
   readonly body?: string | undefined;
 }
 
-/** The CAs that a client trusts, and its client certificate. */
-export type Handshake = Pick<ApiRequest, 'trust' | 'credential'>;
+/** The CAs that a client trusts, its own certificate, and whether it asks for the server's. */
+export type Handshake = Pick<ApiRequest, 'trust' | 'credential' | 'hello'>;
 
 /** Builds the request message for an address: plain HTTP, or TLS for https. */
 export function requestTo(

@@ -1,7 +1,7 @@
 /**
  * `wget`, and the output of BusyBox's version of it (networking/wget.c, libbb/xconnect.c).
  *
- * Simplified (Network tools; note wgetCertificate): `wget` never verifies a server's certificate. Use `curl` to test one.
+ * BusyBox's `wget` never verifies a server's certificate, in Kubarium and in reality.
  */
 import { type Process, type Program, normalizePath } from '../../../host/index.ts';
 import { exchange } from '../../../host/net/exchange.ts';
@@ -38,10 +38,10 @@ const twoLetterOptions = new Map([
 export const wget: Program = command(
   'wget',
   {
-    simulated: `c,continue header= no-clobber no-verbose N,timestamping O,output-document= P,directory-prefix=
+    simulated: `c,continue ca-certificate= header= no-check-certificate no-clobber no-verbose N,timestamping O,output-document= P,directory-prefix=
     post-data= q,quiet S,server-response spider,s t,tries=
     T,timeout,connect-timeout,read-timeout= U,user-agent=`,
-    noEffect: `4,inet4-only https-only no-cache no-check-certificate no-directories no-hsts no-parent
+    noEffect: `4,inet4-only https-only no-cache no-directories no-hsts no-parent
     no-proxy v,verbose Y=`,
     noted: `content-disposition d,debug dns-timeout= limit-rate= progress= retry-connrefused
     show-progress w,wait= waitretry=`,

@@ -14,7 +14,7 @@ import { writtenSubject } from '../../../lib/x509/certificate.ts';
 import { issuerSubjectOf } from '../../../lib/x509/verify.ts';
 import { extensionsText } from './extensions.ts';
 
-const formatName = (written: string): string =>
+export const formatName = (written: string): string =>
   written
     .split('/')
     .filter(Boolean)
@@ -38,14 +38,19 @@ export const serialOf = (certificate: Certificate): string => hashOf(certificate
 
 const withColons = (hex: string): string => hex.replaceAll(/..(?!$)/g, '$&:');
 
+/** Returns the start and the end of a certificate's validity. */
+export function formatValidity(certificate: Certificate, site: Site): string[] {
+  const { notBefore, notAfter } = validityOf(certificate, site);
+  return [notBefore, notAfter].map((ms) => formatDate(ms, '%b %e %H:%M:%S %Y GMT'));
+}
+
 /** Returns the output of each `openssl x509` option. */
 export function certificateParts(
   certificate: Certificate,
   site: Site,
   isSha256: boolean,
 ): ReadonlyMap<string, string> {
-  const { notBefore, notAfter } = validityOf(certificate, site);
-  const [from, to] = [notBefore, notAfter].map((ms) => formatDate(ms, '%b %e %H:%M:%S %Y GMT'));
+  const [from, to] = formatValidity(certificate, site);
   const subject = formatSubject(certificate);
   const key = publicKeyOf(certificate);
   const issuer = formatName(issuerSubjectOf(certificate));

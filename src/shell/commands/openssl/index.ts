@@ -12,10 +12,12 @@ import { md5Crypt } from '../../../lib/hashes/password-hash.ts';
 import { hexDigest } from '../../../lib/hashes/sha256.ts';
 import { splitLines } from '../../command.ts';
 import { randomSalt, readPasswords } from '../htpasswd.ts';
+import { clientCommand } from './client.ts';
 import { Invocation, notSimulated, OpensslError, type OpensslOptions } from './invocation.ts';
 import { curveCommand, generateKeyCommand, keyCommand } from './keys.ts';
 import { requestCommand } from './request.ts';
-import { verifyCommand, x509Command } from './x509.ts';
+import { verifyCommand } from './verify.ts';
+import { x509Command } from './x509.ts';
 
 /** `openssl dgst`: prints the digests of files or of standard input. */
 function* digestCommand(call: Invocation): Coroutine<number> {
@@ -128,9 +130,20 @@ next_serial preserve_dates subj= force_pubkey= clrext sigopt= CAform= CAkeyform=
   },
   verify: {
     run: verifyCommand,
-    simulated: 'CAfile= trusted= verbose verify_hostname= verify_ip=',
-    notSimulated: `CApath= CAstore= no-CAfile no-CApath no-CAstore untrusted= CRLfile= show_chain
-purpose= attime= crl_check x509_strict partial_chain no_check_time nameopt= verify_depth=`,
+    simulated: `CAfile= trusted= untrusted= partial_chain show_chain verbose verify_hostname=
+verify_ip=`,
+    notSimulated: `CApath= CAstore= no-CAfile no-CApath no-CAstore CRLfile=
+purpose= attime= crl_check x509_strict no_check_time nameopt= verify_depth=`,
+    takesArguments: true,
+  },
+  s_client: {
+    run: clientCommand,
+    simulated: `connect= servername= noservername showcerts CAfile= partial_chain verify_hostname=
+verify_ip= verify_return_error tls1_3 4`,
+    notSimulated: `host= port= bind= proxy= unix= 6 cert= cert_chain= key= pass= CApath= CAstore= verify=
+verify_depth= verify_quiet brief quiet state debug msg trace prexit status crlf ign_eof no_ign_eof
+reconnect tls1 tls1_1 tls1_2 no_tls1 no_tls1_1 no_tls1_2 no_tls1_3 cipher= ciphersuites= alpn= starttls=
+tlsextdebug sess_in= sess_out= nameopt=`,
     takesArguments: true,
   },
   dgst: digest,

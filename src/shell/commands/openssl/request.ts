@@ -91,7 +91,9 @@ function* createRequest(call: Invocation, isCertificate: boolean): Coroutine<Cer
   const added = call.options.flatMap(([name, value]) =>
     name === 'addext' ? extensionSection(parseConfig(value), 'default') : [],
   );
-  const configured = path === undefined ? [] : extensionSection(config, section);
+  // The default configuration makes a CA. That matters only if another CA signs it.
+  const defaults = call.has('CA') ? [['basicConstraints', 'critical,CA:TRUE'] as const] : [];
+  const configured = path === undefined ? defaults : extensionSection(config, section);
   const extensions = parseExtensions(call, [...configured, ...added], config);
   return { ...(yield* readSubject(call, config)), ...(key && { key }), ...extensions };
 }

@@ -1,24 +1,20 @@
-/** `openssl x509` and `openssl verify`: sign, print and verify certificates. */
+/** `openssl x509`: signs and prints certificates. */
 import {
   type Certificate,
   type CertificateRequest,
   decodeCertificate,
   encodeCertificate,
   isKeyOf,
-  isSelfSigned,
-  nameProblem,
   publicKeyOf,
-  signerProblem,
   subjectOfRequest,
   validityOf,
-  verifyOptionsFor,
 } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { certificateParts, formatSubject } from './certificate-text.ts';
 import { configValue, parseConfig } from './config-file.ts';
 import { type Invocation, notSimulated, OpensslError } from './invocation.ts';
 import { loadPrivateKey } from './keys.ts';
-import { signCertificate, systemVerifyOptions } from '../../../lib/x509/verify.ts';
+import { signCertificate } from '../../../lib/x509/verify.ts';
 import {
   type Extensions,
   extensionSection,
@@ -26,7 +22,7 @@ import {
   parseExtensions,
 } from './extensions.ts';
 
-function parseCertificate(text: string, what: string, path: string): Certificate {
+export function parseCertificate(text: string, what: string, path: string): Certificate {
   const certificate = decodeCertificate(text);
   if (certificate !== undefined) return certificate;
   throw new OpensslError(`Could not read ${what} from ${path}\nUnable to load ${what}`);
@@ -117,47 +113,3 @@ export function* x509Command(call: Invocation): Coroutine<number> {
 /** Returns the first certificate of a file, without a key or further certificates. */
 const encodedAlone = (text: string): string =>
   `${/-----BEGIN CERTIFICATE-----[^]*?-----END CERTIFICATE-----/.exec(text)?.[0]}\n`;
-
-/** Returns the number and text of a verification error (`X509_V_ERR_…`). */
-function verificationError(
-  call: Invocation,
-  certificate: Certificate,
-): [number, string] | undefined {
-  const { site } = call.process;
-  const path = call.value('CAfile') ?? call.value('trusted');
-  const trust =
-    path === undefined
-      ? systemVerifyOptions(call.process.files, '')
-      : verifyOptionsFor(call.read(path, 'CA file'), '');
-  if (trust === undefined) throw new OpensslError(`Error loading file ${path}`);
-  const problem = signerProblem(certificate, trust);
-  if (problem !== undefined) {
-    if (isSelfSigned(certificate)) return [18, 'self-signed certificate'];
-    return problem.includes('verification error')
-      ? [7, 'certificate signature failure']
-      : [20, 'unable to get local issuer certificate'];
-  }
-  if (site.clock > validityOf(certificate, site).notAfter) return [10, 'certificate has expired'];
-  const [host, ip] = [call.value('verify_hostname'), call.value('verify_ip')];
-  if (host && nameProblem(certificate, host, true)) return [62, 'hostname mismatch'];
-  return ip && nameProblem(certificate, ip) ? [64, 'IP address mismatch'] : undefined;
-}
-
-export function* verifyCommand(call: Invocation): Coroutine<number> {
-  let code = 0;
-  for (const path of call.args.length === 0 ? [undefined] : call.args) {
-    const [what, name] = ['certificate file', path ?? 'stdin'];
-    const text = path === undefined ? yield* call.input(what) : call.read(path, what);
-    const certificate = parseCertificate(text, what, name);
-    const error = verificationError(call, certificate);
-    if (error === undefined) call.process.print(`${name}: OK\n`);
-    else {
-      call.process.printError(
-        `${formatSubject(certificate)}\nerror ${error[0]} at 0 depth lookup: ${error[1]}\n` +
-          `error ${name}: verification failed\n`,
-      );
-      code = 2;
-    }
-  }
-  return code;
-}

@@ -3,6 +3,7 @@ import type { ConfigMap, EndpointSlice } from '../../../api/types.gen.ts';
 import { type Machine, normalizePath } from '../../../host/index.ts';
 import { isIp } from '../../../host/net/address.ts';
 import type { ClientConfig } from '../../../k8s/client/kubeconfig.ts';
+import { decodeCertificate, publicKeyOf } from '../../../lib/x509/certificate.ts';
 import { expiryProblem, signerProblem, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { quoteForTrace } from '../../../shell/reporting.ts';
 import { clientIfValid, parseIfValid } from '../../queries/current-context.ts';
@@ -72,8 +73,9 @@ function examineContext(
   const authority = cluster.find<ConfigMap>('ConfigMap', 'kube-root-ca.crt', 'default')?.data?.[
     'ca.crt'
   ];
-  const key = verifyOptionsFor(authority, '')?.authorityKey;
-  if (key && trust && [trust, ...(trust.others ?? [])].every((one) => one.authorityKey !== key))
+  const found = decodeCertificate(authority ?? '');
+  const key = found && publicKeyOf(found);
+  if (key && trust?.authorities.every((one) => publicKeyOf(one) !== key))
     return isCurrent
       ? { cause: { is: 'contextAuthorityWrong', context: name }, command: 'kubectl version' }
       : undefined;

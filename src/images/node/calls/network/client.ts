@@ -172,7 +172,8 @@ class HttpClient {
     const name = request.tls?.servername ?? request.host;
     if (head.status === 0) return handshakeFailure(body, name);
     // Only servers on the internet have publicly trusted certificates.
-    if (handshake?.trust?.authorityKey === '' && !isPublic(ip)) return handshakeFailure('', name);
+    if (handshake?.trust?.authorities.length === 0 && !isPublic(ip))
+      return handshakeFailure('', name);
     this.budget.release(transfer);
     this.host.emit('responseHead', id, head);
     if (request.method === 'HEAD') return 'complete';

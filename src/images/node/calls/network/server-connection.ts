@@ -5,13 +5,10 @@ import { type HttpRequest, httpResponse, isHttpRequest } from '../../../../host/
 import { showNote } from '../../../../host/not-simulated.ts';
 import { bodyEnd, bodyPiece } from '../../../../k8s/client/body-stream.ts';
 import { fromTlsRequest, toTlsResponse } from '../../../../k8s/client/tls-port.ts';
+import { presentCertificate } from '../../../../host/net/server-certificate.ts';
 import { byteLength } from '../../../../kernel/bytes.ts';
 import type { Certificate } from '../../../../lib/x509/certificate.ts';
-import {
-  handshakeProblem,
-  opensslHandshakeProblem,
-  type VerifyOptions,
-} from '../../../../lib/x509/verify.ts';
+import { handshakeProblem, type VerifyOptions } from '../../../../lib/x509/verify.ts';
 import type { NodeHost } from '../host.ts';
 import type { BodyBudget } from './limits.ts';
 import { type ExactMessage, responseMessage } from './messages.ts';
@@ -126,6 +123,7 @@ export class ServerConnection implements ConnectionHandler {
   private receiveTls(payload: unknown): void {
     const tls = fromTlsRequest(payload ?? {});
     if (tls === undefined) return this.drop();
+    if (presentCertificate(this.connection, tls, this.server.tls?.certificate)) return;
     const problem = this.handshake(tls.trust);
     if (problem === undefined)
       return this.enqueue((payload as ExactMessage).exactRequest ?? tls.request, tls.id);
@@ -137,8 +135,7 @@ export class ServerConnection implements ConnectionHandler {
   private handshake(trust: VerifyOptions | undefined): string | undefined {
     const { tls, host } = this.server;
     if (tls?.certificate === undefined) return 'remote error: tls: handshake failure';
-    const verify = trust?.acceptsCommonName ? opensslHandshakeProblem : handshakeProblem;
-    return trust && verify(tls.certificate, trust, host.process.site);
+    return trust && handshakeProblem(tls.certificate, trust, host.process.site);
   }
 
   private enqueue(request: HttpRequest, tlsId: number | undefined): void {

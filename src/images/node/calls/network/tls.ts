@@ -5,6 +5,12 @@ import type { ApiRequest } from '../../../../k8s/client/wire.ts';
 import { memoize } from '../../../../lib/memoize.ts';
 import { type Certificate, decodeCertificate } from '../../../../lib/x509/certificate.ts';
 import { isKeyOf, privateKeyProblem } from '../../../../lib/x509/keys.ts';
+import {
+  followingError,
+  type OpensslErrorCode,
+  opensslErrorTexts,
+  parseVerifyError,
+} from '../../../../lib/x509/openssl-errors.ts';
 import { issuerOf, publicCaVerifyOptions, verifyOptionsFor } from '../../../../lib/x509/verify.ts';
 import { HostCallError } from '../host.ts';
 import type { ClientTls, NetworkFailure } from './protocol.ts';
@@ -53,7 +59,8 @@ export function clientHandshake(
   const trust = {
     ...decodeAuthorities(ca || extraAuthorities),
     host: servername,
-    acceptsCommonName: true,
+    usesOpenssl: true,
+    needsRoot: true,
   };
   return {
     ...(own && { credential: { type: 'certificate', ...own, issuer: issuerOf(own) } }),
@@ -66,7 +73,18 @@ export const wrongVersion = (isFetch: boolean): NetworkFailure => ({
   message: `${isFetch ? '' : 'write EPROTO '}error:0A00010B:SSL routines:tls_validate_record_header:wrong version number`,
 });
 
-/** Translates a handshake's error from Go's wording. */
+const errorNames: Readonly<Partial<Record<OpensslErrorCode, string>>> = {
+  2: 'UNABLE_TO_GET_ISSUER_CERT',
+  10: 'CERT_HAS_EXPIRED',
+  18: 'DEPTH_ZERO_SELF_SIGNED_CERT',
+  19: 'SELF_SIGNED_CERT_IN_CHAIN',
+  20: 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
+  21: 'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
+  25: 'PATH_LENGTH_EXCEEDED',
+  26: 'INVALID_PURPOSE',
+};
+
+/** Translates a handshake's error. */
 export function handshakeFailure(problem: string, host: string): NetworkFailure {
   const [, alert] = problem.split('remote error: tls: ');
   if (alert)
@@ -75,14 +93,9 @@ export function handshakeFailure(problem: string, host: string): NetworkFailure 
       message: `write EPROTO SSL routines:ssl3_read_bytes:tls alert ${alert}`,
     };
   if (/valid for|SANs/.test(problem)) return nameFailure(problem, host);
-  if (problem.includes('has expired'))
-    return { code: 'CERT_HAS_EXPIRED', message: 'certificate has expired' };
-  return problem.includes('self-signed')
-    ? { code: 'DEPTH_ZERO_SELF_SIGNED_CERT', message: 'self-signed certificate' }
-    : {
-        code: 'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
-        message: 'unable to verify the first certificate',
-      };
+  const first = parseVerifyError(problem) ?? { code: 20, depth: 0 };
+  const { code } = followingError(first) ?? first;
+  return { code: errorNames[code] ?? 'UNSPECIFIED', message: opensslErrorTexts[code] };
 }
 
 function nameFailure(problem: string, host: string): NetworkFailure {

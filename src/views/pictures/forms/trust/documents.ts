@@ -172,7 +172,4 @@ export function clusterAuthority({ world, observer }: FormContext): Certificate 
 }
 
 export const hasSigned = (authority: Certificate, certificate: Certificate): boolean =>
-  signerProblem(certificate, {
-    authority: authority.commonName,
-    authorityKey: publicKeyOf(authority),
-  }) === undefined;
+  signerProblem(certificate, { authorities: [authority] }) === undefined;
