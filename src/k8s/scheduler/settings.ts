@@ -32,5 +32,5 @@ text schedulerName pluginConfig.NodeResourcesFit.scoringStrategy.type=LeastAlloc
   notSimulated: `map plugins.bind plugins.permit plugins.postBind plugins.postFilter
 map plugins.preBind plugins.preEnqueue plugins.queueSort plugins.reserve pluginConfig.*
 bool DefaultBinder DefaultPreemption DynamicResources NodeVolumeLimits PrioritySort SchedulingGates
-bool VolumeRestrictions VolumeZone`,
+bool VolumeZone`,
 };

@@ -116,7 +116,9 @@ export const messages: CauseTexts<WorkloadCauses> = {
   volumeOnOtherNode: ({ volume }, at) =>
     `The \`nodeAffinity\` of the PersistentVolume \`${volume}\` matches none of the nodes that the Pod \`${at.name}\` may use.`,
   placementRuleUnmet: ({ field }, at) =>
-    `${the(at)} is not scheduled: ${field === 'hostPort' ? 'its `hostPort` is taken on' : `a \`${field}\` rule excludes`} every node that would otherwise fit.`,
+    field === 'ReadWriteOncePod'
+      ? `${the(at)} is not scheduled: another Pod uses its claim, whose access mode is \`ReadWriteOncePod\`.`
+      : `${the(at)} is not scheduled: ${field === 'hostPort' ? 'its `hostPort` is taken on' : `a \`${field}\` rule excludes`} every node that would otherwise fit.`,
   nodesFull: (_, at) =>
     `${the(at)} is not scheduled: the nodes that it may use already run their maximum number of Pods.`,
   claimWithoutClass: ({ found }, at) =>

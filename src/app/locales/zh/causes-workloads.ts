@@ -116,7 +116,9 @@ export const messages: CauseTexts<WorkloadCauses> = {
   volumeOnOtherNode: ({ volume }, at) =>
     `${the(at)} 可用的节点都不满足 PersistentVolume \`${volume}\` 的 \`nodeAffinity\`。`,
   placementRuleUnmet: ({ field }, at) =>
-    `${the(at)} 无法调度：其他条件都合适的节点${field === 'hostPort' ? '上，它的 `hostPort` 已被占用' : `全被 \`${field}\` 规则排除了`}。`,
+    field === 'ReadWriteOncePod'
+      ? `${the(at)} 无法调度：它的申领的访问模式是 \`ReadWriteOncePod\`，且正被另一个 Pod 使用。`
+      : `${the(at)} 无法调度：其他条件都合适的节点${field === 'hostPort' ? '上，它的 `hostPort` 已被占用' : `全被 \`${field}\` 规则排除了`}。`,
   nodesFull: (_, at) => `${the(at)} 无法调度：它可用的节点上，Pod 数量已达上限。`,
   claimWithoutClass: ({ found }, at) =>
     `${the(at)} 没有 StorageClass，也没有合适的 PersistentVolume。请创建一个卷，或${found ? `重建申领并指定 \`storageClassName\`：\`${found}\`` : '安装制备器并设置默认 StorageClass'}。`,

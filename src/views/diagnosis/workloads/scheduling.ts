@@ -182,6 +182,7 @@ async function explainRejections(
   if (best.plugin === 'NodeResourcesFit') return described(pod, resourceCause(pod, reason, alike));
   const field = {
     NodePorts: 'hostPort',
+    VolumeRestrictions: 'ReadWriteOncePod',
     PodTopologySpread: 'topologySpreadConstraints',
     InterPodAffinity: reason.includes('anti-affinity') ? 'podAntiAffinity' : 'podAffinity',
   }[best.plugin];
