@@ -134,8 +134,10 @@ class NodeMonitor {
     }
     if (status !== reported) this.send(markUnknown(node, this.graceMs, formatTime(clock)));
     const taint = taintFor(status);
-    if (hasHealthTaint(node)) this.setTaint(node, taint, ['{} is now {}', name, taint]);
-    else this.waiting.add(name);
+    if (!hasHealthTaint(node)) this.waiting.add(name);
+    else if (this.limiter.isAllDown)
+      this.setTaint(node, undefined, ['no node is ready, so the Pods of {} may stay', name]);
+    else this.setTaint(node, taint, ['{} is now {}', name, taint]);
 
     if (!isCutOff) return;
     const wasReady = reported === 'True';
