@@ -13,11 +13,17 @@ const ofEveryLinux = `/etc/shadow /etc/mtab /dev/pts/ /dev/tty /proc/net/ /proc/
 const ofDistributions = `/etc/profile /etc/profile.d/ /etc/shells /etc/issue /etc/motd /etc/nsswitch.conf
   /usr/share/bash-completion/ /usr/share/ca-certificates/ /usr/share/doc/ /usr/share/keyrings/ /usr/share/man/`;
 
-const ofServers = `/boot/ /dev/sda /dev/sda1 /dev/disk/ /etc/environment /etc/services /etc/protocols /etc/crontab /etc/cron.d/
+/**
+ * Simplified (Pod security): A machine's disks and other devices are not files. So a privileged
+ * container does not see them in /dev either.
+ */
+const devices = '/dev/sda /dev/sda1 /dev/fuse /dev/kmsg /dev/net/';
+
+const ofServers = `${devices} /boot/ /dev/disk/ /etc/environment /etc/services /etc/protocols /etc/crontab /etc/cron.d/
   /etc/cron.daily/ /etc/login.defs /etc/logrotate.conf /etc/logrotate.d/ /etc/pam.d/ /etc/rsyslog.conf
   /etc/security/ /etc/skel/ /etc/ssh/ /etc/ssl/ /etc/sysctl.conf /etc/systemd/journald.conf /etc/udev/
   /etc/systemd/system.conf /etc/modprobe.d/ /lib/modules/ /usr/lib/modules/ /var/log/journal/ /var/log/wtmp
-  /var/log/lastlog /etc/machine-id /dev/fuse /dev/kmsg /dev/log /dev/net/`;
+  /var/log/lastlog /etc/machine-id /dev/log`;
 
 const ofUbuntuServers = `/etc/apparmor.d/ /etc/apt/sources.list /etc/apt/sources.list.d/ubuntu.sources /etc/apt/apt.conf.d/
   /etc/bash.bashrc /etc/cloud/ /etc/hosts.allow /etc/hosts.deny /etc/modules /etc/netplan/
@@ -37,7 +43,9 @@ function pathsOn({ files, container }: FileViewer): string {
       ? '/etc/apk/arch /etc/apk/keys/ /etc/apk/world /etc/ssl/'
       : `/root/.bashrc ${has('/usr/bin/yum') ? '/etc/bashrc /etc/redhat-release /etc/pki/' : '/etc/bash.bashrc /var/lib/dpkg/'}`;
     const ofOpenSsl = has('/usr/bin/openssl') ? '/etc/ssl/' : '';
-    return `${ofEveryLinux} ${has('/etc/os-release') ? `${ofDistributions} ${ofPackages} ${ofOpenSsl}` : ''}`;
+    // Only a privileged container can write to /proc.
+    const isPrivileged = files.mountPoints().some((one) => one.at === '/proc' && !one.isReadOnly);
+    return `${ofEveryLinux} ${isPrivileged ? devices : ''} ${has('/etc/os-release') ? `${ofDistributions} ${ofPackages} ${ofOpenSsl}` : ''}`;
   }
   const ofSystem = has('/etc/redhat-release') ? ofRedHatServers : ofUbuntuServers;
   const ofRuntime = has('/usr/bin/containerd') ? '/var/lib/containerd/ /run/containerd/' : '';

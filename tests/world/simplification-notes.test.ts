@@ -163,6 +163,10 @@ const simplifications: readonly Row[] = [
     volume('tmp', 'hostPath: {path: /tmp/a}, persistentVolumeReclaimPolicy: Delete'),
   ],
   [
+    'volumeExpansion',
+    `${apply('StorageClass', 'grows', 'provisioner: a.io/b, allowVolumeExpansion: true', 'storage.k8s.io/v1')}${volume('grows', 'storageClassName: grows, hostPath: {path: /a}')}${['1Gi', '2Gi'].map((size) => apply('PersistentVolumeClaim', 'grows', `spec: {storageClassName: grows, accessModes: [ReadWriteOnce], resources: {requests: {storage: ${size}}}}`)).join('sleep 20\n')}`,
+  ],
+  [
     'allowedTopologies',
     apply(
       'StorageClass',

@@ -5,6 +5,7 @@ import type {
   ConfigMap,
   HorizontalPodAutoscaler,
   PersistentVolume,
+  PersistentVolumeClaim,
   Pod,
   RuntimeClass,
   Service,
@@ -48,6 +49,19 @@ function* volumeNotes({ spec = {} }: PersistentVolume): Iterable<Note> {
     yield ['hostPathDeletion'];
 }
 
+/**
+ * Simplified (Volumes; note volumeExpansion): No storage can grow. A claim accepts a larger request if its class allows
+ * that, but keeps its capacity, and gets no event ExternalExpanding.
+ */
+function* claimNotes(
+  { spec }: PersistentVolumeClaim,
+  previous: PersistentVolumeClaim | undefined,
+): Iterable<Note> {
+  const before = previous?.spec.resources?.requests?.['storage'];
+  if (before !== undefined && before !== spec.resources?.requests?.['storage'])
+    yield ['volumeExpansion'];
+}
+
 function* storageClassNotes({ allowedTopologies }: StorageClass): Iterable<Note> {
   if (allowedTopologies?.length) yield ['allowedTopologies'];
 }
@@ -73,6 +87,7 @@ const notesByKind: Readonly<Record<string, (next: never, previous: never) => Ite
   ConfigMap: configMapNotes,
   HorizontalPodAutoscaler: autoscalerNotes,
   PersistentVolume: volumeNotes,
+  PersistentVolumeClaim: claimNotes,
   Pod: podNotes,
   RuntimeClass: runtimeClassNotes,
   Service: serviceNotes,

@@ -35,6 +35,8 @@ export const simplificationNotes = {
     'the reclaim policy Delete removes a hostPath PersistentVolume that you created, but its files stay on the node here.',
   allowedTopologies:
     "the scheduler ignores a StorageClass's allowedTopologies here. Use node affinity in the Pod.",
+  volumeExpansion:
+    'the claim keeps its capacity. Only a CSI driver can enlarge a volume, and Kubarium has none.',
   localPathSetup: 'local-path-provisioner ignores setup and helperPod.yaml in its ConfigMap here.',
   appArmorRules:
     'the only AppArmor rules that have an effect here deny writes, such as "deny /data/** w,". The other rules of the profile {name} block nothing.',

@@ -107,6 +107,7 @@ function system(
       'VERSION="24.04.2 LTS (Noble Numbat)"\nVERSION_CODENAME=noble\nID=ubuntu\nID_LIKE=debian\n',
     ...zoneFiles,
     ...((world.system !== 'rocky' || role === 'workstation') && { '/etc/timezone': 'Etc/UTC\n' }),
+    ...(world.system !== 'rocky' && role !== 'workstation' && { '/etc/apparmor.d/': '' }),
     '/etc/bash_completion.d/': '',
     '/etc/debian_version': 'trixie/sid\n',
     [`${home}/.bashrc`]: 'alias k=kubectl\nalias ll="ls -l"\n',

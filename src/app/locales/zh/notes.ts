@@ -30,6 +30,7 @@ export const messages: typeof english = {
       '在这里，回收策略 Delete 会删除你创建的 hostPath 持久卷，但其中的文件仍留在节点上。',
     allowedTopologies:
       '这里的调度器会忽略 StorageClass 的 allowedTopologies。请在 Pod 中使用节点亲和性。',
+    volumeExpansion: '该申领的容量不会改变。只有 CSI 驱动才能扩容卷，而 Kubarium 没有 CSI 驱动。',
     localPathSetup:
       '这里的 local-path-provisioner 会忽略其 ConfigMap 中的 setup 和 helperPod.yaml。',
     appArmorRules:
