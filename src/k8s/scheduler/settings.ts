@@ -31,6 +31,5 @@ map plugins.filter plugins.multiPoint plugins.preFilter plugins.preScore plugins
 text schedulerName pluginConfig.NodeResourcesFit.scoringStrategy.type=LeastAllocated|MostAllocated`,
   notSimulated: `map plugins.bind plugins.permit plugins.postBind plugins.postFilter
 map plugins.preBind plugins.preEnqueue plugins.queueSort plugins.reserve pluginConfig.*
-bool DefaultBinder DefaultPreemption DynamicResources NodeVolumeLimits PrioritySort SchedulingGates
-bool VolumeZone`,
+bool DefaultBinder DefaultPreemption DynamicResources NodeVolumeLimits PrioritySort SchedulingGates`,
 };

@@ -5,6 +5,7 @@ import type { WriteContext } from '../../kind.ts';
 import type { Pod, PodStatus } from '../../types.gen.ts';
 import { withField } from '../path-copy.ts';
 import { withGeneration } from '../strategy.ts';
+import { mergeLabelKeys } from './label-keys.ts';
 import { computeQos } from './qos.ts';
 
 export function preparePod(
@@ -14,7 +15,10 @@ export function preparePod(
   context?: WriteContext,
 ): Pod {
   if (previous === undefined)
-    return withGeneration({ ...next, status: freshStatus(next, context?.release) }, 1);
+    return withGeneration(
+      { ...mergeLabelKeys(next), status: freshStatus(next, context?.release) },
+      1,
+    );
   if (subresource === 'status') return prepareStatus(next, previous);
   const wanted =
     context?.subresource === 'ephemeralcontainers'

@@ -22,9 +22,8 @@ type MatchesPod = (pod: Pod) => boolean;
 
 /** Compiles an affinity term of `owner` into a predicate on other Pods. */
 function compileTerm(term: PodAffinityTerm, owner: Pod, view: ReconcileView): MatchesPod {
-  const { labelSelector, namespaceSelector, matchLabelKeys = [], mismatchLabelKeys = [] } = term;
+  const { labelSelector, namespaceSelector } = term;
   const matches = selectorMatches(labelSelector);
-  const own = owner.metadata.labels ?? {};
   const named = term.namespaces ?? [];
   const home =
     named.length === 0 && namespaceSelector === undefined ? owner.metadata.namespace : undefined;
@@ -34,12 +33,7 @@ function compileTerm(term: PodAffinityTerm, owner: Pod, view: ReconcileView): Ma
       namespace === home ||
       named.includes(namespace) ||
       (inSpace?.(view.get('Namespace', namespace)?.metadata.labels) ?? false);
-    return (
-      isInSpace &&
-      matches(labels) &&
-      matchLabelKeys.every((key) => own[key] === undefined || labels[key] === own[key]) &&
-      mismatchLabelKeys.every((key) => own[key] === undefined || labels[key] !== own[key])
-    );
+    return isInSpace && matches(labels);
   };
 }
 

@@ -41,13 +41,14 @@ interface Claims {
   readonly delayed: readonly PersistentVolumeClaim[];
 }
 
-/**
- * Returns the message for a missing claim. A controller creates the claims of ephemeral volumes.
- */
-const missingClaimMessage = ({ metadata, spec }: Pod, claim: string): string =>
+/** Whether a claim is that of an ephemeral volume, which a controller creates for the Pod. */
+const isEphemeral = ({ metadata, spec }: Pod, claim: string): boolean =>
   (spec.volumes ?? []).some(
     ({ name, ephemeral }) => ephemeral !== undefined && `${metadata.name}-${name}` === claim,
-  )
+  );
+
+const missingClaimMessage = (pod: Pod, claim: string): string =>
+  isEphemeral(pod, claim)
     ? `waiting for ephemeral volume controller to create the persistentvolumeclaim "${claim}"`
     : `persistentvolumeclaim "${claim}" not found`;
 
@@ -65,6 +66,13 @@ function claimsOf(pod: Pod, names: readonly string[], view: ReconcileView): Clai
       return rejection(
         true,
         `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec.volumeName}"`,
+      );
+    }
+    const isOwned = claim.metadata.ownerReferences?.some(({ uid }) => uid === pod.metadata.uid);
+    if (!isOwned && isEphemeral(pod, name)) {
+      return rejection(
+        true,
+        `PVC ${keyOf(claim)} was not created for pod ${keyOf(pod)} (pod is not owner)`,
       );
     }
     if (isFullyBound(claim)) bound.push(claim);

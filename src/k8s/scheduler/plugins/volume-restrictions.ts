@@ -9,7 +9,7 @@ const inUse = rejection(
 );
 
 /** Returns the keys of the claims that a Pod names. An ephemeral volume's claim has no other user. */
-const claimKeys = ({ metadata, spec }: Pod): readonly string[] =>
+export const claimKeys = ({ metadata, spec }: Pod): readonly string[] =>
   (spec.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>
     claim === undefined ? [] : [`${metadata.namespace}/${claim.claimName}`],
   );
