@@ -57,7 +57,8 @@ export function* deletePage(visit: Visit, kind: ShownKind, isPost: boolean): Cor
   const { name, namespace } = visit;
   if (isPost) {
     const because = reasonFor(visit, `delete ${name}`);
-    const request = visit.request(visit.path(kind, name), { method: 'DELETE', because });
+    const body = { propagationPolicy: 'Background' };
+    const request = visit.request(visit.path(kind, name), { method: 'DELETE', body, because });
     const [deleted] = yield* visit.send(request);
     if (deleted !== undefined) return { redirect: visit.link('list', { kind: kind.plural }) };
   }

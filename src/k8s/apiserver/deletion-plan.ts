@@ -68,15 +68,18 @@ const policyFinalizers = new Map([
 ]);
 const collectorFinalizers = [...policyFinalizers.values()];
 const uncollectedKinds = new Set(['Event', 'Namespace']);
+/** The kinds that keep their dependents unless the request names a policy. kubectl always names one. */
+const orphaningKinds = new Set(['batch/v1 Job', 'v1 ReplicationController']);
 
 function finalizersOf(
-  { kind, metadata: { finalizers = [] } }: ApiObject,
+  { apiVersion, kind, metadata: { finalizers = [] } }: ApiObject,
   { policy }: DeletionTerms,
 ): readonly string[] {
   if (uncollectedKinds.has(kind)) return finalizers;
+  const usual = orphaningKinds.has(`${apiVersion} ${kind}`) ? 'orphan' : undefined;
   const chosen =
     policy === undefined
-      ? collectorFinalizers.find((name) => finalizers.includes(name))
+      ? (collectorFinalizers.find((name) => finalizers.includes(name)) ?? usual)
       : policyFinalizers.get(policy);
   return finalizers.filter((name) => !collectorFinalizers.includes(name)).concat(chosen ?? []);
 }

@@ -122,7 +122,8 @@ class NamespaceController {
     for (const resource of this.contents) {
       const path = collectionPath(resource, name);
       const because: Reason = ['the namespace {} is being deleted', name];
-      this.client.request({ method: 'DELETE', path, because }, (response) => {
+      const body = { propagationPolicy: 'Background' };
+      this.client.request({ method: 'DELETE', path, body, because }, (response) => {
         if (!isOk(response) && response.status !== 404 && response.status !== 405) {
           failures.push(`${resource.plural}: ${String(response.status)}`);
         }

@@ -37,7 +37,9 @@ export function adminRequests(learner: Client, cluster: string | undefined): Sen
     // The API server updates a custom resource only if the request names its version.
     const isCustomUpdate = method === 'PUT' && kindByGvk(apiVersion, kind) === undefined;
     const sent = isCustomUpdate ? withVersion(body as ApiObject, learner, cluster) : body;
-    const request = { method, path, headers, credential, body: sent };
+    // Without a policy, a Job would leave its Pods behind.
+    const options = method === 'DELETE' && { propagationPolicy: 'Background', ...(body as object) };
+    const request = { method, path, headers, credential, body: options || sent };
     const message = { type: 'request', id: nextId(learner), request };
     learner.enter({ type: 'api', client: 1, message, ...(cluster && { cluster }) }, 1);
   };

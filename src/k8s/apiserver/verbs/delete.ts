@@ -44,7 +44,19 @@ export function* deleteOne(context: RequestContext): Coroutine<ApiResponse> {
     { key: resource.key(namespace, name), name },
     options,
   );
+  warnOfOrphans(context, resource, options);
   return jsonResponse(context, 200, deletedBody(context, resource, entry, isGone));
+}
+
+function warnOfOrphans(
+  { warnings }: RequestContext,
+  { kind }: Resource,
+  { policy }: DeleteOptions,
+): void {
+  if (policy === undefined && kind.group === 'batch' && kind.kind === 'Job')
+    warnings.push(
+      'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning',
+    );
 }
 
 function deletedBody(
@@ -87,6 +99,7 @@ export function* deleteCollection(context: RequestContext): Coroutine<ApiRespons
       if (!(problem instanceof StatusError) || problem.status.code !== 404) throw problem;
     }
   }
+  if (entries.length > 0) warnOfOrphans(context, resource, options);
   return jsonResponse(context, 200, presentList(context, resource, entries, metadata));
 }
 

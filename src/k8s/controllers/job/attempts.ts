@@ -119,7 +119,10 @@ export function endOf({ pod }: Attempt): number {
   if (exits.length > 0 && Math.min(...exits) > 0) return Math.max(...exits);
   const ready = podCondition(pod, 'Ready');
   const unreadySince = ready?.status === 'False' ? ready.lastTransitionTime : undefined;
+  if (unreadySince !== undefined) return parseTime(unreadySince) ?? 0;
+  const { creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds = 0 } = pod.metadata;
+  // The deletionTimestamp is the end of the grace period, not its start.
   return (
-    parseTime(unreadySince ?? pod.metadata.deletionTimestamp ?? pod.metadata.creationTimestamp) ?? 0
+    (parseTime(deletionTimestamp ?? creationTimestamp) ?? 0) - deletionGracePeriodSeconds * 1000
   );
 }
