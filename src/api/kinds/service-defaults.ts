@@ -6,7 +6,20 @@ import type { Service, ServicePort, ServiceSpec } from '../types.gen.ts';
 import { fill, fillAbsent, isUnset, mapField, mapItems, without, withField } from './path-copy.ts';
 
 export const serviceDefaults = (service: Service): Service =>
-  fillAbsent(mapField(service, 'spec', specDefaults), { status: { loadBalancer: {} } });
+  ipModeDefaults(
+    fillAbsent(mapField(service, 'spec', specDefaults), { status: { loadBalancer: {} } }),
+  );
+
+function ipModeDefaults(service: Service): Service {
+  if (service.spec?.type !== 'LoadBalancer') return service;
+  return mapField(service, 'status', (status) =>
+    mapField(status, 'loadBalancer', (balancer) =>
+      mapField(balancer, 'ingress', (list) =>
+        mapItems(list, (one) => (one.ip ? fill(one, { ipMode: 'VIP' }) : one)),
+      ),
+    ),
+  );
+}
 
 function specDefaults(spec: ServiceSpec): ServiceSpec {
   const next = affinityDefaults(fill(spec, { sessionAffinity: 'None', type: 'ClusterIP' }));

@@ -4,7 +4,7 @@
  * are read from the Services. Follows
  * pkg/registry/core/service/{ipallocator,portallocator,storage/alloc.go}.
  */
-import { type FieldError, invalid } from '../../api/field.ts';
+import { errorsIn, type FieldError, invalid } from '../../api/field.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { StatusError, internalError, invalidObject } from '../../api/status.ts';
 import type { Service, ServicePort, ServiceSpec } from '../../api/types.gen.ts';
@@ -139,7 +139,13 @@ export class ServiceAddresses {
     const refuse = (why: string) =>
       fail(
         service,
-        invalid('spec.clusterIPs', spec.clusterIPs ?? [ip], `failed to allocate IP ${ip}: ${why}`),
+        ...errorsIn(context.server.release, [
+          invalid(
+            'spec.clusterIPs',
+            spec.clusterIPs ?? [ip],
+            `failed to allocate IP ${ip}: ${why}`,
+          ),
+        ]),
       );
     const holder = this.ips.get(ip);
     if (holder !== undefined && holder !== key) refuse('provided IP is already allocated');
@@ -354,8 +360,8 @@ interface Allocation {
   readonly isDryRun: boolean;
 }
 
-function fail(service: Service, error: FieldError): never {
+function fail(service: Service, ...errors: FieldError[]): never {
   throw new StatusError(
-    invalidObject({ group: '', kind: 'Service' }, service.metadata.name, [error]),
+    invalidObject({ group: '', kind: 'Service' }, service.metadata.name, errors),
   );
 }

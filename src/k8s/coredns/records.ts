@@ -34,6 +34,7 @@ type RecordData = readonly string[] | undefined;
 interface Host {
   readonly name: string;
   readonly ip: string;
+  readonly ports: EndpointSlice['ports'];
 }
 
 // The forms of a name, without its zone.
@@ -76,14 +77,14 @@ export function lookUpClusterName(
   const clusterIp = spec?.clusterIP === 'None' ? undefined : spec?.clusterIP;
   const hosts =
     clusterIp && hostLabel === undefined
-      ? [{ name: domain, ip: clusterIp }]
+      ? [{ name: domain, ip: clusterIp, ports: spec?.ports }]
       : endpointHosts(service, view.slices(key), domain).filter(
           (host) => hostLabel === undefined || host.name === name,
         );
   if (hosts.length === 0) return undefined;
   if (type === 'A' && portLabels === undefined) return hosts.map(({ ip }) => toRecord(ip));
   if (type !== 'SRV') return [];
-  return srvData(hosts, (clusterIp ? spec : view.slices(key)[0])?.ports, portLabels)?.map(toRecord);
+  return srvData(hosts, portLabels)?.map(toRecord);
 }
 
 /** Looks up a name that belongs to no Service. Of these, only a Pod's address has a record. */
@@ -108,30 +109,28 @@ function endpointHosts(
   domain: string,
 ): Host[] {
   const hosts: Host[] = [];
-  for (const { endpoints } of slices) {
+  for (const { endpoints, ports } of slices) {
     for (const { addresses, hostname, conditions } of endpoints) {
       const [ip] = addresses;
       const isPublished = conditions?.ready !== false || spec?.publishNotReadyAddresses;
       if (ip !== undefined && isPublished)
-        hosts.push({ name: `${labelOf(hostname, ip)}.${domain}`, ip });
+        hosts.push({ name: `${labelOf(hostname, ip)}.${domain}`, ip, ports });
     }
   }
   return hosts;
 }
 
 /** Returns equally weighted SRV data for the ports that `_PORT._PROTOCOL` names, or for all. */
-function srvData(
-  hosts: readonly Host[],
-  ports: EndpointSlice['ports'],
-  portLabels: string | undefined,
-): RecordData {
-  const targets = (ports ?? [])
-    .filter(
-      ({ name, protocol }) =>
-        portLabels === undefined ||
-        portLabels === `_${name ?? ''}._${protocol?.toLowerCase() ?? 'tcp'}`,
-    )
-    .flatMap(({ port }) => hosts.map(({ name }) => `${port ?? 0} ${name}`));
+function srvData(hosts: readonly Host[], portLabels: string | undefined): RecordData {
+  const targets = hosts.flatMap((host) =>
+    (host.ports ?? [])
+      .filter(
+        ({ name, protocol }) =>
+          portLabels === undefined ||
+          portLabels === `_${name ?? ''}._${protocol?.toLowerCase() ?? 'tcp'}`,
+      )
+      .map(({ port }) => `${port ?? 0} ${host.name}`),
+  );
   const weight = Math.max(1, Math.floor(100 / targets.length));
   return targets.length > 0 ? targets.map((target) => `0 ${weight} ${target}`) : undefined;
 }
