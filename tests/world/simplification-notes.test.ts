@@ -120,10 +120,13 @@ const simplifications: readonly Row[] = [
     'kubectl run slow --image=busybox -- sleep 999; sleep 10; kubectl delete pod slow --force; sleep 3',
   ],
   [
-    'none',
-    `${pod('side', '', 'initContainers: [{name: s, image: redis, restartPolicy: Always}]')}sleep 15`,
+    'gracePeriodRestart',
+    `${pod('ending', 'command: [sleep, "999"]', 'nodeName: worker-1')}sleep 15; kubectl delete pod ending --wait=false; sleep 3; ssh worker-1 systemctl restart kubelet; sleep 30`,
   ],
-  ['sidecarImage', 'kubectl set image pod/side s=redis:7'],
+  [
+    'criticalPreemption',
+    `${pod('critical', 'resources: {requests: {cpu: 2}}', 'nodeName: worker-1, priorityClassName: system-node-critical')}sleep 3`,
+  ],
   [
     'restartAll',
     pod(
@@ -162,6 +165,7 @@ const simplifications: readonly Row[] = [
     'hostPathDeletion',
     volume('tmp', 'hostPath: {path: /tmp/a}, persistentVolumeReclaimPolicy: Delete'),
   ],
+  ['mountOptions', volume('options', 'hostPath: {path: /a}, mountOptions: [ro]')],
   [
     'volumeExpansion',
     `${apply('StorageClass', 'grows', 'provisioner: a.io/b, allowVolumeExpansion: true', 'storage.k8s.io/v1')}${volume('grows', 'storageClassName: grows, hostPath: {path: /a}')}${['1Gi', '2Gi'].map((size) => apply('PersistentVolumeClaim', 'grows', `spec: {storageClassName: grows, accessModes: [ReadWriteOnce], resources: {requests: {storage: ${size}}}}`)).join('sleep 20\n')}`,

@@ -1,5 +1,5 @@
 /** Tells a user who writes an object that it will not behave as in a real cluster. */
-import { allContainersOf, isSidecar } from '../../api/kinds/pod/queries.ts';
+import { allContainersOf } from '../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type {
   ConfigMap,
@@ -17,12 +17,7 @@ import type { Note } from '../../lib/notes/format.ts';
 import type { RequestContext } from './request-context.ts';
 
 function* podNotes({ spec }: Pod, previous: Pod | undefined): Iterable<Note> {
-  if (previous !== undefined) {
-    const before = previous.spec.initContainers;
-    if (spec.initContainers?.some((one, i) => isSidecar(one) && one.image !== before?.[i]?.image))
-      yield ['sidecarImage'];
-    return;
-  }
+  if (previous !== undefined) return;
   for (const { name } of spec.securityContext?.sysctls ?? [])
     if (isInertParameter(name)) yield ['kernelParameter', { name }];
   for (const { resources, restartPolicyRules, securityContext } of allContainersOf(spec)) {
@@ -43,8 +38,10 @@ function* serviceNotes({ metadata: { annotations = {} }, spec }: Service): Itera
   if (mode?.toLowerCase() === 'auto') yield ['topologyMode'];
 }
 
+/** Simplified (Volumes; note mountOptions): The `mountOptions` of a PersistentVolume are ignored. */
 function* volumeNotes({ spec = {} }: PersistentVolume): Iterable<Note> {
   if (spec.hostPath === undefined && spec.local === undefined) yield ['volumeType'];
+  else if (spec.mountOptions?.length) yield ['mountOptions'];
   if (spec.persistentVolumeReclaimPolicy === 'Delete' && spec.hostPath?.path.startsWith('/tmp/'))
     yield ['hostPathDeletion'];
 }

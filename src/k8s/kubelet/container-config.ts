@@ -280,6 +280,7 @@ export function writePodFiles(
   config: KubeletConfig,
   machineFiles: Files,
   disk: PodDisk,
+  onDroppedServers: (applied: readonly string[]) => void,
 ): void {
   const { uid } = pod.metadata;
   const isHost = pod.spec?.hostNetwork ?? false;
@@ -290,7 +291,7 @@ export function writePodFiles(
       hostAliasLines(pod),
   );
   disk.write(uid, 'hostname', `${kernelHostnameOf(pod, config)}\n`);
-  disk.write(uid, 'resolv.conf', resolvConf(pod, config, machineFiles));
+  disk.write(uid, 'resolv.conf', resolvConf(pod, config, machineFiles, onDroppedServers));
 }
 
 function hostsFile(pod: Pod, ip: string, domain: string): string {
@@ -319,7 +320,12 @@ export const wantsClusterDns = ({
   dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
 
 /** Without clusterDNS, the policy ClusterFirst falls back to the node's settings. */
-function resolvConf(pod: Pod, config: KubeletConfig, machineFiles: Files): string {
+function resolvConf(
+  pod: Pod,
+  config: KubeletConfig,
+  machineFiles: Files,
+  onDroppedServers: (applied: readonly string[]) => void,
+): string {
   const { dnsPolicy, dnsConfig } = pod.spec;
   const { clusterDomain, clusterDns } = config;
   const host = dnsPolicy === 'None' ? '' : (machineFiles.read(config.resolvConf) ?? '');
@@ -341,6 +347,8 @@ function resolvConf(pod: Pod, config: KubeletConfig, machineFiles: Files): strin
     ...(isCluster ? clusterDns : ofHost('nameserver')),
     ...(dnsConfig?.nameservers ?? []),
   ]);
+  const applied = [...servers].slice(0, 3);
+  if (applied.length < servers.size) onDroppedServers(applied);
   const options = [
     ...(isCluster ? ['ndots:5'] : ofHost('options')).filter(
       (option) => !dnsConfig?.options?.some(({ name }) => option.split(':')[0] === name),
@@ -351,10 +359,7 @@ function resolvConf(pod: Pod, config: KubeletConfig, machineFiles: Files): strin
   ];
   return (
     (searches.size === 0 ? '' : `search ${[...searches].join(' ')}\n`) +
-    [...servers]
-      .slice(0, 3)
-      .map((server) => `nameserver ${server}\n`)
-      .join('') +
+    applied.map((server) => `nameserver ${server}\n`).join('') +
     (options.length === 0 ? '' : `options ${options.join(' ')}\n`)
   );
 }

@@ -104,6 +104,11 @@ export const events = {
       `pod: "${podText(pod)}". kubelet does not have ClusterDNS IP configured and cannot create ` +
         'Pod using "ClusterFirst" policy. Falling back to "Default" policy.',
     ),
+  tooManyNameservers: (applied: readonly string[]) =>
+    warning(
+      'DNSConfigForming',
+      `Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: ${applied.join(' ')}`,
+    ),
   mountFailed: (message: string) => warning('FailedMount', message),
   deadlineExceeded: (message: string) => normal('DeadlineExceeded', message),
   starting: () => normal('Starting', 'Starting kubelet.'),

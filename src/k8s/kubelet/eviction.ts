@@ -78,7 +78,7 @@ const logLines = {
 } as const;
 
 /** Whether a Pod has at least the priority of system-cluster-critical. */
-const isCritical = ({ spec }: Pod): boolean => (spec.priority ?? 0) >= 2_000_000_000;
+export const isCritical = ({ spec }: Pod): boolean => (spec.priority ?? 0) >= 2_000_000_000;
 
 const isEvictable = ({ isStatic, pod }: PodWorker): boolean => !isStatic && !isCritical(pod);
 

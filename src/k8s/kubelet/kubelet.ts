@@ -12,6 +12,7 @@ import { keyOf } from '../../api/object.ts';
 import type { Container as ContainerSpec, Node, Pod } from '../../api/types.gen.ts';
 import type { Machine, Process } from '../../host/index.ts';
 import { type Container, type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
+import { showNote } from '../../host/not-simulated.ts';
 import { assert, type Coroutine } from '../../kernel/index.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import type { Credential } from '../client/wire.ts';
@@ -31,7 +32,7 @@ import { gatesChanged } from './conditions.ts';
 import { type KubeletConfig, timing } from './config.ts';
 import type { EnvironmentInputs } from './environment.ts';
 import { findContainer, events } from './events.ts';
-import { EvictionManager } from './eviction.ts';
+import { EvictionManager, isCritical } from './eviction.ts';
 import { ImageManager } from './image-manager.ts';
 import { ManifestFolder } from './manifest-folder.ts';
 import { MirrorPods } from './mirror-pods.ts';
@@ -253,6 +254,11 @@ export class Kubelet {
     return this.pods?.hasSynced ? this.reporter?.node : undefined;
   }
 
+  /** The Node as the kubelet's watch has it. Undefined after its deletion. */
+  get watchedNode(): Node | undefined {
+    return this.nodes?.store.get(this.config.nodeName);
+  }
+
   environmentInputs(pod: Pod, podIp: string): EnvironmentInputs {
     return {
       nodeName: this.config.nodeName,
@@ -361,7 +367,24 @@ export class Kubelet {
     const known = this.workers.get(pod.metadata.uid);
     if (known !== undefined) return known.setPod(pod, false);
     this.reader.refreshFor(pod);
-    this.startPodWorker(pod, false, this.checkAdmission(pod));
+    const problem = this.checkAdmission(pod);
+    this.noteSimplifications(pod, problem);
+    this.startPodWorker(pod, false, problem);
+  }
+
+  /**
+   * Simplified (Nodes; note criticalPreemption): The kubelet does not evict Pods to admit a critical Pod.
+   * Only the scheduler preempts.
+   *
+   * Simplified (Pods; note gracePeriodRestart): A restart of the kubelet does not begin a terminating Pod's
+   * grace period again.
+   */
+  private noteSimplifications(pod: Pod, problem: Eviction | undefined): void {
+    if (problem?.reason.startsWith('OutOf') && isCritical(pod))
+      showNote(this.machine, 'criticalPreemption');
+    const { containers } = this.runtime.recordsOf(pod.metadata.uid);
+    if (containers.some(({ killDueAt }) => killDueAt !== undefined))
+      showNote(this.machine, 'gracePeriodRestart');
   }
 
   private handlePodUpdate(pod: Pod, old: Pod): void {
@@ -440,7 +463,7 @@ export class Kubelet {
     const others = [...this.workers.values()]
       .filter((worker) => worker.eviction === undefined && !worker.isFinished)
       .map((worker) => worker.pod);
-    const node = this.nodes?.store.get(this.config.nodeName) ?? this.reporter?.node;
+    const node = this.watchedNode ?? this.reporter?.node;
     return (
       this.evictions.admit(pod) ??
       sysctlProblem(pod, this.config.allowedUnsafeSysctls) ??

@@ -74,8 +74,9 @@ export class NodeLease {
   private requestFor(verb: Verb): ApiRequest {
     const { path, lease = {} } = this;
     if (verb === 'Get') return { method: 'GET', path };
-    if (verb === 'Put') return { method: 'PUT', path, body: withField(lease, 'spec', this.spec()) };
-    return { method: 'POST', path: leases, body: this.create() };
+    if (verb === 'Put')
+      return { method: 'PUT', path, body: this.owned(withField(lease, 'spec', this.spec())) };
+    return { method: 'POST', path: leases, body: this.owned(this.create()) };
   }
 
   private receive(verb: Verb, { path }: ApiRequest, response: ApiResponse): void {
@@ -126,21 +127,17 @@ export class NodeLease {
     };
   }
 
-  private create(): Json {
-    const owner = this.owner()?.metadata;
-    const ownerReferences =
-      owner === undefined
-        ? undefined
-        : [{ apiVersion: 'v1', kind: 'Node', name: owner.name, uid: owner.uid }];
-    return {
-      apiVersion: 'coordination.k8s.io/v1',
-      kind: 'Lease',
-      metadata: {
-        name: this.kubelet.config.nodeName,
-        namespace: 'kube-node-lease',
-        ...(ownerReferences === undefined ? {} : { ownerReferences }),
-      },
-      spec: this.spec(),
-    } as unknown as Json;
+  private create(): JsonObject {
+    const metadata = { name: this.kubelet.config.nodeName, namespace: 'kube-node-lease' };
+    return { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata, spec: this.spec() };
+  }
+
+  /** Makes the Node the Lease's owner once it is registered, so that both are deleted together. */
+  private owned(lease: JsonObject): JsonObject {
+    const metadata = lease['metadata'] as JsonObject;
+    const node = this.owner()?.metadata;
+    if (node === undefined || metadata['ownerReferences'] !== undefined) return lease;
+    const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name: node.name, uid: node.uid }];
+    return { ...lease, metadata: { ...metadata, ownerReferences } };
   }
 }

@@ -26,6 +26,7 @@ import { responseErrorMessage } from './object-reader.ts';
 
 interface ReporterContext extends NodeContext {
   readonly nodeStatusInputs: NodeStatusInputs;
+  readonly watchedNode: Node | undefined;
   /** Writes an Event about the node. */
   recordNodeEvent(draft: EventDraft): void;
   /** Called once the Node is registered. */
@@ -56,7 +57,7 @@ export class NodeStatusReporter {
 
   start(): void {
     this.register();
-    this.lease = new NodeLease(this.kubelet, this.client, () => this.node);
+    this.lease = new NodeLease(this.kubelet, this.client, () => this.kubelet.watchedNode);
   }
 
   stop(): void {

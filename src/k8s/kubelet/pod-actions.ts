@@ -1,9 +1,6 @@
 /**
  * The runtime's view of a Pod, and the decision which containers to start and stop. Pure. The
  * rules are those of pkg/kubelet/kuberuntime/kuberuntime_manager.go.
- *
- * Simplified (Pods; note sidecarImage): A sidecar (an init container with `restartPolicy: Always`) is not restarted
- * when you change its image.
  */
 import {
   isPodTerminating,
@@ -193,6 +190,8 @@ function classifyInit({ pod, view }: PodState, spec: ContainerSpec): Verdict {
 function classifySidecar({ pod, view, probes }: PodState, spec: ContainerSpec): Verdict {
   const run = view.find(spec.name);
   if (run?.state !== 'running') return { spec, next: 'start', blocks: true };
+  if (run.config.image !== spec.image)
+    return { spec, stopFor: 'definition', next: 'start', blocks: true };
   const stopFor = resizeNeedsRestart(run, spec, pod.spec) ? 'resize' : probes.failedProbe(run.id);
   return { spec, stopFor, next: 'wait', blocks: !probes.isStarted(run) };
 }

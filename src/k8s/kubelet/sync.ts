@@ -122,7 +122,10 @@ function* createSandbox(
     return undefined;
   }
   const sandbox = outcome.value;
-  writePodFiles(pod, sandbox.net?.ip ?? '', kubelet.config, kubelet.machine.files, kubelet.disk);
+  const ip = sandbox.net?.ip ?? '';
+  writePodFiles(pod, ip, kubelet.config, kubelet.machine.files, kubelet.disk, (applied) =>
+    kubelet.recordEvent(pod, events.tooManyNameservers(applied)),
+  );
   collectGarbage(kubelet.runtime, pod);
   return sandbox;
 }

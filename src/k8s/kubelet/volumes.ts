@@ -33,7 +33,7 @@ import { TokenManager } from './token-manager.ts';
 import { isDeepEqual } from '../../api/equal.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { volumeSourcesOf } from '../../api/storage.ts';
-import { podRequests } from '../../api/kinds/pod/queries.ts';
+import { allContainersOf, podRequests } from '../../api/kinds/pod/queries.ts';
 import { noteInConsole, showNote } from '../../host/not-simulated.ts';
 import { mountSourceNote } from '../../host/unsimulated-files.ts';
 import { podMemoryLimit } from './cgroup-settings.ts';
@@ -84,6 +84,9 @@ export class PodDisk {
 
   remove(uid: string): void {
     this.tokens.forget(uid);
+    const { bootOfVolume } = diskOf(this.machine);
+    for (const path of bootOfVolume.keys())
+      if (path.startsWith(`/${uid}/`)) bootOfVolume.delete(path);
     this.files.remove(`/${uid}`);
   }
 
@@ -99,6 +102,10 @@ export class PodDisk {
     if (persistentVolumeClaim !== undefined || ephemeral !== undefined) {
       const claim = persistentVolumeClaim?.claimName ?? `${pod.metadata.name}-${name}`;
       const source = yield* getClaimedVolume(this.client, pod, claim);
+      if (source.spec.volumeMode === 'Block' && isInVolumeMounts(pod, name))
+        throw new MountError(
+          `volume ${name} has volumeMode Block, but is specified in volumeMounts`,
+        );
       const mounted = this.mountPersistent(pod, source);
       const gid = source.metadata.annotations?.['pv.beta.kubernetes.io/gid'] ?? '';
       return {
@@ -110,6 +117,7 @@ export class PodDisk {
     const kind = kindOf(volume);
     const path = `/${pod.metadata.uid}/volumes/kubernetes.io~${kind}/${name}`;
     if (emptyDir !== undefined) {
+      if (emptyDir.medium) this.clearAfterReboot(path);
       if (this.files.makeDirectory(path) === undefined) this.setOwnership(pod, path, 0o777);
       if (emptyDir.medium?.startsWith('HugePages')) {
         const hugePageBytes = hugePageSizeOf(pod, name, emptyDir.medium);
@@ -131,6 +139,14 @@ export class PodDisk {
     const isInMemory = volume.configMap === undefined;
     const { memoryBytes } = this.machine.description;
     return { files: this.files, path, isReadOnly: true, ...(isInMemory ? { memoryBytes } : {}) };
+  }
+
+  /** Deletes a volume in memory if it was filled before the machine's last boot. */
+  private clearAfterReboot(path: string): void {
+    const { bootOfVolume } = diskOf(this.machine);
+    const { bootedAt } = this.machine;
+    if ((bootOfVolume.get(path) ?? bootedAt) !== bootedAt) this.files.remove(path);
+    bootOfVolume.set(path, bootedAt);
   }
 
   private mountPersistent(pod: Pod, { metadata, spec }: PersistentVolume): MountedVolume {
@@ -185,8 +201,13 @@ export class PodDisk {
       );
     };
     if (type === 'DirectoryOrCreate' && entry === undefined) files.makeDirectory(path);
-    else if (type === 'FileOrCreate' && entry === undefined) files.write(path, '');
-    else if (type.startsWith('Directory') && entry?.type !== 'directory') fail('a directory');
+    else if (type === 'FileOrCreate' && entry === undefined) {
+      if (files.write(path, '') === 'ENOENT') {
+        throw new MountError(
+          `MountVolume.SetUp failed for volume "${name}" : open ${path}: no such file or directory`,
+        );
+      }
+    } else if (type.startsWith('Directory') && entry?.type !== 'directory') fail('a directory');
     else if (type.startsWith('File') && entry?.type !== 'file') fail('a file');
     // Sockets and devices are plain files on these disks.
     else if (type === 'Socket' && entry?.type !== 'file') fail('a socket file');
@@ -322,6 +343,11 @@ export class PodDisk {
   }
 }
 
+const isInVolumeMounts = ({ spec }: Pod, volume: string): boolean =>
+  allContainersOf(spec).some(({ volumeMounts }) =>
+    volumeMounts?.some(({ name }) => name === volume),
+  );
+
 /** Returns the page size of a volume. Throws a MountError unless the Pod requests that size. */
 function hugePageSizeOf(pod: Pod, volume: string, medium: string): number {
   const [size, other] = Object.keys(podRequests(pod))
@@ -382,6 +408,8 @@ interface Disk {
   readonly files: Files;
   /** The content that was found in each volume, by path, since the last change of any file. */
   readonly verified: Map<string, Payload>;
+  /** The machine's boot time when each emptyDir in memory was mounted, by path. */
+  readonly bootOfVolume: Map<string, number>;
 }
 
 const disks = new WeakMap<Machine, Disk>();
@@ -392,7 +420,7 @@ function diskOf(machine: Machine): Disk {
     const files = new Files({}, () => machine.site.clock);
     const verified = new Map<string, Payload>();
     files.watch(() => verified.size > 0 && verified.clear());
-    disks.set(machine, (disk = { files, verified }));
+    disks.set(machine, (disk = { files, verified, bootOfVolume: new Map() }));
     machine.files.mount('/var/lib/kubelet/pods', files);
   }
   return disk;
@@ -425,7 +453,7 @@ function* configMapPayload(
   fail: (why: string) => never,
 ): Coroutine<Payload> {
   const data = configMapFiles(yield* inputs.configMap(namespace, source.name ?? ''));
-  return selectItems(data, source.items, source.optional, fail);
+  return selectItems(data, source.items, source.optional, fail, missingKey.configMap);
 }
 
 function* secretPayload(
@@ -435,14 +463,26 @@ function* secretPayload(
   fail: (why: string) => never,
 ): Coroutine<Payload> {
   const data = secretData(yield* inputs.secret(namespace, source.secretName ?? ''));
-  return selectItems(data, source.items, source.optional || inputs.areSecretsOptional, fail);
+  return selectItems(
+    data,
+    source.items,
+    source.optional || inputs.areSecretsOptional,
+    fail,
+    missingKey.secret,
+  );
 }
+
+const missingKey = {
+  configMap: 'configmap references non-existent config key',
+  secret: 'references non-existent secret key',
+};
 
 function selectItems(
   data: Readonly<Record<string, string>> | string,
   items: readonly KeyToPath[] | undefined,
   isOptional: boolean | undefined,
   fail: (why: string) => never,
+  missingKeyText: string,
 ): Payload {
   if (typeof data === 'string') return isOptional ? {} : fail(data);
   if (items === undefined || items.length === 0) return { ...data };
@@ -450,7 +490,7 @@ function selectItems(
   for (const { key, path } of items) {
     const text = data[key];
     if (text !== undefined) payload[path] = text;
-    else if (!isOptional) fail(`references non-existent config key: ${key}`);
+    else if (!isOptional) fail(`${missingKeyText}: ${key}`);
   }
   return payload;
 }

@@ -7,8 +7,10 @@
 export const simplificationNotes = {
   forceDelete:
     'the containers of a force-deleted Pod still get their whole grace period here. A real kubelet kills them within seconds. For that, delete with --grace-period=1 instead.',
-  sidecarImage:
-    'a running sidecar keeps its old image here. A real kubelet restarts it with the new one. Create the Pod again.',
+  gracePeriodRestart:
+    "a terminating Pod's grace period goes on here when the kubelet restarts. A real kubelet begins it again.",
+  criticalPreemption:
+    'the kubelet rejects a critical Pod that does not fit here. A real kubelet evicts other Pods to make room. The scheduler does that here too, for a Pod without nodeName.',
   restartAll:
     'RestartAllContainers restarts the containers here, but sets no condition on the Pod, and their earlier logs are lost.',
   nodeRelease:
@@ -33,6 +35,8 @@ export const simplificationNotes = {
     'only hostPath and local PersistentVolumes can be mounted here. A claim can bind an NFS, CSI or other volume, but its Pod will not start.',
   hostPathDeletion:
     'the reclaim policy Delete removes a hostPath PersistentVolume that you created, but its files stay on the node here.',
+  mountOptions:
+    "a PersistentVolume's mountOptions are ignored here. A real kubelet applies them to a local volume, and refuses to mount a hostPath volume that has them.",
   allowedTopologies:
     "the scheduler ignores a StorageClass's allowedTopologies here. Use node affinity in the Pod.",
   volumeExpansion:

@@ -5,8 +5,10 @@ export const messages: typeof english = {
   notes: {
     forceDelete:
       '在这里，Pod 被强制删除后，其容器仍有完整的宽限期；真实的 kubelet 会在几秒内杀死它们。要达到这种效果，请改用 --grace-period=1 删除。',
-    sidecarImage:
-      '在这里，运行中的边车容器会继续使用旧镜像；真实的 kubelet 会用新镜像重启它。请重新创建 Pod。',
+    gracePeriodRestart:
+      '在这里，kubelet 重启后，正在终止的 Pod 的宽限期会继续计时；真实的 kubelet 会重新开始计时。',
+    criticalPreemption:
+      '在这里，kubelet 会拒绝资源不足的关键 Pod；真实的 kubelet 会驱逐其他 Pod 来腾出资源。如果 Pod 没有设置 nodeName，这里的调度器也会这样做。',
     restartAll:
       '在这里，RestartAllContainers 会重启容器，但不会设置 Pod 状况，之前的日志也会丢失。',
     nodeRelease:
@@ -28,6 +30,8 @@ export const messages: typeof english = {
       '这里只能挂载 hostPath 和 local 类型的持久卷。PVC 可以绑定 NFS、CSI 等类型的卷，但使用它的 Pod 无法启动。',
     hostPathDeletion:
       '在这里，回收策略 Delete 会删除你创建的 hostPath 持久卷，但其中的文件仍留在节点上。',
+    mountOptions:
+      '这里会忽略 PersistentVolume 的 mountOptions。真实的 kubelet 会把它们用于 local 卷，并拒绝挂载带有这些选项的 hostPath 卷。',
     allowedTopologies:
       '这里的调度器会忽略 StorageClass 的 allowedTopologies。请在 Pod 中使用节点亲和性。',
     volumeExpansion: '该申领的容量不会改变。只有 CSI 驱动才能扩容卷，而 Kubarium 没有 CSI 驱动。',
