@@ -32,12 +32,14 @@ export function setsThatSelect<T extends ApiObject>(
 /**
  * Adopts and releases objects.
  * @param candidates the owner's objects and its namespace's orphans.
+ * @param finalizers are added to each adopted object.
  */
 export function claimObjects<T extends ApiObject>(
   owner: ApiObject,
   kind: KindName,
   candidates: readonly T[],
   matches: LabelPredicate,
+  finalizers?: readonly string[],
 ): ClaimResult<T> {
   const owned: T[] = [];
   const writes: ApiWrite[] = [];
@@ -49,7 +51,7 @@ export function claimObjects<T extends ApiObject>(
     const isOwned = (wasOwned || isAdoptable) && matches(object.metadata.labels);
     if (isOwned) owned.push(object);
     if (mayChange && isOwned !== wasOwned)
-      writes.push((isOwned ? adopt : release)(owner, kind, object));
+      writes.push(isOwned ? adopt(owner, kind, object, finalizers) : release(owner, kind, object));
   }
   return { owned, writes };
 }
@@ -60,6 +62,7 @@ export function claimSelected<K extends KindName>(
   owner: ApiObject,
   kind: K,
   selector: LabelSelector | undefined,
+  finalizers?: readonly string[],
 ): ClaimResult<ObjectsByKind[K]> {
   const orphans = view.of(kind).byIndex('orphans', owner.metadata.namespace ?? '');
   return claimObjects(
@@ -67,15 +70,25 @@ export function claimSelected<K extends KindName>(
     kind,
     [...view.ownedBy(owner, kind), ...orphans],
     selectorMatches(selector),
+    finalizers,
   );
 }
 
-const adopt = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite => ({
+const adopt = (
+  owner: ApiObject,
+  kind: KindName,
+  object: ApiObject,
+  finalizers?: readonly string[],
+): ApiWrite => ({
   verb: 'patch',
   kind,
   key: keyOf(object),
   body: {
-    metadata: { ownerReferences: [controllerReference(owner)], uid: object.metadata.uid },
+    metadata: {
+      ownerReferences: [controllerReference(owner)],
+      uid: object.metadata.uid,
+      ...(finalizers && { finalizers }),
+    },
   },
   because: ['{} adopts {}: its selector matches', owner.metadata.name, object.metadata.name],
 });

@@ -62,7 +62,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const job = view.get('Job', key);
   const leftovers = freeLeftovers(view, key, job);
   if (job === undefined || !needsControl(job)) return { writes: leftovers };
-  const claim = claimSelected(view, job, 'Pod', job.spec.selector);
+  const claim = claimSelected(view, job, 'Pod', job.spec.selector, [trackingFinalizer]);
   const tally = tallyJob(job, claim.owned, view.nowMs);
   const forced = forcedOutcome(tally);
   const plan = planPods(tally, forced !== undefined);
