@@ -31,6 +31,13 @@ export function kernelHostnameOf(pod: Pod, { nodeName, clusterDomain }: KubeletC
   return `${hostnameOf(pod)}.${subdomain}.${pod.metadata.namespace ?? 'default'}.svc.${clusterDomain}`;
 }
 
+/** Returns an error message if the Pod's full name is too long to be its host name. */
+export function hostnameProblem(pod: Pod, config: KubeletConfig): string | undefined {
+  const name = kernelHostnameOf(pod, config);
+  if (!pod.spec.setHostnameAsFQDN || name.length <= 64) return undefined;
+  return `failed to construct FQDN from pod hostname and cluster domain, FQDN ${name} is too long (64 characters is the max, ${name.length} characters requested)`;
+}
+
 /** Returns an error message if runAsNonRoot is set and the container might run as root. */
 export function verifyRunAsNonRoot(
   kubelet: NodeContext,

@@ -345,7 +345,8 @@ export class PodWorker {
     this.isResizing = false;
     if (!isSuccess) {
       this.logFailures();
-      return { again: random.jitter(timing.backOffPeriod, 0.5) };
+      const period = Math.min(timing.backOffPeriod, kubelet.config.maxRestartBackOffMs ?? Infinity);
+      return { again: random.jitter(period, 0.5) };
     }
     const again = work.hasLiveVolumes ? random.jitter(timing.resyncInterval, 0.5) : Infinity;
     const retry = this.pendingResize === undefined ? Infinity : timing.resyncInterval;

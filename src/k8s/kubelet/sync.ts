@@ -5,7 +5,12 @@ import type { Pod, Secret } from '../../api/types.gen.ts';
 import { type RuntimeResult, rpcText, type Sandbox } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { MountError } from './claims.ts';
-import { kernelHostnameOf, wantsClusterDns, writePodFiles } from './container-config.ts';
+import {
+  hostnameProblem,
+  kernelHostnameOf,
+  wantsClusterDns,
+  writePodFiles,
+} from './container-config.ts';
 import { collectGarbage, purgeInitContainers } from './container-gc.ts';
 import { ContainerStart } from './container-start.ts';
 import { killPod, stopContainer } from './container-stop.ts';
@@ -87,9 +92,11 @@ function* createSandbox(
   const runtimeClass = yield* kubelet.reader.runtimeClassOf(pod);
   const { resolvConf, clusterDns } = kubelet.config;
   const isMissing = resolvConf !== '' && kubelet.machine.files.read(resolvConf) === undefined;
-  if (isMissing || typeof runtimeClass === 'string') {
-    const problem = isMissing ? `open ${resolvConf}: no such file or directory` : runtimeClass;
-    kubelet.recordEvent(pod, events.sandboxFailed(problem as string));
+  const problem = isMissing
+    ? `open ${resolvConf}: no such file or directory`
+    : hostnameProblem(pod, kubelet.config);
+  if (problem !== undefined || typeof runtimeClass === 'string') {
+    kubelet.recordEvent(pod, events.sandboxFailed(problem ?? (runtimeClass as string)));
     return undefined;
   }
   if (clusterDns.length === 0 && wantsClusterDns(pod))
