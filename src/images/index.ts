@@ -29,6 +29,7 @@ import { helloFrontend } from './hello-tiers.ts';
 import { helloKubernetes, nginxHello, unprivilegedNginxHello, webappColor } from './hello-pages.ts';
 import { helloDocker } from './hello-docker.ts';
 import { helloWorld } from './hello-world.ts';
+import { distrolessImages } from './distroless.ts';
 import { envoy } from './envoy/image.ts';
 import { httpd } from './httpd.ts';
 import { mariadb, mysqlImage } from './databases/mysql.ts';
@@ -134,6 +135,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   ...podinfoImages,
   ...courseTools,
   nodeImage,
+  ...distrolessImages,
   nginxHello,
   unprivilegedNginxHello,
   webappColor,

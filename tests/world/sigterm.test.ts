@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { addons } from '../../src/addons/index.ts';
 import { imageDefinitions, imagesOf } from '../../src/images/index.ts';
+import { distrolessImages } from '../../src/images/distroless.ts';
 import { sampleDefinitions } from '../../src/images/samples/index.ts';
 import { ConsoleWorld } from '../parity/worlds.ts';
 
@@ -68,6 +69,7 @@ const servers: readonly Row[] = [
   [killed, ['python python -m http.server', 'busybox httpd -f']],
   [killed, ['registry.k8s.io/echoserver:1.10']],
   [killed, [`node node -e 'setInterval(Date, 1000)'`]],
+  [killed, distrolessImages.map(({ repository }) => `${repository} -e 'setInterval(Date, 1000)'`)],
   [clean, [`node node -e 'setInterval(Date, 1000); process.on("SIGTERM", () => process.exit())'`]],
   // Servers that are not PID 1, or that replace a shell.
   [terminated, [asChild('python', 'python -m http.server')]],

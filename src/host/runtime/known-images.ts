@@ -4,19 +4,25 @@
  */
 import { isTypoOf } from '../../lib/suggestions.ts';
 
-/** Docker Hub's official images. */
+/** Docker Hub's official images, including the retired ones, which can still be pulled. */
 export const officialImages: ReadonlySet<string> = new Set(
-  `adminer aerospike almalinux alpine amazoncorretto amazonlinux arangodb archlinux bash bonita buildpack-deps
-  busybox caddy cassandra chronograf cirros clearlinux clojure composer consul couchbase couchdb crate dart
-  debian docker drupal eclipse-mosquitto eclipse-temurin eggdrop elasticsearch elixir emqx erlang fedora flink
-  fluentd friendica gazebo gcc geonetwork ghost golang gradle groovy haproxy haskell haxe hello-world hitch
-  httpd hylang ibmjava influxdb irssi java jenkins jetty joomla jruby julia kapacitor kibana kong lightstreamer
-  liquibase logstash mageia mariadb matomo maven mediawiki memcached mongo mongo-express monica mysql nats
-  nats-streaming neo4j neurodebian nextcloud nginx node odoo open-liberty openjdk opensuse oraclelinux
-  orientdb percona perl photon php phpmyadmin plone postfixadmin postgres pypy python r-base rabbitmq rakudo-star
-  redis redmine registry rethinkdb rocket.chat rockylinux ros ruby rust sapmachine scratch silverpeas solr
-  sonarqube spark spiped storm swift swipl telegraf tomcat tomee traefik ubuntu unit varnish vault websphere-liberty
-  wordpress xwiki yourls znc zookeeper`.split(/\s+/),
+  `adminer adoptopenjdk aerospike almalinux alpine alt amazoncorretto amazonlinux api-firewall arangodb
+  archlinux azul-zulu backdrop bash bonita buildpack-deps busybox caddy cassandra celery centos chronograf
+  cirros clearlinux clefos clickhouse clojure composer consul convertigo couchbase couchdb crate crux dart
+  debian django docker docker-dev drupal eclipse-mosquitto eclipse-temurin eggdrop elasticsearch elixir emqx
+  erlang espocrm euleros express-gateway fedora flink fluentd friendica fsharp gazebo gcc geonetwork ghost
+  glassfish golang gradle groovy haproxy haskell haxe hello-seattle hello-world hipache hitch hola-mundo httpd
+  hylang ibm-semeru-runtimes ibmjava influxdb iojs irssi java jenkins jetty jobber joomla jruby julia
+  kaazing-gateway kapacitor kibana known kong krakend lightstreamer liquibase logstash mageia mariadb matomo
+  maven mediawiki memcached mongo mongo-express monica mono mysql nats nats-streaming neo4j neurodebian
+  nextcloud nginx nim node notary nuxeo odoo open-liberty openjdk opensuse oraclelinux orientdb owncloud
+  percona perl photon php php-zendserver phpmyadmin piwik plone postfixadmin postgres pypy python r-base
+  rabbitmq rails rakudo-star rapidoid redis redmine registry rethinkdb rocket.chat rockylinux ros ruby rust
+  sapmachine satosa scratch sentry silverpeas sl solr sonar-scanner-cli sonarqube sourcemage spark spiped
+  storm swarm swift swipl teamspeak telegraf thrift tomcat tomee traefik ubuntu ubuntu-debootstrap
+  ubuntu-upstart unit varnish vault websphere-liberty wordpress xwiki yourls znc zookeeper`.split(
+    /\s+/,
+  ),
 );
 
 /** Well-known repositories of Docker Hub that are not official images. */
