@@ -13,6 +13,8 @@ import { installSysrq } from './sysrq.ts';
 import { loadUnit, type StartCommand, resolveStartCommand, type Unit } from './unit.ts';
 import { findUnit, setUnitEnabled, enabledUnits } from './unit-file.ts';
 import { reportChange } from './command-tracer.ts';
+import { reportNotSimulated } from './not-simulated.ts';
+import { unitSettings } from './unit-settings.ts';
 
 const keptLines = 1_000;
 /** Upstream's DefaultTimeoutStopSec. */
@@ -152,6 +154,7 @@ export class Systemd {
     });
     service.process = process;
     service.result = undefined;
+    reportNotSimulated(process, unitSettings, service.unit.ignored ?? [], service.fullName);
     service.lastPid = process.pid;
     if (warning !== undefined) {
       this.append(service, { source: `(${program.name})`, pid: process.pid, text: warning });

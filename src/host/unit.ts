@@ -1,4 +1,5 @@
 /** The definition of a systemd service, read from its files or provided by the world. */
+import { type GivenSetting, withoutSimulated } from '../lib/settings.ts';
 import type { Files } from './files.ts';
 import { defaultPath } from './login.ts';
 import type { Machine } from './machine.ts';
@@ -14,6 +15,7 @@ import {
   type UnitSource,
   unitWords,
 } from './unit-file.ts';
+import { unitSettings } from './unit-settings.ts';
 
 /** The `Restart=` policy. */
 export type RestartPolicy = 'always' | 'on-failure' | 'on-success' | 'on-abnormal' | 'no';
@@ -49,11 +51,17 @@ export interface Unit {
   /** For a unit without files, whether it starts at boot. */
   readonly isEnabled?: boolean;
   readonly source?: UnitSource;
+  /** The settings in its files that have no effect. */
+  readonly ignored?: readonly GivenSetting[];
 }
 
 /** Upstream's DefaultRestartUSec, DefaultStartLimitIntervalSec and DefaultStartLimitBurst. */
 const restartMs = 100;
 const startLimit = { burst: 5, withinMs: 10_000 };
+
+/** Whether this is containerd's preparation, whose module is always available. */
+const loadsOverlay = ([name, value]: GivenSetting): boolean =>
+  name === 'ExecStartPre' && value.endsWith('modprobe overlay');
 
 /** Reads a unit's files. Returns undefined if there are none. */
 export function loadUnit(files: Files, name: string): Unit | undefined {
@@ -64,9 +72,16 @@ export function loadUnit(files: Files, name: string): Unit | undefined {
   const last = (...keys: string[]) => keys.map((key) => all(key).at(-1)).find(Boolean);
   const limited = last('Unit.StartLimitIntervalSec', 'Service.StartLimitInterval');
   const burst = last('Unit.StartLimitBurst', 'Service.StartLimitBurst');
+  const given = [...settings].flatMap(([key, values]) =>
+    values.map((value): GivenSetting => [key.slice(key.indexOf('.') + 1), value]),
+  );
   return {
     name,
     source,
+    ignored: withoutSimulated(
+      unitSettings,
+      given.filter((one) => !loadsOverlay(one)),
+    ),
     description: last('Unit.Description') ?? `${name}.service`,
     documentation: all('Unit.Documentation').flatMap(unitWords),
     args: unitWords((last('Service.ExecStart') ?? '').replace(/^[-@:+!]+/, '')),

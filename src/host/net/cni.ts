@@ -6,6 +6,7 @@
  *
  * Simplified (Pod network): A sandbox needs its CNI plugins in /opt/cni/bin to start, but not to stop.
  */
+import { type GivenSetting, listConfigFields, settingsOfFields } from '../../lib/settings.ts';
 import { executable, programIn } from '../executable.ts';
 import type { Files, FileTable } from '../files.ts';
 import { forwardingPath } from '../kernel-facts/forwarding.ts';
@@ -15,7 +16,7 @@ import { failure, type RuntimeResult, success } from '../runtime/runtime-error.t
 import type { NetNamespace } from '../socket.ts';
 import { systemdOf } from '../systemd.ts';
 import { bridgeProblem } from './bridge.ts';
-import { cniPluginNames, cniPlugins } from './cni-settings.ts';
+import { cniKeys, cniPluginNames, cniPlugins } from './cni-settings.ts';
 import { HostLocal } from './host-local.ts';
 import { mapPorts, unmapPorts } from './port-map.ts';
 import { attachRouted, blockAddresses, endpointsDirectory } from './routed-pod.ts';
@@ -164,10 +165,9 @@ export class Cni implements PodNetworks {
   }
 
   /** Checks the plugins that run after the first one. */
-  private checkChained({ plugins }: ConfList): RuntimeResult<NetNamespace> | undefined {
-    const chained = plugins?.slice(1) ?? [];
-    const failed = this.checkPlugins(chained);
-    if (failed === undefined) this.reportPlugins(chained);
+  private checkChained(conf: ConfList): RuntimeResult<NetNamespace> | undefined {
+    const failed = this.checkPlugins(conf.plugins?.slice(1) ?? []);
+    if (failed === undefined) this.reportSettings(conf);
     return failed;
   }
 
@@ -181,11 +181,16 @@ export class Cni implements PodNetworks {
     }
   }
 
-  /** Logs the plugins that run after the first one without an effect, in containerd's log. */
-  private reportPlugins(chained: readonly PluginFile[]): void {
-    const process = systemdOf(this.stack.machine)?.services.get('containerd')?.process;
-    const given = chained.map(({ type = '' }) => [type, ''] as const);
-    if (process !== undefined) reportNotSimulated(process, cniPlugins, given);
+  /** Logs the plugins and keys that have no effect, in containerd's log. */
+  private reportSettings(conf: ConfList): void {
+    const { machine } = this.stack;
+    const process = systemdOf(machine)?.services.get('containerd')?.process;
+    if (process === undefined) return;
+    const plugins = conf.plugins ?? [conf];
+    const types = plugins.map(({ type = '' }) => [type, ''] as const);
+    reportNotSimulated(process, cniPlugins, types.slice(1));
+    const keys = plugins.flatMap((plugin) => effectiveKeys(plugin, machine.files));
+    reportNotSimulated(process, cniKeys, keys);
   }
 
   private failed(type: string, why: string): RuntimeResult<NetNamespace> {
@@ -204,6 +209,15 @@ export class Cni implements PodNetworks {
     this.conf = name === undefined ? undefined : parsed(files.read(`${confDirectory}/${name}`));
     return this.conf;
   }
+}
+
+/** Lists a plugin's settings. For flannel, they include a default and a line of its subnet file. */
+function effectiveKeys(plugin: PluginFile, files: Files): GivenSetting[] {
+  const isFlannel = plugin.type === 'flannel';
+  const own = isFlannel ? { delegate: { hairpinMode: false, ...plugin.delegate } } : {};
+  const keys = settingsOfFields(listConfigFields(cniKeys, { ...plugin, ...own }));
+  const text = isFlannel ? files.read(plugin.subnetFile ?? subnetFile) : undefined;
+  return text?.includes('FLANNEL_IPMASQ=false') ? [...keys, ['FLANNEL_IPMASQ', 'false']] : keys;
 }
 
 function parsed(text: string | undefined): ConfList | undefined {

@@ -31,9 +31,14 @@ const mount = command(
       return failWith(process, `${operands.at(-1)}: ${why}.\n       ${more}`, 32);
     }
     if (operands.length > 0) throw notSimulatedError('mounting a file system');
-    // The file systems in /etc/fstab are always mounted.
-    if (has('a')) return 0;
-    for (const { device, at, type, options } of mountsOf(process, runtimeOf(process.machine))) {
+    const mounts = mountsOf(process, runtimeOf(process.machine));
+    if (has('a')) {
+      const listed = (process.files.read('/etc/fstab') ?? '').matchAll(/^[^#\s]+[ \t]+(\/\S*)/gm);
+      const [, added] = [...listed].find(([, path]) => !mounts.some(({ at }) => at === path)) ?? [];
+      if (added !== undefined) throw notSimulatedError(`mounting ${added} from /etc/fstab`);
+      return 0;
+    }
+    for (const { device, at, type, options } of mounts) {
       if (value('t')?.split(',').includes(type) !== false)
         process.print(`${device} on ${at} type ${type} (${options})\n`);
     }

@@ -1,6 +1,8 @@
 /** Commands that set the kernel's boot arguments: Ubuntu's `update-grub` and Red Hat's `grubby`. */
 import type { Process } from '../../../host/index.ts';
 import { bootEntryOf, bootFiles } from '../../../host/kernel-facts/index.ts';
+import { reportNotSimulated } from '../../../host/not-simulated.ts';
+import { grubSettings } from './grub-settings.ts';
 import { readEnvironmentFile } from '../../../host/unit-file.ts';
 import { command, failWith } from '../../command.ts';
 import { claimRoot } from '../../../host/privileges.ts';
@@ -17,6 +19,7 @@ export const updateGrub = command('update-grub', { simulated: '' }, function* (p
     return 1;
   }
   const settings = readEnvironmentFile(process.files.read('/etc/default/grub') ?? '');
+  reportNotSimulated(process, grubSettings, settings);
   const { release, args: words } = bootEntryOf(process.files);
   const own = ['GRUB_CMDLINE_LINUX', 'GRUB_CMDLINE_LINUX_DEFAULT'].map((name) =>
     settings.get(name),
