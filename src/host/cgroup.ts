@@ -4,6 +4,12 @@ import type { RequestQueue } from './request-queue.ts';
 /** A process, a connection or a request. */
 export type ResourceOwner = object;
 
+/** The fields of a `Program` that say whether it is its image's server. */
+export interface LoadedProgram {
+  readonly name: string;
+  readonly onSigterm?: unknown;
+}
+
 /** The totals since a container's start, as in `cpu.stat`. */
 export interface CpuStatistics {
   readonly usedMs: number;
@@ -51,8 +57,12 @@ export interface Cgroup {
   /** Ends the container with the reason OOMKilled. */
   killOutOfMemory(): void;
   readonly memory: {
+    /** Infinity if there is none. */
+    readonly limitBytes: number;
     /** The bytes that are left below the limit. */
     readonly freeBytes: number;
+    /** Counts the program that a process now runs. This may cause an OOM kill. */
+    load(owner: ResourceOwner, program: LoadedProgram): void;
     /** Sets a process's usage. This may cause an OOM kill. */
     use(owner: ResourceOwner, bytes: number): void;
     release(owner: ResourceOwner): void;

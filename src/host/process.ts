@@ -442,6 +442,8 @@ export class Process {
 
   private run(): void {
     const { program } = this;
+    this.cgroup?.memory.load(this, program);
+    if (!this.isRunning) return;
     if (this.command !== 0) this.machine.programListener?.(this);
     if (program.start !== undefined) {
       this.traceDaemon(true);

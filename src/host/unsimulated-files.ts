@@ -1,7 +1,9 @@
 /** Files and directories that the real system has but Kubarium does not simulate. */
-import { type Files, normalizePath } from './files.ts';
+import { type Files, normalizePath, parentOf } from './files.ts';
 import type { Process } from './process.ts';
 import { unsimulatedMessage } from './unsimulated.ts';
+import { realImagePaths } from './unsimulated-image-files.ts';
+import { isTypoOf } from '../lib/suggestions.ts';
 import { formatNote } from '../lib/notes/format.ts';
 import { standInLacksNote } from './runtime/stand-in/image-files.ts';
 
@@ -64,12 +66,28 @@ function isProcessFile({ files }: FileViewer, path: string): boolean {
   );
 }
 
-/** Whether a path names Cassandra's log, or the kernel's log in a node's mounted /var/log. */
+/** Whether a path names the kernel's log in a node's mounted /var/log. */
 function isServerLog({ files }: FileViewer, path: string): boolean {
-  if (path.startsWith('/var/log/cassandra')) return files.stat('/etc/cassandra') !== undefined;
   return (
     /\/(kern\.log|dmesg)$/.test(path) && files.stat(normalizePath('../syslog', path)) !== undefined
   );
+}
+
+/** Returns the missing file or directory of the real image that a path names, or lies in. */
+function findRealImagePath({ files, container }: FileViewer, at: string): string | undefined {
+  if (container === undefined) return undefined;
+  const paths = realImagePaths(files).filter(
+    (path) => files.stat(normalizePath(path)) === undefined,
+  );
+  const leadsToReal = (path: string): boolean =>
+    paths.some((real) => `${real}/`.startsWith(`${path}/`));
+  if (leadsToReal(at)) return at;
+  if (paths.some((real) => isTypoOf(at, normalizePath(real)))) return undefined;
+  const directory = paths.findLast((real) => real.endsWith('/') && at.startsWith(real));
+  if (directory !== undefined) return normalizePath(directory);
+  // A new file cannot be created in a directory that is missing.
+  const parent = parentOf(at);
+  return files.stat(parent) === undefined && leadsToReal(parent) ? parent : undefined;
 }
 
 function partialDirectoryNote({ files, container }: FileViewer, at: string): string | undefined {
@@ -103,7 +121,10 @@ export function unsimulatedFileNote(process: FileViewer, path: string): string |
   const found = pathsOn(process)
     .split(/\s+/)
     .find((real) => real === at || (real.endsWith('/') && `${at}/`.startsWith(real)));
-  if (found === undefined) return standInLacksNote(process, at);
+  if (found === undefined) {
+    const ofImage = findRealImagePath(process, at);
+    return standInLacksNote(process, at) ?? (ofImage && unsimulatedMessage(ofImage));
+  }
   const real = normalizePath(found);
   if (process.files.stat(real) === undefined) return unsimulatedMessage(real);
   // In any other directory that exists here, a missing file is probably a typing mistake.

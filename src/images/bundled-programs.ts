@@ -65,6 +65,8 @@ function programLines(name: string, tag: string): string {
     case 'rabbitmq':
       return `/usr/local/bin rabbitmqctl rabbitmq-diagnostics rabbitmq-plugins rabbitmq-queues
         /usr/bin openssl ps top free`;
+    case 'cassandra':
+      return '/usr/local/bin cqlsh java';
     case 'nicolaka/netshoot':
       return `/usr/bin calicoctl ctop dhcping file fortio fping git grpcurl http iftop ip6tables iperf ipset
         /usr/bin iptraf-ng ltrace ncat ngrep nping nsenter perl python3 scapy snmpwalk speedtest-cli swaks

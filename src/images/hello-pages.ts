@@ -12,6 +12,8 @@ import { pathOf, serveHttp } from './http-server.ts';
 import { nginxEntrypoint, nginxProgram } from './nginx/program.ts';
 import { logLinks } from './nginx/log-files.ts';
 import { cpuCosts } from './cpu-costs.ts';
+import { helloKubernetesVariables } from './settings.ts';
+import { reportEnvironment } from './environment.ts';
 
 const MB = 1_000_000;
 const html = { 'Content-Type': 'text/html; charset=utf-8' };
@@ -185,6 +187,7 @@ const helloProgram = (version: string): Program => ({
   onSigterm: { exitCode: 0 },
   start: (process) => {
     const { env } = process;
+    reportEnvironment(process, helloKubernetesVariables);
     const port = Number(env['PORT'] ?? '8080');
     const pod = env['KUBERNETES_POD_NAME'] ?? hostname(process);
     const message = escaped(env['MESSAGE'] ?? 'Hello world!');

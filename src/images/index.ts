@@ -63,6 +63,7 @@ import { kuardImage } from './kuard/index.ts';
 import { cassandra, cassandraSample } from './databases/cassandra.ts';
 import { stressImages } from './stress/images.ts';
 import { crash, sick, slowStart } from './teaching.ts';
+import { tomcat } from './tomcat.ts';
 import { whoamiImage } from './whoami.ts';
 import { wordpress } from './wordpress.ts';
 import { kicbaseEchoServer } from './kicbase-echo.ts';
@@ -134,6 +135,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   ...courseServers,
   ...podinfoImages,
   ...courseTools,
+  tomcat,
   nodeImage,
   ...distrolessImages,
   nginxHello,

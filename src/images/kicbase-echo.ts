@@ -1,16 +1,16 @@
 /** The echo server of minikube's tutorial. It answers with the request that it received. */
 import type { Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
 import { echoServerVariables } from './settings.ts';
 import { defineImage } from './define-image.ts';
 import { canonicalHeaderName, serveHttp } from './http-server.ts';
+import { reportEnvironment } from './environment.ts';
 
 const program: Program = {
   name: 'echo-server',
   onSigterm: 'go',
   start: (process) => {
-    reportNotSimulated(process, echoServerVariables, Object.entries(process.env));
+    reportEnvironment(process, echoServerVariables);
     const port = process.env['PORT'] || '8080';
     process.print(`Echo server listening on port ${port}.\n`);
     serveHttp(process, `:${port}`, ({ method, path, headers, body = '' }, { remote }) => {

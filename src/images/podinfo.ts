@@ -7,7 +7,6 @@ import {
   httpResponse,
 } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
 import { TaskGroup } from '../host/task-group.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { formatNote } from '../lib/notes/format.ts';
@@ -18,6 +17,7 @@ import { goHeadersOf, pathOf, sendResponse, serveHttp } from './http-server.ts';
 import { readGoFlags } from './options.ts';
 import { releaseTags, tagged } from './releases.ts';
 import { podinfoFlags, podinfoVariables } from './settings.ts';
+import { reportEnvironment } from './environment.ts';
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const json = {
@@ -67,7 +67,7 @@ const podinfoServer = (version: string): Program => ({
     const { env } = process;
     const options = readGoFlags(process, podinfoFlags);
     if (options === undefined) return {};
-    reportNotSimulated(process, podinfoVariables, Object.entries(env));
+    reportEnvironment(process, podinfoVariables);
     const port = options.value('port') ?? '9898';
     const message =
       options.value('ui-message') ??

@@ -13,9 +13,10 @@ import { isEntryPoint, requireOwner, StartError, switchUser } from './entry-poin
 import { serveHttp } from './http-server.ts';
 import { parseOptions } from './options.ts';
 import { tagged, tagsMatching, alpineVariant } from './releases.ts';
-import { memcachedFlags, rabbitmqVariables } from './settings.ts';
+import { memcachedFlags, rabbitmqFiles, rabbitmqVariables } from './settings.ts';
 import { withAccount } from './user-lands.ts';
 import { listenOnHosts, serverPrograms } from './server-programs.ts';
+import { reportEnvironment } from './environment.ts';
 
 const MB = 1_000_000;
 
@@ -55,7 +56,7 @@ export const memcached = defineImage({
 const rabbitmqHome = '/var/lib/rabbitmq';
 
 function startRabbitmq(process: Process): void {
-  reportNotSimulated(process, rabbitmqVariables, Object.entries(process.env));
+  reportEnvironment(process, rabbitmqVariables, rabbitmqFiles);
   if (isEntryPoint(process) && process.identity.uid === 0) {
     requireOwner(process, 'rabbitmq', [rabbitmqHome]);
     switchUser(process, 'rabbitmq');

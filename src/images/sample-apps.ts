@@ -1,9 +1,9 @@
 /** Small servers that the documentation's examples use. */
+import { executable } from '../host/executable.ts';
 import type { ConnectionHandler, Process, Program, SigtermAction } from '../host/index.ts';
 import { type HttpRequest, httpResponse } from '../host/net/http.ts';
 import { errnoMessage, errnoNumber } from '../host/errno.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
 import { hasCorrection } from '../lib/corrections.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { listenOrExit, pathOf, serveHttp } from './http-server.ts';
@@ -14,6 +14,7 @@ import { slashTime } from './log-times.ts';
 import { answerHealthCheck } from '../host/net/grpc.ts';
 import { tagsMatching } from './releases.ts';
 import { cpuCosts } from './cpu-costs.ts';
+import { reportEnvironment } from './environment.ts';
 
 const MB = 1_000_000;
 const hostname = (process: Process): string => process.env['HOSTNAME'] ?? 'localhost';
@@ -352,7 +353,7 @@ const fluentd: Program = {
     note('[info]: #0 starting fluentd worker pid=11 ppid=1 worker=0');
     note('[info]: #0 fluentd worker is now running worker=0');
     note("[info]: Kubarium's fluentd reads no configuration and collects no logs");
-    reportNotSimulated(process, fluentdVariables, Object.entries(process.env));
+    reportEnvironment(process, fluentdVariables);
     return {};
   },
 };
@@ -365,6 +366,7 @@ export const fluentdImage = defineImage({
   userLand: 'debian-slim',
   memoryBytes: 80 * MB,
   cpu: { startMs: 500 },
+  files: { '/usr/local/bin/fluentd': executable('fluentd') },
   programs: { '/entrypoint.sh': fluentd },
   tags: { 'v2.5.2': {}, 'v2.6.0': {}, 'v5.0.1': {}, latest: {} },
   unlistedTag: tagsMatching(/^v[2-5]\.\d\.\d$/),

@@ -103,7 +103,24 @@ export const rabbitmqVariables: SettingsDeclaration = {
   kind: 'environment variable',
   simulated: 'text RABBITMQ_NODE_PORT RABBITMQ_NODE_IP_ADDRESS',
   notSimulated: `text RABBITMQ_DEFAULT_* RABBITMQ_ERLANG_COOKIE RABBITMQ_NODENAME RABBITMQ_CONFIG_*
-text RABBITMQ_USE_LONGNAME RABBITMQ_SERVER_* RABBITMQ_MNESIA_* RABBITMQ_ENABLED_* RABBITMQ_LOG*`,
+text RABBITMQ_USE_LONGNAME RABBITMQ_SERVER_* RABBITMQ_MNESIA_* RABBITMQ_ENABLED_* RABBITMQ_LOG*
+text RABBITMQ_SSL_* RABBITMQ_MANAGEMENT_SSL_* RABBITMQ_VM_MEMORY_HIGH_WATERMARK`,
+};
+
+export const rabbitmqFiles: SettingsDeclaration = {
+  program: 'the image rabbitmq',
+  kind: 'file',
+  simulated: '',
+  notSimulated: 'text /etc/rabbitmq/*',
+};
+
+export const phpFiles: SettingsDeclaration = {
+  program: 'the images with PHP and Apache',
+  kind: 'file',
+  simulated: '',
+  notSimulated: `text /usr/local/etc/php/php.ini /usr/local/etc/php/conf.d/* /var/www/html/.htaccess
+text /etc/apache2/apache2.conf /etc/apache2/conf-enabled/* /etc/apache2/mods-enabled/*
+text /etc/apache2/sites-available/000-default.conf /etc/apache2/sites-enabled/*`,
 };
 
 export const wordpressVariables: SettingsDeclaration = {
@@ -114,11 +131,60 @@ export const wordpressVariables: SettingsDeclaration = {
 text WORDPRESS_CONFIG_EXTRA WORDPRESS_AUTH_* WORDPRESS_SECURE_* WORDPRESS_LOGGED_* WORDPRESS_NONCE_*`,
 };
 
+export const javaFlags: SettingsDeclaration = {
+  program: 'java',
+  kind: 'flag',
+  source: 'in JAVA_OPTS, JAVA_TOOL_OPTIONS and similar variables',
+  prefix: '-',
+  simulated: `text Xms Xmx XX:InitialRAMPercentage XX:MaxRAMPercentage
+bool XX:AlwaysPreTouch XX:UseContainerSupport=true server`,
+  notSimulated: 'text *',
+};
+
+export const tomcatVariables: SettingsDeclaration = {
+  program: 'the image tomcat',
+  kind: 'environment variable',
+  simulated: `text CATALINA_OPTS JAVA_OPTS CATALINA_HOME=/usr/local/tomcat
+text CATALINA_BASE=/usr/local/tomcat`,
+  notSimulated: `text CATALINA_TMPDIR CATALINA_OUT CATALINA_PID CATALINA_LOGGING_CONFIG CLASSPATH JRE_HOME
+text JPDA_* JSSE_OPTS LOGGING_MANAGER UMASK`,
+};
+
+export const tomcatFiles: SettingsDeclaration = {
+  program: 'the image tomcat',
+  kind: 'file',
+  simulated: '',
+  notSimulated:
+    'text /usr/local/tomcat/bin/setenv.sh /usr/local/tomcat/conf/* /usr/local/tomcat/lib/*',
+};
+
+export const cassandraFiles: SettingsDeclaration = {
+  program: 'the image cassandra',
+  kind: 'file',
+  simulated: 'text /etc/cassandra/cassandra.yaml',
+  notSimulated: 'text /etc/cassandra/*',
+};
+
+export const envoyVariables: SettingsDeclaration = {
+  program: 'the image envoy',
+  kind: 'environment variable',
+  simulated: 'text ENVOY_UID ENVOY_GID',
+  notSimulated: 'text loglevel',
+};
+
+export const helloKubernetesVariables: SettingsDeclaration = {
+  program: 'the image hello-kubernetes',
+  kind: 'environment variable',
+  simulated: `text PORT MESSAGE HANDLER_PATH_PREFIX CONTAINER_IMAGE KUBERNETES_NAMESPACE
+text KUBERNETES_NODE_NAME KUBERNETES_POD_NAME`,
+  notSimulated: 'text RENDER_PATH_PREFIX',
+};
+
 export const cassandraVariables: SettingsDeclaration = {
   program: 'the image cassandra',
   kind: 'environment variable',
   simulated: `text CASSANDRA_SEEDS CASSANDRA_CLUSTER_NAME CASSANDRA_DC CASSANDRA_RACK CASSANDRA_NUM_TOKENS
-text CASSANDRA_RPC_ADDRESS`,
+text CASSANDRA_RPC_ADDRESS MAX_HEAP_SIZE JVM_OPTS JVM_EXTRA_OPTS`,
   notSimulated: `text CASSANDRA_LISTEN_ADDRESS CASSANDRA_BROADCAST_* CASSANDRA_ENDPOINT_SNITCH
 text CASSANDRA_START_RPC`,
 };

@@ -10,13 +10,13 @@ import type { Coroutine } from '../kernel/index.ts';
 import { errnoMessage } from '../host/errno.ts';
 import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { changeOwner, isEntryPoint } from './entry-point.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
 import { wordpressVariables } from './settings.ts';
 import { tagged, tagsMatching } from './releases.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, sendResponse } from './http-server.ts';
 import { commonLogTime } from './log-times.ts';
 import { connectSql } from './databases/sql/wire.ts';
+import { reportEnvironment } from './environment.ts';
 
 const MB = 1_000_000;
 const home = '/var/www/html';
@@ -62,7 +62,7 @@ const wordpressProgram = (version: string): Program => ({
 /** Copies WordPress into its volume, as the entry point does. Returns the error if it cannot. */
 function install(process: Process): string | undefined {
   const { files, env } = process;
-  reportNotSimulated(process, wordpressVariables, Object.entries(env));
+  reportEnvironment(process, wordpressVariables);
   if (files.read(`${home}/index.php`) === undefined) {
     process.printError(`WordPress not found in ${home} - copying now...\n`);
     const error = files.write(

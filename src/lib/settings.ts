@@ -13,7 +13,8 @@ export type SettingKind =
   | 'annotation'
   | 'plugin'
   | 'directive'
-  | 'environment variable';
+  | 'environment variable'
+  | 'file';
 
 /**
  * One kind of settings of one program. Both lists have lines of `type name name …`, and together they

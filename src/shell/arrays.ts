@@ -9,6 +9,10 @@ export class ShellArrays {
     return this.lists.has(name);
   }
 
+  names(): Iterable<string> {
+    return this.lists.keys();
+  }
+
   isAssociative(name: string): boolean {
     return this.associative.has(name);
   }

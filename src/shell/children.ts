@@ -13,6 +13,7 @@ import { Jump } from './jump.ts';
 import { adviceForMissing } from './missing-programs.ts';
 import { parse } from './parser.ts';
 import type { ShellState } from './state.ts';
+import { chargeShellText } from './long-lines.ts';
 import { Collector, type Pipe, inboxOf, makePipe, sharedSink, type Streams } from './streams.ts';
 import type { AndOr, Command, Script } from './syntax.ts';
 import { dashEcho, hasDashEcho } from './echo.ts';
@@ -321,6 +322,7 @@ function rewriteFileRead(script: Script): Script {
 /** Command substitution, `$(…)`: runs a script and returns its output. */
 export function* substituteCommand(shell: Interpreter, script: Script): Coroutine<string> {
   const collector = new Collector();
+  collector.onGrowth = (length) => chargeShellText(shell.process, shell.state, length);
   const state = copyWithJobs(shell);
   if (state.isBash && !state.options.has('inherit_errexit')) state.options.delete('errexit');
   const process = startSubshell(

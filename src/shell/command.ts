@@ -13,6 +13,7 @@ import type { FileEntry } from '../host/files.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { isGnu } from './commands/gnu.ts';
+import { exhaustMemory, holdInput, holdsInput } from './long-lines.ts';
 import { endlessDevice } from './devices.ts';
 import { countSteps, throttle, countMatches } from './step-limits.ts';
 import {
@@ -140,18 +141,29 @@ export const withErrorReporting = (program: Program): Program => {
   };
 };
 
-/** Prints an error message prefixed with the command's name. Returns `status`. */
+const missingPath =
+  /(?<!command ['‘]?)(?:['‘]([^'’]+)['’](?: for reading)?|(?<!\S)([^\s:]+)): (?:Cannot \w+: )?(?:No such file|Not a directory)/;
+
+/**
+ * Prints an error message prefixed with the command's name. Returns `status`. If the message is about a
+ * missing operand that the real system has, a note follows.
+ */
 export function failWith(process: Process, message: string, status = 1): number {
   process.printError(`${process.args[0]?.replace(/^.*\//, '')}: ${message}\n`);
+  const path = missingPath.exec(message)?.slice(1).find(Boolean);
+  if (path !== undefined && process.args.includes(path, 1)) noteUnsimulatedFile(process, path);
   return status;
 }
 
 /** Reads all of standard input. */
 export function* readInput(process: Process): Coroutine<string> {
   let text = '';
+  let heldBytes = 0;
   for (;;) {
     const chunk = yield* take(process.stdin);
     if (chunk === undefined || chunk === '') return text;
+    heldBytes = holdsInput(process, chunk) ? heldBytes + chunk.length : 0;
+    yield* holdInput(process, heldBytes);
     text += chunk;
   }
 }
@@ -169,6 +181,7 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
   if (path === '/dev/stdin') return yield* readInput(process);
   // Reading an endless device never finishes.
   if (endlessDevice(process, path) !== undefined) {
+    if (holdsInput(process, path.endsWith('zero') ? '' : '\n')) yield* exhaustMemory(process);
     noteMachineLoad(process);
     stayBusy(process);
     yield* sleep(maxWaitMs);
@@ -186,7 +199,7 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
   if (entry?.type === 'file') return entry.text;
   const problem = errnoMessage(entry === undefined ? 'ENOENT' : 'EISDIR');
   failWith(process, `${entry === undefined ? openErrorPrefix(process, path) : path}: ${problem}`);
-  if (entry === undefined) noteUnsimulatedFile(process, path);
+  if (entry === undefined && !process.args.includes(path)) noteUnsimulatedFile(process, path);
   return undefined;
 }
 

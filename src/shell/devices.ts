@@ -7,13 +7,17 @@ import type { Coroutine } from '../kernel/index.ts';
 /** The number of random bytes generated. Longer reads repeat them. */
 const randomBlockBytes = 4_096;
 
+/** The inputs that `</dev/zero` has opened. They hold only its first bytes. */
+export const zeroInputs = new WeakSet<object>();
+
 /** Returns a function that reads from /dev/zero or /dev/urandom, or undefined for other files. */
 export function endlessDevice(
   process: Process,
   path: string,
 ): ((bytes: number) => string) | undefined {
   const at = normalizePath(path, process.cwd);
-  if (at === '/dev/zero') return (bytes) => '\0'.repeat(bytes);
+  if (path === '-' ? zeroInputs.has(process.stdin) : at === '/dev/zero')
+    return (bytes) => '\0'.repeat(bytes);
   if (!/^\/dev\/u?random$/.test(at)) return undefined;
   const { random } = process;
   const block = Uint8Array.from({ length: randomBlockBytes }, () => random.below(256));

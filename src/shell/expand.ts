@@ -2,6 +2,8 @@
  * Word expansion: tilde, parameters, command substitution, arithmetic, field splitting, pathnames
  * and quote removal. Follows POSIX.1-2017, 2.6, with bash's brace expansion.
  */
+import { select } from '../host/program.ts';
+import { chargeShellText } from './long-lines.ts';
 import { countSize } from './step-limits.ts';
 import { checkLimit, checkTextLength } from '../kernel/limits.ts';
 import type { Process } from '../host/index.ts';
@@ -81,6 +83,7 @@ export function* expandPattern(word: Word, expansion: Expansion): Coroutine<stri
     const plain = value.join(' ');
     const length = text.length + plain.length;
     countSize(expansion.process, plain.length);
+    if (!chargeShellText(expansion.process, expansion.state, length)) yield* select([]);
     checkLimit(length, maxValueLength, 'characters in one variable');
     if (part.type === 'text') {
       text += part.isQuoted

@@ -1,7 +1,7 @@
 /** Applies the redirections of a command. Follows POSIX.1-2017, 2.7. */
 import { type Inbox, normalizePath, type Process, type OutputSink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { endlessDevice } from './devices.ts';
+import { endlessDevice, zeroInputs } from './devices.ts';
 import { expandText, type Expansion } from './expand.ts';
 import type { PipeFiles } from './pipe-files.ts';
 import type { ShellState } from './state.ts';
@@ -110,7 +110,11 @@ function* openTarget(
     if (process.files.isUnreadable(at)) return [`${text}: ${errnoMessage('EACCES')}`];
     const read =
       text === '/dev/null' ? '' : (endlessDevice(process, text)?.(endlessBytes) ?? content);
-    if (read !== undefined) return inboxOf(read);
+    if (read !== undefined) {
+      const input = inboxOf(read);
+      if (at === '/dev/zero') zeroInputs.add(input);
+      return input;
+    }
     return [`${text}: ${errnoMessage(process.files.stat(at) === undefined ? 'ENOENT' : 'EISDIR')}`];
   }
   const isProtected = operator === '>' && state.options.has('noclobber') && content !== undefined;

@@ -85,8 +85,13 @@ export function makePipe(): Pipe {
 export class Collector implements OutputSink {
   readonly isPipe = true;
   text = '';
+  /** Called with the length that the text is about to have. */
+  onGrowth: ((length: number) => void) | undefined;
 
   write(text: string): boolean {
+    const length = this.text.length + text.length;
+    this.onGrowth?.(length);
+    checkLimit(length, maxFileBytes, "bytes in one command's output");
     this.text += text;
     return true;
   }

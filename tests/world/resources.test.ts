@@ -203,6 +203,41 @@ describe('memory', () => {
     expect([restarts('cache'), restarts('zero')]).toEqual([0, 0]);
   });
 
+  test('memory belongs to the program, and follows its settings', () => {
+    const mysql = '-e MYSQL_ROOT_PASSWORD=x mysql:8.0';
+    const survivors = [
+      '128m mysql:8.0 mysql --version',
+      '128m mysql:8.0 --version',
+      `300m ${mysql} --performance-schema=OFF`,
+      '300m -e JAVA_OPTS=-Xms1g tomcat',
+      '450m -e MAX_HEAP_SIZE=256M -e HEAP_NEWSIZE=64M cassandra',
+      ...['cassandra', 'rabbitmq', 'python'].map((image) => `10m ${image} sleep 99`),
+      '64m busybox dd if=/dev/zero of=/dev/null bs=1M count=300',
+      '64m busybox dd if=/etc/hosts of=/dev/null bs=1G',
+      `16m busybox sh -c 'yes | head -c 20m | tail'`,
+    ];
+    const victims = [
+      `300m ${mysql}`,
+      `512m ${mysql} --innodb-buffer-pool-size=4G`,
+      `64m rabbitmq sh -c 'sleep 1; rabbitmq-server'`,
+      `300m -e 'CATALINA_OPTS=-Xms1g -XX:+AlwaysPreTouch' tomcat`,
+      '1g -e MAX_HEAP_SIZE=2G -e HEAP_NEWSIZE=64M cassandra',
+      '128m busybox dd if=/dev/zero of=/dev/null bs=300M count=1',
+      `64m busybox sh -c 'dd if=/dev/zero bs=1M count=300 | tail'`,
+      `8m busybox sh -c 'cat /dev/zero | tail'`,
+      `64m busybox sh -c '</dev/zero head -c 100m | tail'`,
+      '64m busybox sort /dev/zero',
+      `8m busybox sh -c 'x=$(yes)'`,
+      `16m busybox sh -c 'x=a; while true; do x=$x$x; done'`,
+    ];
+    const all = [...survivors, ...victims];
+    const killed = cluster().run(
+      `${all.map((words, i) => `docker run -d --name c${i} -m ${words} > /dev/null 2>&1`).join('\n')}
+      sleep 15; docker inspect -f '{{.State.OOMKilled}}' ${all.map((_, i) => `c${i}`).join(' ')}`,
+    );
+    expect(all.filter((_, i) => killed.split('\n')[i] === 'true')).toEqual(victims);
+  });
+
   test('a limit of 128m is too low for the sandbox', () => {
     const { run, pod } = cluster();
     pod('typo', cache('128m'), memoryVolume);

@@ -83,7 +83,7 @@ const simplifications: readonly Row[] = [
   ['nodeMissingPackage', `node -e 'require("mongoose")'`],
   ['notSimulated', `node -e 'http.createServer({ requestTimeout: 5 })'; echo $?`, '0'],
   ['nodeMemory', `node -e 'new Uint8Array(3e8)'; echo $?`, '137'],
-  ['typicalMemory', 'docker run -m 64m mysql sleep 1; echo $?', '137'],
+  ['memoryCeiling', 'docker run -d -m 256m -e JAVA_OPTS=-Xmx1g tomcat; sleep 5'],
   [
     'nginxDrain',
     `docker run -d -p 83:80 busybox sh -c 'sleep 99 | nc -lp 80'
@@ -94,6 +94,7 @@ const simplifications: readonly Row[] = [
   ['registryMirror', 'docker pull registry.docker-cn.com/library/busybox'],
   ['ociRuntime', apply('RuntimeClass', 'gvisor', 'handler: runsc', 'node.k8s.io/v1')],
   ['scpMode', 'touch run.sh; chmod +x run.sh; scp run.sh worker-1:'],
+  ['sudoHome', 'sudo kubectl get nodes'],
   [
     'sudoCommands',
     `ssh worker-1 'useradd bob; echo "bob ALL=(ALL) NOPASSWD: /bin/ls" >> /etc/sudoers; su bob -c "sudo id"'`,
@@ -284,10 +285,6 @@ const limits: readonly Row[] = [
     'handlerLimit',
     `${pod('hook', 'lifecycle: {postStart: {exec: {command: [sed, e, /etc/hosts]}}}')}sleep 30`,
     'default/hook',
-  ],
-  [
-    'typicalMemory',
-    `${apply('Pod', 'client', 'spec: {containers: [{name: c, image: mysql, command: [sleep, "999"], resources: {limits: {memory: 64Mi}}}]}')}sleep 60`,
   ],
   ['registryMirror', 'ssh worker-1 crictl pull docker.m.daocloud.io/library/busybox'],
   [

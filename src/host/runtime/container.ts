@@ -30,7 +30,6 @@ import { ContainerMemory } from './resources/memory.ts';
 import { SharedCpu } from './resources/shared-cpu.ts';
 import type { Note } from '../../lib/notes/format.ts';
 import { RequestQueue } from '../request-queue.ts';
-import { noteResourceLimits } from './resources/start-notes.ts';
 import { reportChange } from '../command-tracer.ts';
 import { noteLimit } from '../limit-notes.ts';
 import { containerPrograms } from './added-commands.ts';
@@ -294,7 +293,7 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     this.startedAt = this.port.machine.site.clock;
     const tty = this.port.standalone?.tty ?? { columns: 80, foreground: [], isAtPrompt: false };
     this.cpu.start(this.setUpMs);
-    this.process = this.port.machine.spawn({
+    const process = this.port.machine.spawn({
       ...found,
       env: this.env,
       cwd,
@@ -316,11 +315,13 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
       ...(config.pidNamespace === undefined ? {} : { pidNamespace: config.pidNamespace }),
       ...(config.hasTty ? { tty } : {}),
     });
+    // The limits apply once the container counts as started.
+    this.memory.load(process, process.program);
+    this.process = process;
     if (this.process.tty !== undefined) this.process.tty.foreground = [this.process];
     setStandInScope(this.process, standIn);
     this.process.onExit(this.onExit);
     this.actor.send({ type: 'started' });
-    noteResourceLimits(this.port.machine, this);
     this.enforceMemory('start');
     if (standIn?.run.plan.runsCommands && this.process.isRunning)
       standIn.run.followOptions(this.process);

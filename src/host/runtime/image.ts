@@ -55,7 +55,7 @@ export interface Image {
   readonly programs: Readonly<Record<string, Program>>;
   /** The time that the runtime takes to start it, beyond that of the smallest image, in ms. */
   readonly startMs: number;
-  /** The memory usage when idle. */
+  /** The least memory that its main program uses. */
   readonly memoryBytes: number;
   readonly cpu: CpuCosts;
   /** Whether a stand-in of its name replaces it. Set it on a new image, for which sessions may have one. */

@@ -8,8 +8,10 @@ import type { Daemon, Process } from '../../host/index.ts';
 import type { TagDefinition } from '../define-image.ts';
 import { makeDirectories, reportStartError } from '../entry-point.ts';
 import type { HttpHandler } from '../http-server.ts';
+import { phpFiles } from '../settings.ts';
 import { ApacheConfiguration } from './configuration.ts';
 import { startApache } from './start-up.ts';
+import { reportEnvironment } from '../environment.ts';
 
 /**
  * Returns the files of such an image.
@@ -30,6 +32,7 @@ export const debianApacheImage = (mode = 0o1777): TagDefinition => ({
 export function startDebianApache(process: Process, version: string, handler: HttpHandler): Daemon {
   try {
     makeDirectories(process, ['/var/run/apache2', '/var/lock/apache2']);
+    reportEnvironment(process, phpFiles);
     const configuration = new ApacheConfiguration(process, '/etc/apache2');
     const main = 'PidFile /var/run/apache2/apache2.pid\nErrorLog /dev/stderr\nInclude ports.conf';
     configuration.readText(main, '/etc/apache2/apache2.conf');

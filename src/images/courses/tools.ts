@@ -19,6 +19,25 @@ const unsupported = (...names: readonly string[]): readonly PageRow[] =>
 
 const mongosh = 'mongosh "$mongo" ${user:+-u "$user" -p "$ME_CONFIG_MONGODB_ADMINPASSWORD"} --eval';
 
+/**
+ * The entry point tries ten times to reach the host of the URL, even if another variable names the server.
+ * See github.com/mongo-express/mongo-express-docker.
+ */
+const waitForMongo: readonly PageRow[] = [
+  {
+    unless: { ME_CONFIG_MONGODB_URL: '*,*' },
+    run: `echo "$ME_CONFIG_MONGODB_URL" | sed -E 's,^[^/]*//([^/@]*@)?,,; s,/.*,,; /:/!s/$/:27017/'`,
+    set: { awaited: '${result}' },
+    log: 'Waiting for ${awaited}...',
+  },
+  ...[2, 3, 4, 5, 6, 7, 8, 9, 10].map((attempt) => ({
+    if: { awaited: '?*' },
+    call: 'tcp://${awaited}',
+    set: { awaited: '' },
+    onError: { log: `\${time} retrying to connect to \${awaited} (${attempt}/10)`, wait: '1s' },
+  })),
+];
+
 const mongoExpress: ImageDescription = {
   image: 'mongo-express',
   tags: sameTags('latest 1 1.0 1.0.0 1.0.2'),
@@ -41,10 +60,17 @@ const mongoExpress: ImageDescription = {
     ...unsupported(
       'ME_CONFIG_MONGODB_ADMINPASSWORD_FILE',
       'ME_CONFIG_BASICAUTH_PASSWORD_FILE',
-      'ME_CONFIG_MONGODB_AUTH_USERNAME',
-      'ME_CONFIG_OPTIONS_READONLY',
-      'ME_CONFIG_SITE_SSL_ENABLED',
+      ...`MONGODB_AUTH_DATABASE MONGODB_AUTH_PASSWORD MONGODB_AUTH_USERNAME OPTIONS_EDITORTHEME OPTIONS_READONLY
+      REQUEST_SIZE SITE_COOKIESECRET SITE_SESSIONSECRET SITE_SSL_CRT_PATH SITE_SSL_ENABLED SITE_SSL_KEY_PATH
+      CONNECT_RETRIES`
+        .split(/\s+/)
+        .map((name) => `ME_CONFIG_${name}`),
     ),
+    ...['ME_CONFIG_BASICAUTH_ENABLED', 'ME_CONFIG_MONGODB_ENABLE_ADMIN'].map((name) => ({
+      if: { [name]: 'false' },
+      notSimulated: `${name}=false`,
+    })),
+    ...waitForMongo,
     { set: { mongo: '${ME_CONFIG_MONGODB_URL}' }, log: 'Welcome to mongo-express' },
     {
       if: { ME_CONFIG_MONGODB_SERVER: '?*' },
@@ -53,7 +79,7 @@ const mongoExpress: ImageDescription = {
         user: '${ME_CONFIG_MONGODB_ADMINUSERNAME}',
       },
     },
-    { run: `${mongosh} 'show dbs'`, onError: { log: 'Waiting for MongoDB...', wait: '10s' } },
+    { run: `${mongosh} 'show dbs'`, onError: { wait: '10s' } },
     {
       run: `${mongosh} 'show dbs'`,
       onError: {

@@ -20,17 +20,21 @@ import {
   catchStartError,
   creationError,
   isEntryPoint,
+  otherCommand,
   requireOwner,
   StartError,
   switchUser,
 } from '../entry-point.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
-import { cassandraVariables } from '../settings.ts';
+import { noEffectNote } from '../../lib/settings.ts';
+import { startJvm } from '../jvm.ts';
+import { useServerMemory } from '../server-memory.ts';
+import { cassandraFiles, cassandraVariables } from '../settings.ts';
 import { listenOrExit } from '../http-server.ts';
 import { withAccount } from '../user-lands.ts';
 import { defineImage } from '../define-image.ts';
 import { cpuCosts } from '../cpu-costs.ts';
 import { compute } from '../../host/compute.ts';
+import { reportEnvironment } from '../environment.ts';
 
 const MB = 1_000_000;
 const gossipPort = 7000;
@@ -211,18 +215,36 @@ class CassandraNode {
   }
 }
 
+/**
+ * Cassandra writes to its whole heap at the start. Returns whether it has survived that.
+ *
+ * Simplified (CPU and memory): Without `MAX_HEAP_SIZE`, Cassandra's heap has 512 MiB. The real one takes a share of the
+ * machine's memory.
+ */
+function allocateHeap(process: Process): boolean {
+  const { MAX_HEAP_SIZE, JVM_OPTS = '', JVM_EXTRA_OPTS } = process.env;
+  const size = MAX_HEAP_SIZE || '512M';
+  const heap = JVM_OPTS.includes('-Xm') ? '' : `-Xms${size} -Xmx${size}`;
+  const options = ['-XX:+AlwaysPreTouch', heap, JVM_OPTS, JVM_EXTRA_OPTS];
+  const memory = startJvm(process, { nativeBytes: 103 * MB, heapBytes: 100 * MB, options });
+  return useServerMemory(process, memory);
+}
+
 function* run(process: Process, directory: string): Coroutine<number> {
   if (isEntryPoint(process) && process.identity.uid === 0) {
     requireOwner(process, 'cassandra', [directory]);
     switchUser(process, 'cassandra');
   }
-  reportNotSimulated(process, cassandraVariables, Object.entries(process.env));
+  reportEnvironment(process, cassandraVariables, cassandraFiles);
+  if (!/^(cluster_name: .*\n)?$/.test(process.files.read(configurationFile) ?? ''))
+    process.printError(`${noEffectNote('file', configurationFile, cassandraFiles.program)}\n`);
   // Both images write their settings into cassandra.yaml at every start.
   const error = process.files.write(configurationFile, `cluster_name: '${clusterName(process)}'\n`);
   if (error !== undefined)
     throw new StartError(`${process.args[0]}: ${configurationFile}: ${errnoMessage(error)}`);
   if ((process.files.makeDirectory(directory) ?? creationError(process, directory)) !== undefined)
     throw new StartError(`ERROR Doesn't have write permissions for ${directory} directory`, 3);
+  if (!allocateHeap(process)) return 137;
   const ring = new CassandraNode(process, directory);
   process.daemon = {
     signal: (signal) => {
@@ -368,6 +390,7 @@ exit 1
 const cassandraAt = (directory: string): Program => ({
   name: 'java',
   onSigterm: 'jvm',
+  becomes: otherCommand('cassandra'),
   main: (process) => catchStartError(process, run(process, directory)),
 });
 
@@ -384,7 +407,6 @@ export const cassandraSample = defineImage({
   volumes: ['/cassandra_data'],
   programs: { '/run.sh': cassandraAt('/cassandra_data'), '/usr/local/bin/nodetool': nodetool },
   startMs: 100,
-  memoryBytes: 640 * MB,
   cpu: { ...cpuCosts.java, idleMillis: 20 },
   tags: { v12: {}, v13: {}, v14: {} },
 });
@@ -413,7 +435,6 @@ export const cassandra = defineImage({
     '/opt/cassandra/bin/nodetool': nodetool,
   },
   startMs: 100,
-  memoryBytes: 640 * MB,
   cpu: { ...cpuCosts.java, idleMillis: 20 },
   tags: {
     '3.11': official('3.11.19'),

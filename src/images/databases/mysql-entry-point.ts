@@ -88,6 +88,7 @@ class EntryPoint {
     this.checkVariables();
     this.log('Initializing database files');
     server.checkNewDirectory();
+    yield* server.allocate();
     yield* compute(process, 6000);
     // Another server may have started on the same volume.
     server.checkNewDirectory();

@@ -1,12 +1,14 @@
 /** mysqld: its options, its data directory and its sockets. */
 import { listenAddress } from '../../host/bind.ts';
 import { errnoMessage, errnoNumber } from '../../host/errno.ts';
-import { Inbox, parentOf, type Process, sleep, take } from '../../host/index.ts';
+import { Inbox, parentOf, type Process, select, sleep, take } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type GivenSetting, settingType } from '../../lib/settings.ts';
 import { creationError, StartError, switchUser } from '../entry-point.ts';
+import { useServerMemory } from '../server-memory.ts';
+import { mysqlMemory } from './mysql-memory.ts';
 import { lockFile } from './file-locks.ts';
 import { addSystemDatabases, createMysqlServer } from './mysql-dialect.ts';
 import {
@@ -115,6 +117,11 @@ export class MysqlServer {
     reportNotSimulated(this.process, declaration, this.given);
   }
 
+  /** Takes the server's memory. Never returns if that causes an OOM kill. */
+  *allocate(): Coroutine {
+    if (!useServerMemory(this.process, mysqlMemory(this.flavor, this.given))) yield* select([]);
+  }
+
   /** Makes the checks of `mysqld --initialize`. */
   checkNewDirectory(): void {
     const { process, folder, flavor } = this;
@@ -219,6 +226,7 @@ export class MysqlServer {
         ]);
       if (user !== 'root') switchUser(process, user);
     }
+    yield* this.allocate();
     const port = this.listen(yield* this.open());
     this.log('System', [
       'MY-010931',

@@ -14,7 +14,7 @@ import { cpuCosts } from '../cpu-costs.ts';
 
 const MB = 1_000_000;
 
-const tag = (flavour: MysqlFlavor, sizeBytes: number, memoryBytes: number): TagDefinition => {
+const tag = (flavour: MysqlFlavor, sizeBytes: number): TagDefinition => {
   const server = mysqlProgram(flavour);
   const [mysql, mysqladmin] = [mysqlClient(flavour.version), mysqlAdmin(flavour.version)];
   const own =
@@ -32,7 +32,6 @@ const tag = (flavour: MysqlFlavor, sizeBytes: number, memoryBytes: number): TagD
         };
   return {
     sizeBytes,
-    memoryBytes,
     cpu: cpuCosts.database,
     programs: { '/usr/local/bin/docker-entrypoint.sh': server, ...own },
   };
@@ -41,18 +40,13 @@ const tag = (flavour: MysqlFlavor, sizeBytes: number, memoryBytes: number): TagD
 const mysqlRelease = (version: string): TagDefinition => {
   const isOld = version.startsWith('5');
   const banner = `MySQL Community Server${isOld ? ' (GPL)' : ' - GPL'}`;
-  return tag(
-    { name: 'MySQL', version, banner },
-    (isOld ? 137 : 233) * MB,
-    (isOld ? 190 : 380) * MB,
-  );
+  return tag({ name: 'MySQL', version, banner }, (isOld ? 137 : 233) * MB);
 };
 
 const mariadbRelease = (version: string): TagDefinition =>
   tag(
     { name: 'MariaDB', version: `${version}-MariaDB`, banner: 'mariadb.org binary distribution' },
     122 * MB,
-    90 * MB,
   );
 
 /** Returns the files of both images. `configuration` is the path of the main option file. */

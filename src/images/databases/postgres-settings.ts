@@ -38,8 +38,8 @@ export const postgresVariables: SettingsDeclaration = {
   program: 'the image postgres',
   kind: 'environment variable',
   simulated: `text POSTGRES_PASSWORD POSTGRES_USER POSTGRES_DB POSTGRES_HOST_AUTH_METHOD PGDATA PGPORT
-text TZ=UTC|Etc/UTC`,
-  notSimulated: 'text POSTGRES_INITDB_ARGS POSTGRES_INITDB_WALDIR',
+text TZ=UTC|Etc/UTC LANG=en_US.utf8|en_US.UTF-8|C.UTF-8`,
+  notSimulated: 'text POSTGRES_INITDB_*',
 };
 
 export const psqlFlags: SettingsDeclaration = {

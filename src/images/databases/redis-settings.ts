@@ -20,6 +20,13 @@ text repl-* replica-* sanitize-* server* set-* shutdown-* slave-* slowlog-* sock
 text supervised syslog-* tls-* tracking-* unixsocket* user zset-*`,
 };
 
+export const redisVariables: SettingsDeclaration = {
+  program: 'the image redis',
+  kind: 'environment variable',
+  simulated: '',
+  notSimulated: 'text SKIP_DROP_PRIVS SKIP_FIX_PERMS',
+};
+
 export const redisCliFlags: SettingsDeclaration = {
   program: 'redis-cli',
   kind: 'flag',

@@ -16,7 +16,9 @@ import {
 import { aliasTags, onCurrentSystem, releaseTags } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
 import { redisCli } from './redis-cli.ts';
+import { redisVariables } from './redis-settings.ts';
 import { RedisServer } from './redis-server.ts';
+import { reportEnvironment } from '../environment.ts';
 
 const MB = 1_000_000;
 const defaultPort = 6379;
@@ -42,6 +44,7 @@ const server = (version: string): Program => ({
 
 /** Gives the working directory to the user redis, and becomes that user. */
 function dropPrivileges(process: Process, version: string): void {
+  reportEnvironment(process, redisVariables);
   if (version < '8') requireOwner(process, 'redis', ['.']);
   // The entry point of Redis 8 stays root if it may not change its user.
   else if (!isCapable(process.identity, 'SETUID') || !isCapable(process.identity, 'SETGID')) return;

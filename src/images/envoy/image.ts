@@ -16,6 +16,8 @@ import { leaveEntryPoint, otherCommand } from '../entry-point.ts';
 import { withAccount } from '../user-lands.ts';
 import { type EnvoyConfig, fail, parseEnvoyConfig } from './configuration.ts';
 import { appendLog, EnvoyServer, logLine } from './server.ts';
+import { envoyVariables } from '../settings.ts';
+import { reportEnvironment } from '../environment.ts';
 
 const MB = 1_000_000;
 const envoyId = 101;
@@ -65,6 +67,7 @@ function release(minor: number): TagDefinition {
     start(process) {
       // The entry point changes the user since 1.15.
       if (leaveEntryPoint(process, 'envoy') && minor >= 15) leaveRoot(process);
+      reportEnvironment(process, envoyVariables);
       const path = readFlags(process, 'envoy', { flags }, process.args.slice(1)).get('path') ?? '';
       try {
         return new EnvoyServer(process, loadConfig(process, path));

@@ -1,5 +1,8 @@
 /** The steps and log output of the official image's entry point. */
 import type { Process } from '../../host/index.ts';
+import { reportEnvironment } from '../environment.ts';
+import { entryPointScripts, entryPointVariables } from './settings.ts';
+import { compilePattern } from './values.ts';
 
 const site = '/etc/nginx/conf.d/default.conf';
 
@@ -26,7 +29,8 @@ const withIpv6 = packagedSite.replace('80;\n', '80;\n    listen  [::]:80;\n');
  * Returns the log.
  */
 export function entrypointLines(process: Process): string {
-  return [
+  reportEnvironment(process, entryPointVariables, entryPointScripts);
+  const lines = [
     '/docker-entrypoint.sh: /docker-entrypoint.d/ is not empty, will attempt to perform configuration',
     '/docker-entrypoint.sh: Looking for shell scripts in /docker-entrypoint.d/',
     '/docker-entrypoint.sh: Launching /docker-entrypoint.d/10-listen-on-ipv6-by-default.sh',
@@ -35,9 +39,27 @@ export function entrypointLines(process: Process): string {
     '/docker-entrypoint.sh: Launching /docker-entrypoint.d/20-envsubst-on-templates.sh',
     ...templateLines(process).map((line) => `20-envsubst-on-templates.sh: ${line}`),
     '/docker-entrypoint.sh: Launching /docker-entrypoint.d/30-tune-worker-processes.sh',
+    ...tuneWorkers(process).map((line) => `30-tune-worker-processes.sh: ${line}`),
     '/docker-entrypoint.sh: Configuration complete; ready for start up',
-    '',
-  ].join('\n');
+  ];
+  return process.env['NGINX_ENTRYPOINT_QUIET_LOGS'] ? '' : `${lines.join('\n')}\n`;
+}
+
+/** Sets one worker for each CPU that the container may use, if a variable asks for that. */
+function tuneWorkers({ env, files, machine }: Process): readonly string[] {
+  if (!env['NGINX_ENTRYPOINT_WORKER_PROCESSES_AUTOTUNE']) return [];
+  const [quota, period] = (files.read('/sys/fs/cgroup/cpu.max') ?? '').split(' ').map(Number);
+  const count = Math.min(
+    machine.description.cpus,
+    Math.ceil(Number(quota) / Number(period)) || Infinity,
+  );
+  const path = '/etc/nginx/nginx.conf';
+  const text = (files.read(path) ?? '').replaceAll(
+    /^worker_processes.*/gm,
+    `# Commented out by 30-tune-worker-processes.sh\n#$&\nworker_processes ${count};`,
+  );
+  const error = files.write(path, text);
+  return error === undefined ? [] : [`error: can not modify ${path} (read-only file system?)`];
 }
 
 function ipv6Lines({ files }: Process): readonly string[] {
@@ -51,19 +73,35 @@ function ipv6Lines({ files }: Process): readonly string[] {
   return [asked, `Enabled listen on IPv6 in ${site}`];
 }
 
-/**
- * Renders templates into configuration files. Only defined environment variables are substituted.
- */
-function templateLines({ files, env }: Process): readonly string[] {
+/** Returns the variables that templates may use. */
+function templateVariables({ files, env }: Process): ReadonlyMap<string, string> {
+  const all = Object.entries(env);
+  if (env['NGINX_ENTRYPOINT_LOCAL_RESOLVERS']) {
+    const servers = (files.read('/etc/resolv.conf') ?? '').matchAll(/^nameserver\s+(\S+)/gm);
+    all.push(['NGINX_LOCAL_RESOLVERS', [...servers].map(([, ip]) => ip).join(' ')]);
+  }
+  try {
+    const filter = compilePattern(env['NGINX_ENVSUBST_FILTER'] ?? '');
+    return new Map(all.filter(([name]) => filter.test(name)));
+  } catch (problem) {
+    if (problem instanceof SyntaxError) return new Map();
+    throw problem;
+  }
+}
+
+/** Renders templates into configuration files. */
+function templateLines(process: Process): readonly string[] {
+  const { files, env } = process;
+  const suffix = env['NGINX_ENVSUBST_TEMPLATE_SUFFIX'] || '.template';
   const from = env['NGINX_ENVSUBST_TEMPLATE_DIR'] ?? '/etc/nginx/templates';
   const to = env['NGINX_ENVSUBST_OUTPUT_DIR'] ?? '/etc/nginx/conf.d';
   const lines: string[] = [];
-  for (const name of (files.list(from) ?? []).filter((one) => one.endsWith('.template'))) {
-    const path = `${to}/${name.replace(/\.template$/, '')}`;
+  for (const name of (files.list(from) ?? []).filter((one) => one.endsWith(suffix))) {
+    const variables = templateVariables(process);
+    const path = `${to}/${name.slice(0, -suffix.length)}`;
     const text = (files.read(`${from}/${name}`) ?? '').replaceAll(
       /\$(?:\{(\w+)\}|(\w+))/g,
-      (all, braced?: string, plain = '') =>
-        (Object.hasOwn(env, braced ?? plain) ? env[braced ?? plain] : undefined) ?? all,
+      (all, braced?: string, plain = '') => variables.get(braced ?? plain) ?? all,
     );
     if (files.write(path, text) !== undefined)
       return [`ERROR: ${from} exists, but ${to} is not writable`];

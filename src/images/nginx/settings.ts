@@ -69,6 +69,23 @@ text upstream_cache_etag upstream_cache_last_modified
 text upstream_connect_time upstream_cookie_* upstream_header_time upstream_trailer_*`,
 };
 
+export const entryPointVariables: SettingsDeclaration = {
+  program: 'the image nginx',
+  kind: 'environment variable',
+  simulated: `text NGINX_ENTRYPOINT_LOCAL_RESOLVERS NGINX_ENTRYPOINT_QUIET_LOGS
+text NGINX_ENTRYPOINT_WORKER_PROCESSES_AUTOTUNE NGINX_ENVSUBST_FILTER NGINX_ENVSUBST_OUTPUT_DIR
+text NGINX_ENVSUBST_TEMPLATE_DIR NGINX_ENVSUBST_TEMPLATE_SUFFIX`,
+  notSimulated: 'text NGINX_ENVSUBST_STREAM_*',
+};
+
+export const entryPointScripts: SettingsDeclaration = {
+  program: 'the image nginx',
+  kind: 'file',
+  simulated: `text /docker-entrypoint.d/10-listen-on-ipv6-by-default.sh /docker-entrypoint.d/15-local-resolvers.envsh
+text /docker-entrypoint.d/20-envsubst-on-templates.sh /docker-entrypoint.d/30-tune-worker-processes.sh`,
+  notSimulated: 'text /docker-entrypoint.d/*',
+};
+
 /** The directives whose arguments can have variables. */
 const usesVariables =
   /^(set|return|rewrite|if|map|root|alias|try_files|log_format|add_header|proxy_pass|proxy_set_header)$/;

@@ -87,8 +87,8 @@ export const simplificationNotes = {
     'agnhost has only its most used commands here, and "{command}" is not one of them.',
   loadLoop:
     "one loop of wget or curl sends about 100 requests a second here, and a real one several times as many. If an autoscaler stays below its target, start more loops, or lower the Pods' CPU request.",
-  typicalMemory:
-    "a container of {image} uses {size} here, whatever its command, so it was OOMKilled. A real one needs less if it does not run the image's main program. Raise the memory limit, or use busybox.",
+  memoryCeiling:
+    "{setting} lets the real {program} grow beyond its container's memory limit, so it would be OOMKilled under load. Here it stays at its idle size. Lower the setting, or raise the limit.",
   machineLoad:
     'CPU load outside containers has no effect here: top does not show it, and it slows no Pod. Run the load in a Pod, for example with the image polinux/stress.',
   nginxDrain:
@@ -103,6 +103,8 @@ export const simplificationNotes = {
     "scp does not copy a file's mode here, so a new copy of {file} is not executable. With the real scp, it is. Run chmod +x on the copy.",
   sudoCommands:
     'a user in sudoers may run any command here. The real sudo allows only the commands that are listed there.',
+  sudoHome:
+    'sudo keeps your home directory on the laptop here, so your kubeconfig is found. The real sudo uses /root, which has none, and kubectl is then refused at localhost:8080. Leave out sudo.',
   etcEnvironment: 'nothing reads /etc/environment here. Export the variables in ~/.bashrc instead.',
   kubeletMetrics:
     "the kubelet's /metrics has only kubernetes_feature_enabled here. For CPU and memory, read /metrics/resource.",

@@ -13,6 +13,8 @@ import { decodeYaml } from './manifest/decode.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { proxyFor } from '../../host/runtime/containerd/resolver.ts';
+import { isOnLaptop } from '../../host/laptop-files.ts';
+import { showNote } from '../../host/not-simulated.ts';
 
 /** A named entry of a kubeconfig's clusters, contexts or users. */
 export interface NamedEntry {
@@ -56,11 +58,20 @@ export const emptyConfig: Kubeconfig = {
 export const homeOf = ({ env, user }: Process): string =>
   env['HOME'] ?? (user === 'root' ? '/root' : `/home/${user}`);
 
+/**
+ * Simplified (Linux; note sudoHome): On the laptop, sudo keeps the user's home directory and variables.
+ */
+function noteSudoHome(process: Process): void {
+  if (process.user === 'root' && isOnLaptop(process) && homeOf(process) !== '/root')
+    showNote(process, 'sudoHome');
+}
+
 /** The files that kubectl reads, in order of precedence. */
 export function configPaths(process: Process, flag: string): readonly string[] {
   if (flag !== '') return [normalizePath(flag, process.cwd)];
   const listed = (process.env['KUBECONFIG'] ?? '').split(':').filter((path) => path !== '');
   if (listed.length > 0) return listed.map((path) => normalizePath(path, process.cwd));
+  noteSudoHome(process);
   return [`${homeOf(process)}/.kube/config`];
 }
 

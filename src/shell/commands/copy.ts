@@ -19,7 +19,6 @@ import {
 import { gnuOrBusybox } from './gnu.ts';
 import { isOnLaptop } from '../../host/laptop-files.ts';
 import { ownershipOf } from './accounts.ts';
-import { unsimulatedFileNote } from '../../host/unsimulated-files.ts';
 import { showNote } from '../../host/not-simulated.ts';
 
 /**
@@ -112,10 +111,8 @@ function copyTree(
 const isFileToDirectoryPath = ({ files }: Process, { to, source }: CopyPaths): boolean =>
   to.endsWith('/') && files.stat(source)?.type === 'file';
 
-function missingSourceMessage(process: Process, call: string, path: string): string {
-  const note = unsimulatedFileNote(process, path);
-  return cannotMessage(process, `${call} '${path}'`, 'ENOENT') + (note ? `\n${note}` : '');
-}
+const missingSourceMessage = (process: Process, call: string, path: string): string =>
+  cannotMessage(process, `${call} '${path}'`, 'ENOENT');
 
 const cp = command(
   'cp',

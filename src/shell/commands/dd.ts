@@ -10,11 +10,14 @@ import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput, command, notSimulatedError, type ParsedArgs } from '../command.ts';
 import { appendLarge, bytesPerMs, freeBytesAt } from '../../host/large-writes.ts';
+import { chargeLongLine, holdBytes } from '../long-lines.ts';
 import { errnoMessage, fileSink } from '../streams.ts';
 import { isGnu, quoteForError } from './gnu.ts';
 
 /** The largest copy to a pipe or terminal. */
 const maxBytes = 128 * 1024 * 1024;
+/** A block up to this size is part of a shell's usual memory. */
+const smallBlockBytes = 2 ** 20;
 const known = new Set([
   'if',
   'of',
@@ -65,6 +68,10 @@ function* copy(process: Process, { operands }: ParsedArgs): Coroutine<number> {
   const length = Math.min(size * count, Math.max(0, source.length - skipped));
   const name = quoteForError(process, target ?? 'standard output');
   const { file } = sink;
+  // Only the part of the buffer that is filled takes memory.
+  if (size > smallBlockBytes) yield* holdBytes(process, Math.min(size, length));
+  if (sink.isPipe && length > maxStoredBytes && options.get('if') === '/dev/zero')
+    yield* chargeLongLine(process, length);
   let copied = Math.min(length, file === undefined ? Infinity : freeBytesAt(process, file));
   if (file !== undefined && copied > maxStoredBytes)
     copied = yield* appendLarge(process, file, length);

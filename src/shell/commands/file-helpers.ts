@@ -1,6 +1,5 @@
 /** Helpers for file commands: iterating over operands and formatting errors. */
 import type { Process } from '../../host/index.ts';
-import { noteImageProgram } from '../../host/unsimulated-files.ts';
 import { failWith, usageError } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { gnuOrBusybox } from './gnu.ts';
@@ -19,7 +18,6 @@ export function forEachPath(
     const problem = visit(path);
     if (problem === undefined) continue;
     status = failWith(process, problem);
-    noteImageProgram(process, path);
   }
   return status;
 }

@@ -16,7 +16,6 @@ import { accountName, ownershipOf } from './accounts.ts';
 import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu } from './human-size.ts';
-import { noteUnsimulatedFile } from '../../host/unsimulated-files.ts';
 import { executeBit } from '../../host/identity.ts';
 import { localZoneOf } from '../../host/local-time.ts';
 
@@ -236,7 +235,6 @@ export const ls = command(
           process,
           isGnu(process) ? `cannot access '${path}': ${problem}` : `${path}: ${problem}`,
         );
-        noteUnsimulatedFile(process, path);
         status = isGnu(process) ? 2 : 1;
       } else if (entry.type !== 'directory' || has('d')) single.push(path);
       else directories.push(path);

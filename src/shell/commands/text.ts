@@ -13,7 +13,6 @@ import { tr } from './text/tr.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { numfmt } from './text/numfmt.ts';
 import { isGnu } from './gnu.ts';
-import { noteUnsimulatedFile } from '../../host/unsimulated-files.ts';
 
 /** The capacity of a pipe. */
 const pipeBytes = 65_536;
@@ -93,7 +92,6 @@ const tee = command(
       const sink = fileSink(process, path, has('a'));
       if (typeof sink !== 'string') return [sink];
       status = failWith(process, `${path}: ${sink}`);
-      if (sink.startsWith('No such')) noteUnsimulatedFile(process, path);
       return [];
     });
     for (;;) {

@@ -76,8 +76,8 @@ export const messages: typeof english = {
     agnhostCommand: '这里的 agnhost 只有最常用的子命令，不包括 "{command}"。',
     loadLoop:
       '在这里，一个 wget 或 curl 循环每秒约发送 100 个请求，真实环境中是它的数倍。如果 HPA 的指标一直低于目标值，请多启动几个循环，或调低 Pod 的 CPU 请求。',
-    typicalMemory:
-      '在这里，{image} 的容器无论运行什么命令都占用 {size} 内存，因此被 OOMKilled。真实的容器不运行镜像的主程序时，所需内存更少。请调高内存限制，或改用 busybox。',
+    memoryCeiling:
+      '{setting} 允许真实的 {program} 的内存用量超过容器的内存限制，负载升高后它会被 OOMKilled。在这里，它的用量一直保持空闲时的水平。请调低这项设置，或调高内存限制。',
     machineLoad:
       '在这里，容器之外的 CPU 负载不起作用：top 不会显示它，Pod 也不会变慢。请在 Pod 中产生负载，例如使用 polinux/stress 镜像。',
     nginxDrain:
@@ -91,6 +91,8 @@ export const messages: typeof english = {
     scpMode:
       '这里的 scp 不复制文件权限，{file} 的新副本不可执行；真实的 scp 会保留执行权限。请对副本运行 chmod +x。',
     sudoCommands: '在这里，sudoers 中的用户可以运行任何命令；真实的 sudo 只允许其中列出的命令。',
+    sudoHome:
+      '在这里，笔记本电脑上的 sudo 沿用你的主目录，因此能找到你的 kubeconfig。真实的 sudo 使用 /root，那里没有 kubeconfig，kubectl 会转而连接 localhost:8080 并被拒绝。请去掉 sudo。',
     etcEnvironment: '这里不会读取 /etc/environment。请改在 ~/.bashrc 中用 export 设置变量。',
     kubeletMetrics:
       '这里 kubelet 的 /metrics 只有 kubernetes_feature_enabled。要查看 CPU 和内存，请读取 /metrics/resource。',
@@ -200,5 +202,6 @@ export const messages: typeof english = {
     plugin: '插件',
     directive: '指令',
     'environment variable': '环境变量',
+    file: '文件',
   } satisfies Record<SettingKind, string>,
 };

@@ -1,12 +1,29 @@
 /**
  * A container's memory: that of its processes, and the files that it has written to a tmpfs.
  *
- * Simplified (CPU and memory; note typicalMemory): A container uses its image's typical memory from the start, whatever
- * its command and its load. There is no page cache for files on a disk.
+ * Simplified (CPU and memory): An image's main program uses its typical memory from the start, whatever its
+ * load. Shells and clients use at most 1 MB together. There is no page cache for files on a disk.
  */
-import type { ResourceOwner } from '../../cgroup.ts';
+import type { LoadedProgram, ResourceOwner } from '../../cgroup.ts';
 import type { MemoryMount } from '../../files.ts';
+import type { Image } from '../image.ts';
 import type { ResourceConsumer } from './consumer.ts';
+
+/** The memory of a container that runs only shells and small commands. */
+const shellBytes = 1_000_000;
+
+/** Whether a program is the one whose usage `Image.memoryBytes` states: a server, or the default command. */
+function isMainProgram(program: LoadedProgram, image: Image): boolean {
+  const { entrypoint, command, programs } = image.base ?? image;
+  const isDefault = [entrypoint[0], command[0]].some((path) =>
+    `/${path}`.endsWith(`/${program.name}`),
+  );
+  return (
+    programs['/bin/sh'] === undefined ||
+    (isDefault && program !== programs['/bin/sh']) ||
+    (program.onSigterm !== undefined && Object.values(programs).some((own) => own === program))
+  );
+}
 
 export class ContainerMemory {
   /** The memory of its processes, without the part in swap. */
@@ -17,6 +34,8 @@ export class ContainerMemory {
   private readonly isCorrected: boolean;
   private isChanging = false;
   private readonly allocations = new Map<ResourceOwner, number>();
+  /** The processes that run the image's main program. They share its memory. */
+  private readonly mains = new Set<ResourceOwner>();
   private readonly written = new Map<MemoryMount, number>();
 
   /**
@@ -40,13 +59,24 @@ export class ContainerMemory {
   }
 
   /** A limit of zero is no limit. */
-  private get limitBytes(): number {
+  get limitBytes(): number {
     const { memoryLimitBytes = Infinity } = this.container.config;
     return memoryLimitBytes === 0 && this.isCorrected ? Infinity : memoryLimitBytes;
   }
 
   get freeBytes(): number {
     return this.limitBytes - this.workingSetBytes;
+  }
+
+  load(owner: ResourceOwner, program: LoadedProgram): void {
+    const { image } = this.container;
+    if (image.memoryBytes <= shellBytes) return;
+    const isMain = isMainProgram(program, image);
+    if (isMain === this.mains.has(owner)) return;
+    if (isMain) this.mains.add(owner);
+    else this.mains.delete(owner);
+    this.update();
+    if (isMain) this.grown();
   }
 
   use(owner: ResourceOwner, bytes: number): void {
@@ -58,7 +88,8 @@ export class ContainerMemory {
   }
 
   release(owner: ResourceOwner): void {
-    if (this.allocations.delete(owner)) this.update();
+    const wasMain = this.mains.delete(owner);
+    if (this.allocations.delete(owner) || wasMain) this.update();
   }
 
   /** Counts a change that the container has made to the size of a tmpfs. */
@@ -85,8 +116,9 @@ export class ContainerMemory {
     const { allocations, limitBytes } = this;
     const { image, config, process = {} } = this.container;
     const { swapLimitBytes = 0 } = config;
-    // The image's figure is the least that the first process uses.
-    let bytes = Math.max(0, image.memoryBytes - (allocations.get(process) ?? 0));
+    const [main] = this.mains;
+    const least = main === undefined ? Math.min(image.memoryBytes, shellBytes) : image.memoryBytes;
+    let bytes = Math.max(0, least - (allocations.get(main ?? process) ?? 0));
     if (!this.isCorrected && allocations.size > 0) bytes = 0;
     for (const own of allocations.values()) bytes += own;
     this.swapBytes = bytes > limitBytes ? Math.min(swapLimitBytes, bytes - limitBytes) : 0;

@@ -3,6 +3,7 @@ import { errnoMessage } from '../../../host/errno.ts';
 import { listTree, packEntry, type TreeEntry, writeTree } from '../../../host/file-tree.ts';
 import { type Files, normalizePath, parentOf } from '../../../host/index.ts';
 import { isStdoutTerminal } from '../../../host/terminal.ts';
+import { unsimulatedFileNote } from '../../../host/unsimulated-files.ts';
 import { textOf } from '../../../kernel/bytes.ts';
 import { type TarEntry, writeTar } from '../../../lib/formats/tar-archive.ts';
 import { clientError, type CommandContext, type DockerCommand } from '../command.ts';
@@ -72,11 +73,14 @@ function destinationOf({ flavor }: CommandContext, from: Location, to: Location)
   throw clientError(flavor, `invalid output path: directory "${needed}" does not exist`);
 }
 
-const missingError = ({ name }: EngineContainer, path: string): EngineError =>
-  new EngineError(
-    `Could not find the file ${path} in container ${name}`,
-    `"${path}" could not be found on container ${name}: no such file or directory`,
+function missingError({ name, root }: EngineContainer, path: string): EngineError {
+  const note = unsimulatedFileNote({ files: root, container: name, cwd: '/' }, path);
+  const ending = note === undefined ? '' : `\n${note}`;
+  return new EngineError(
+    `Could not find the file ${path} in container ${name}${ending}`,
+    `"${path}" could not be found on container ${name}: no such file or directory${ending}`,
   );
+}
 
 const cp: DockerCommand = {
   names: ['container cp', 'cp'],

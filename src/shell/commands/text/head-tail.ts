@@ -13,11 +13,10 @@ import {
 } from '../../command.ts';
 import { endlessDevice } from '../../devices.ts';
 import { appendLarge } from '../../../host/large-writes.ts';
-import { chargeLongLine } from '../../long-lines.ts';
+import { chargeLongLine, exhaustMemory } from '../../long-lines.ts';
 import { startedWith } from '../../../lib/corrections.ts';
 import { parseCount, UsageError } from '../../numbers.ts';
 import { gnuOrBusybox } from '../gnu.ts';
-import { noteUnsimulatedFile } from '../../../host/unsimulated-files.ts';
 
 /** The maximum number of bytes read from an endless device. */
 const maxBytes = 128 * 1024 * 1024;
@@ -165,16 +164,6 @@ export const tail = command(
   },
 );
 
-/** Simulates buffering an endless line: memory grows until the process is OOM-killed. */
-function* exhaustMemory(process: Process): Coroutine<never> {
-  const { cgroup, machine } = process;
-  for (let bytes = 1_000_000; ; bytes *= 2) {
-    yield* sleep(50);
-    if (cgroup !== undefined) cgroup.memory.use(process, bytes);
-    else if (bytes > machine.description.memoryBytes) process.kill('SIGKILL');
-  }
-}
-
 /**
  * `tail -f`, and `-F`, which waits for the file to appear and restarts if it is replaced. Polls
  * once a second, as BusyBox does.
@@ -201,7 +190,6 @@ function* follow(process: Process, words: ParsedArgs): Coroutine<number> {
         `can't open '${path}'`,
       );
       failWith(process, `${what}: No such file or directory`);
-      noteUnsimulatedFile(process, path);
       continue;
     }
     const pieces = unit === 'bytes' ? [...text] : splitLines(text).map((line) => `${line}\n`);
