@@ -179,7 +179,10 @@ export class AuditLog {
       annotations:
         outcome === undefined
           ? undefined
-          : { 'authorization.k8s.io/decision': status === 403 ? 'forbid' : 'allow' },
+          : {
+              'authorization.k8s.io/decision': status === 403 ? 'forbid' : 'allow',
+              ...context.auditAnnotations,
+            },
     };
   }
 }

@@ -120,6 +120,8 @@ export interface RequestContext {
   readonly isAddedDefault?: boolean;
   /** For the Warning header. */
   readonly warnings: string[];
+  /** What admission adds to the request's audit event. */
+  auditAnnotations?: Readonly<Record<string, string>>;
   /** For the response's `notes`. */
   readonly notes: string[];
   /** The actions to undo if the request fails. */

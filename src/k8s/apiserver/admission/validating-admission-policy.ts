@@ -1,7 +1,7 @@
 /**
  * ValidatingAdmissionPolicy: validates requests with CEL expressions, where a binding applies the
  * policy. Follows apiserver pkg/admission/plugin/policy/{validating,generic,matching}. Left out:
- * the authorizer variable, audit annotations, equivalent versions of a kind, cost limits.
+ * the authorizer variable, `auditAnnotations`, equivalent versions of a kind, cost limits.
  */
 import { type CelResult, type CelProgram, CelScope, toCel } from '../../../api/cel/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
@@ -20,6 +20,7 @@ import { type AdmissionRequest, toAdmissionRequest } from './request.ts';
 import { matchesWebhook } from './webhooks/matching.ts';
 
 const group = 'admissionregistration.k8s.io';
+const failureAnnotation = 'validation.policy.admission.k8s.io/validation_failure';
 
 /**
  * Policies never apply to these resources, so that users cannot lock themselves out
@@ -50,11 +51,12 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   *validate(attributes) {
     const object = attributes.object ?? objectOf(attributes);
     if (object === undefined) return;
-    const denial = evaluatePolicies(
-      toAdmissionRequest(attributes),
-      object,
-      attributes.context.warnings,
-    );
+    const { context } = attributes;
+    const audited: AuditedFailure[] = [];
+    const request = toAdmissionRequest(attributes);
+    const denial = evaluatePolicies(request, object, context.warnings, audited);
+    if (audited.length > 0)
+      context.auditAnnotations = { [failureAnnotation]: JSON.stringify(audited) };
     if (denial !== undefined) throw new StatusError(statusOf(attributes, denial));
   },
 };
@@ -87,13 +89,25 @@ interface Denial {
 interface Failure {
   readonly message: string;
   readonly reason?: string | undefined;
+  /** The position in the policy's `validations`. */
+  readonly expressionIndex?: number;
 }
 
-/** Evaluates all policies and returns the first denial. Appends any warnings to `warnings`. */
+/** What the audit log records about a failure, if the binding has the action Audit. */
+interface AuditedFailure {
+  readonly message: string;
+  readonly policy: string;
+  readonly binding: string;
+  readonly expressionIndex: number;
+  readonly validationActions: readonly string[];
+}
+
+/** Evaluates all policies and returns the first denial. Appends to `warnings` and `audited`. */
 export function evaluatePolicies(
   request: AdmissionRequest,
   object: ApiObject,
   warnings: string[],
+  audited: AuditedFailure[] = [],
 ): Denial | undefined {
   let denial: Denial | undefined;
   for (const policy of allOf<ValidatingAdmissionPolicy>(request, 'ValidatingAdmissionPolicy')) {
@@ -105,7 +119,11 @@ export function evaluatePolicies(
       const place = `'${metadata.name}' with binding '${binding.metadata.name}'`;
       const { failures, isBroken } = failuresOf(request, policy, binding, object);
       const actions = isBroken ? ['Deny'] : (binding.spec?.validationActions ?? []);
-      for (const { message, reason = 'Invalid' } of failures) {
+      for (const { message, reason = 'Invalid', expressionIndex = 0 } of failures) {
+        if (actions.includes('Audit')) {
+          const names = { policy: metadata.name, binding: binding.metadata.name };
+          audited.push({ message, ...names, expressionIndex, validationActions: actions });
+        }
         if (actions.includes('Warn')) {
           warnings.push(`Validation failed for ValidatingAdmissionPolicy ${place}: ${message}`);
         }
@@ -289,7 +307,9 @@ class PolicyEvaluation {
       if (problem !== undefined) return this.broken(`matchCondition '${name}': ${problem}`);
       if (value !== true) return [];
     }
-    return (spec?.validations ?? []).flatMap((validation) => this.failure(validation));
+    return (spec?.validations ?? []).flatMap((validation, expressionIndex) =>
+      this.failure(validation).map((failure) => ({ ...failure, expressionIndex })),
+    );
   }
 
   private failure(validation: Validation): readonly Failure[] {
