@@ -120,7 +120,7 @@ export interface RequestContext {
   readonly isAddedDefault?: boolean;
   /** For the Warning header. */
   readonly warnings: string[];
-  /** What admission adds to the request's audit event. */
+  /** The annotations that admission adds to the request's audit event. */
   auditAnnotations?: Readonly<Record<string, string>>;
   /** For the response's `notes`. */
   readonly notes: string[];

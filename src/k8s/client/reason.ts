@@ -66,6 +66,7 @@ export interface ReasonArguments {
   'no sign of life from {} for {} s': [node: string, seconds: number];
   '{} is not ready, and so its Pods are not': [node: string];
   '{} is ready again': [node: string];
+  'no node is ready, so the Pods of {} may stay': [node: string];
   '{} has become {}': [node: string, taint: string];
   '{} is no longer {}': [node: string, taint: string];
   '{} is now {}': [node: string, taint: string];

@@ -75,6 +75,8 @@ export const messages: ReasonDictionary = {
   '{} is not ready, and so its Pods are not': (node) =>
     `${node} is not ready, and so its Pods are not`,
   '{} is ready again': (node) => `${node} is ready again`,
+  'no node is ready, so the Pods of {} may stay': (node) =>
+    `no node is ready, so the Pods of ${node} are not evicted`,
   '{} has become {}': (node, taint) => `${node} has become ${taint}`,
   '{} is no longer {}': (node, taint) => `${node} is no longer ${taint}`,
   '{} is now {}': (node, taint) => `${node} is now ${taint}`,

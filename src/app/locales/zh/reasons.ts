@@ -67,6 +67,8 @@ export const messages: ReasonDictionary = {
   'no sign of life from {} for {} s': (node, seconds) => `${node} 已有 ${seconds} 秒没有心跳`,
   '{} is not ready, and so its Pods are not': (node) => `${node} 未就绪，所以它的 Pod 也未就绪`,
   '{} is ready again': (node) => `${node} 恢复就绪`,
+  'no node is ready, so the Pods of {} may stay': (node) =>
+    `没有任何节点就绪，因此不驱逐 ${node} 上的 Pod`,
   '{} has become {}': (node, taint) => `${node} 变为 ${taint}`,
   '{} is no longer {}': (node, taint) => `${node} 不再是 ${taint}`,
   '{} is now {}': (node, taint) => `${node} 现在是 ${taint}`,

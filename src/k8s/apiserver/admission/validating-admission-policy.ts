@@ -93,7 +93,7 @@ interface Failure {
   readonly expressionIndex?: number;
 }
 
-/** What the audit log records about a failure, if the binding has the action Audit. */
+/** A failure as the audit log records it, if the binding has the action Audit. */
 interface AuditedFailure {
   readonly message: string;
   readonly policy: string;
