@@ -11,6 +11,7 @@ import { events, findContainer } from './events.ts';
 import { runHook } from './hooks.ts';
 import type { StopCause } from './pod-actions.ts';
 import { aggregate } from './request-error.ts';
+import { StopOrder } from './stop-order.ts';
 import { type PodSyncState, recordFor, type SyncContext } from './sync-context.ts';
 import { runAll, waitFor, waitForFirst } from './task.ts';
 import { showNote } from '../../host/not-simulated.ts';
@@ -22,6 +23,8 @@ interface StopRequest {
   readonly cause?: StopCause;
   /** Overrides all other grace periods. */
   readonly graceSeconds?: number | undefined;
+  /** Set if the whole Pod stops. */
+  readonly order?: StopOrder;
 }
 
 type Stop = Coroutine<RuntimeResult<undefined>>;
@@ -37,14 +40,14 @@ function graceSecondsOf(pod: Pod, { run, cause, graceSeconds }: StopRequest): nu
   );
 }
 
-/** Stops one container. Its preStop hook and its process share the grace period. */
+/** Stops one container. Its preStop hook, a sidecar's wait for its turn, and its process share the grace period. */
 export function* stopContainer(
   kubelet: SyncContext,
   { pod, tasks }: PodSyncState,
   request: StopRequest,
 ): Stop {
   const { runtime, timers, machine } = kubelet;
-  const { run, message } = request;
+  const { run, message, order } = request;
   const { name } = run.config;
   const spec = findContainer(pod, name);
   const graceMs = graceSecondsOf(pod, request) * 1000;
@@ -61,11 +64,20 @@ export function* stopContainer(
     });
     tasks.push(hook);
   });
-  const spentMs = Math.floor((machine.site.now - since) / 1000) * 1000;
-  const leftMs = Math.max(timing.minimumGracePeriod, graceMs - spentMs);
-  return yield* waitFor<RuntimeResult<undefined>>((done) =>
-    runtime.stopContainer(run.id, leftMs, done),
+  const leftMs = (): number => graceMs - Math.floor((machine.site.now - since) / 1000) * 1000;
+  yield* waitForFirst((proceed) => {
+    if (!order?.mustWait(name) || leftMs() <= 0) return proceed();
+    const deadline = timers.after(leftMs(), `sidecar ${pod.metadata.name}/${name}`, proceed);
+    order.onTurn(name, () => {
+      timers.cancel(deadline);
+      proceed();
+    });
+  });
+  const result = yield* waitFor<RuntimeResult<undefined>>((done) =>
+    runtime.stopContainer(run.id, Math.max(timing.minimumGracePeriod, leftMs()), done),
   );
+  order?.markEnded(name);
+  return result;
 }
 
 /**
@@ -91,15 +103,18 @@ export function* killPod(
     errors.push(`failed to "${action}" for "${target}" with ${action}Error: ${error}`);
   }
 
-  const stops = containers
-    .filter(({ state }) => state === 'running')
-    .map((run) =>
-      collectError(
-        'KillContainer',
-        run.config.name,
-        stopContainer(kubelet, work, { run, graceSeconds }),
-      ),
-    );
+  const running = containers.filter(({ state }) => state === 'running');
+  const order = new StopOrder(
+    pod.spec,
+    running.map(({ config }) => config.name),
+  );
+  const stops = running.map((run) =>
+    collectError(
+      'KillContainer',
+      run.config.name,
+      stopContainer(kubelet, work, { run, graceSeconds, order }),
+    ),
+  );
   if (
     stops.length > 0 &&
     pod.metadata.deletionGracePeriodSeconds === 0 &&
