@@ -57,7 +57,7 @@ test.each([
   ],
 ])('reports FailedMount for %s', (_, source, phase, message) => {
   const rig = withVolume(source, phase);
-  rig.create(pod('web', { volumes }));
+  rig.create(pod('web', { volumes }, { volumeMounts: [{ name: 'v', mountPath: '/data' }] }));
   rig.run(4_000);
   expect(rig.transcript()).toContain(`Warning FailedMount ${message}`);
 });

@@ -19,7 +19,7 @@ import type { StatusManager } from './status-manager.ts';
 import { generatePodStatus, type StartFailure } from './status.ts';
 import { killPod } from './container-stop.ts';
 import type { PodSyncState, SyncContext } from './sync-context.ts';
-import { mountVolumes, syncContainers } from './sync.ts';
+import { mountVolumes, syncContainers, volumesToMount } from './sync.ts';
 import type { Task } from './task.ts';
 import { terminalStatusOf } from './terminal-status.ts';
 import { PodView } from './pod-actions.ts';
@@ -94,7 +94,7 @@ export class PodWorker {
       tasks: [],
       volumes: undefined,
       imageVolumes: new Map(),
-      hasLiveVolumes: (pod.spec?.volumes ?? []).some(isUpdatable),
+      hasLiveVolumes: volumesToMount(pod).some(isUpdatable),
     };
     const { namespace = '', name } = pod.metadata;
     this.actor = new Actor(
@@ -377,6 +377,12 @@ export class PodWorker {
   private *mount(): Coroutine<boolean> {
     const { kubelet, work } = this;
     const isFirst = work.volumes === undefined;
+    // An ephemeral container may mount a volume that no container has used before.
+    if (!isFirst && work.pod.spec.ephemeralContainers !== undefined) {
+      const wanted = volumesToMount(work.pod);
+      work.hasLiveVolumes = wanted.some(isUpdatable);
+      if (wanted.length > this.volumes.size) return yield* mountVolumes(kubelet, work);
+    }
     if (!isFirst && !work.hasLiveVolumes) return true;
     const isRunning = kubelet.runtime.recordsOf(this.uid).containers.length > 0;
     if (isFirst && !isRunning) yield* kubelet.timers.sleep(timing.mountWait, 'mount volumes');

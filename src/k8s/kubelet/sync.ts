@@ -1,7 +1,7 @@
 /** Brings a Pod's containers in line with its spec, by performing the steps of `planSync`. */
 import { qosOf } from '../../api/kinds/pod/qos.ts';
-import { allContainersOf } from '../../api/kinds/pod/queries.ts';
-import type { Pod, Secret } from '../../api/types.gen.ts';
+import { allContainersOf, usedVolumesOf } from '../../api/kinds/pod/queries.ts';
+import type { Pod, Secret, Volume } from '../../api/types.gen.ts';
 import { type RuntimeResult, rpcText, type Sandbox } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { MountError } from './claims.ts';
@@ -156,10 +156,14 @@ function* readPullSecrets(
   return present;
 }
 
-/** Mounts all volumes. Records an Event for each failure and then returns false. */
+/** Returns the volumes that are set up before any container starts. An image volume is pulled with its container. */
+export const volumesToMount = ({ spec }: Pod): readonly Volume[] =>
+  usedVolumesOf(spec).filter(({ image }) => image === undefined);
+
+/** Mounts the Pod's volumes. Records an Event for each failure and then returns false. */
 export function* mountVolumes(kubelet: SyncContext, work: PodSyncState): Coroutine<boolean> {
   const { pod } = work;
-  const volumes = (pod.spec?.volumes ?? []).filter(({ image }) => image === undefined);
+  const volumes = volumesToMount(pod);
   const inputs = kubelet.environmentInputs(pod, pod.status?.podIP ?? '');
   const mounted = new Map<string, MountedVolume>();
   for (const volume of volumes) {

@@ -2,7 +2,7 @@
 import { parseTime } from '../../../kernel/calendar.ts';
 import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { quantityMillis, quantityValue } from '../../quantity.ts';
-import type { Container, Pod, PodCondition, PodSpec } from '../../types.gen.ts';
+import type { Container, Pod, PodCondition, PodSpec, Volume } from '../../types.gen.ts';
 import { type Arithmetic, type Side, applyPodLevel, peakAmounts } from './resource-formula.ts';
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Unknown';
@@ -78,6 +78,17 @@ export function restartsAfter(container: Container, spec: PodSpec, exitCode: num
 /** Returns the init containers, then the regular ones. */
 export const allContainersOf = ({ initContainers, containers }: PodSpec): readonly Container[] =>
   initContainers === undefined ? containers : [...initContainers, ...containers];
+
+/** Returns the volumes that a container mounts, uses as a device, or reads variables from. The kubelet sets up no others. */
+export function usedVolumesOf(spec: PodSpec): readonly Volume[] {
+  const names = new Set<string | undefined>();
+  for (const container of [...allContainersOf(spec), ...(spec.ephemeralContainers ?? [])]) {
+    const { volumeMounts = [], volumeDevices = [], env = [] } = container;
+    for (const { name } of [...volumeMounts, ...volumeDevices]) names.add(name);
+    for (const { valueFrom } of env) names.add(valueFrom?.fileKeyRef?.volumeName);
+  }
+  return (spec.volumes ?? []).filter(({ name }) => names.has(name));
+}
 
 /**
  * Returns the groups of containers that run at the same time: first the regular containers with all

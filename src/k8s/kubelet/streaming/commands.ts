@@ -9,6 +9,7 @@
  * Simplified (kubectl exec, attach and cp): Without `stdinOnce`, an attached client gets 100 ms more
  * of output after its input ends. containerd disconnects it at once, so that output may be lost.
  */
+import { BackgroundWriters } from '../../../host/background-writers.ts';
 import { Inbox, type Tty, interrupt } from '../../../host/index.ts';
 import type { Container } from '../../../host/runtime/index.ts';
 import { type ApiRequest, channels } from '../../client/wire.ts';
@@ -57,7 +58,9 @@ export function exec(
     : undefined;
   const stdin = new Inbox<string>();
   if (!queryFlag(query, 'stdin')) stdin.close();
+  const writers = new BackgroundWriters();
   const sink = (channel: number) => ({
+    writers: hasTty ? undefined : writers,
     write: (text: string) => {
       if (text !== '') reply.data(channel, text);
       return true;
@@ -79,7 +82,7 @@ export function exec(
   }
   const process = started.value;
   if (tty !== undefined) tty.foreground = [process];
-  process.onExit(() => reply.exit(process.exitCode ?? 0));
+  writers.endSession(process, () => reply.exit(process.exitCode ?? 0));
   let unread = 0;
   return {
     data: (channel, text, isEnd) => {
