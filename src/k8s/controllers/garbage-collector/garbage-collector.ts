@@ -4,7 +4,7 @@
  * The rules for queueing objects are those of pkg/controller/garbagecollector/graph_builder.go.
  */
 import type { ApiObject, OwnerReference } from '../../../api/object.ts';
-import { WorkQueue } from '../../client/index.ts';
+import { EventRecorder, WorkQueue } from '../../client/index.ts';
 import type { StartController } from '../options.ts';
 import {
   type GraphNode,
@@ -12,6 +12,7 @@ import {
   blocksOwnerDeletion,
   hasFinalizer,
   isDeleting,
+  isInOtherNamespace,
   orphanFinalizer,
   waitsForDependents,
 } from './graph.ts';
@@ -21,22 +22,29 @@ import { type Task, type TaskContext, collect, releaseDependents, runTask } from
 export const garbageCollector: StartController = (context, { served }) => {
   const { client } = context;
   const graph = new OwnershipGraph();
+  const recorder = new EventRecorder(client, { component: 'garbage-collector-controller' });
   const toDelete = startQueue('garbage-collector-attempt-to-delete', collect);
   const toOrphan = startQueue('garbage-collector-attempt-to-orphan', releaseDependents);
   client.process.onExit(() => [toDelete, toOrphan].forEach((queue) => queue.shutDown()));
   const enqueue = ({ object }: GraphNode): void => toDelete.add(object.metadata.uid);
 
   const watcher = new ResourceWatcher(context, {
-    synced: enqueueIfNeeded,
+    synced(object) {
+      reportInvalidOwners(object, []);
+      enqueueIfNeeded(object);
+    },
     changed(resource, object) {
-      const former = graph.get(object.metadata.uid)?.object ?? object;
+      const known = graph.get(object.metadata.uid)?.object;
+      const former = known ?? object;
       graph.put(resource, object);
       if (former.metadata.ownerReferences !== object.metadata.ownerReferences) {
         for (const { uid } of former.metadata.ownerReferences ?? [])
           if (blocksOwnerDeletion(former, uid) && !blocksOwnerDeletion(object, uid))
             toDelete.add(uid);
       }
-      if (watcher.hasSynced) enqueueIfNeeded(object);
+      if (!watcher.hasSynced) return;
+      reportInvalidOwners(object, known?.metadata.ownerReferences ?? []);
+      enqueueIfNeeded(object);
     },
     deleted(object) {
       graph.remove(object);
@@ -55,12 +63,27 @@ export const garbageCollector: StartController = (context, { served }) => {
     const isWaiting = waitsForDependents(object);
     if (isDeleting(object) && hasFinalizer(object, orphanFinalizer)) toOrphan.add(uid);
     if (isWaiting) graph.dependents(uid).forEach(enqueue);
+    const seemsLost = (reference: OwnerReference): boolean => {
+      const owner = graph.ownerOf(object, reference);
+      return owner === undefined || waitsForDependents(owner.object);
+    };
     if (isDeleting(object) ? isWaiting : ownerReferences?.some(seemsLost)) toDelete.add(uid);
   }
 
-  function seemsLost({ uid }: OwnerReference): boolean {
-    const owner = graph.get(uid);
-    return owner === undefined || waitsForDependents(owner.object);
+  /** Records an Event for each new reference to an owner in another namespace. */
+  function reportInvalidOwners(object: ApiObject, before: readonly OwnerReference[]): void {
+    const { namespace = '', ownerReferences = [] } = object.metadata;
+    for (const { apiVersion, kind, name, uid } of ownerReferences) {
+      const owner = graph.get(uid);
+      if (owner === undefined || !isInOtherNamespace(owner, object)) continue;
+      if (before.some((reference) => reference.uid === uid)) continue;
+      const reference = `[${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}]`;
+      recorder.record(object, {
+        type: 'Warning',
+        reason: 'OwnerRefInvalidNamespace',
+        message: `ownerRef ${reference} does not exist in namespace "${namespace}"`,
+      });
+    }
   }
 
   /** Returns a queue that runs a task for each UID, and retries it until it succeeds. */

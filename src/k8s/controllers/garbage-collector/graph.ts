@@ -20,6 +20,13 @@ export class OwnershipGraph {
     return this.byUid.get(uid);
   }
 
+  /** Returns the owner that a reference names, if it is known and the dependent may have it. */
+  ownerOf(dependent: ApiObject, { uid, kind, name }: OwnerReference): GraphNode | undefined {
+    const owner = this.byUid.get(uid);
+    const isNamed = owner?.resource.kind === kind && owner.object.metadata.name === name;
+    return isNamed && !isInOtherNamespace(owner, dependent) ? owner : undefined;
+  }
+
   put(resource: Resource, object: ApiObject): void {
     const { uid } = object.metadata;
     const known = this.byUid.get(uid);
@@ -57,6 +64,12 @@ export class OwnershipGraph {
     if (known?.size === 0) this.dependentsOf.delete(owner);
   }
 }
+
+/** Whether an owner belongs to a namespace that the dependent is not in, which is not allowed. */
+export const isInOtherNamespace = (
+  { resource, object }: GraphNode,
+  dependent: ApiObject,
+): boolean => resource.namespaced && object.metadata.namespace !== dependent.metadata.namespace;
 
 export const foregroundFinalizer = 'foregroundDeletion';
 export const orphanFinalizer = 'orphan';

@@ -35,7 +35,8 @@ export interface TaskContext {
   enqueue(node: GraphNode): void;
 }
 
-type OwnerState = 'present' | 'waiting' | 'gone';
+/** An owner is `unresolvable` if its kind is namespaced and its dependent's is not. */
+type OwnerState = 'present' | 'waiting' | 'gone' | 'unresolvable';
 
 /** Runs a task. Any error but 404 ends it, as soon as no response is outstanding. */
 export function runTask(
@@ -71,7 +72,7 @@ export function* collect(node: GraphNode, context: TaskContext): Task {
   if (!isDeleting(object)) {
     const states: OwnerState[] = [];
     for (const owner of owners) states.push(yield* lookUp(owner, node, context));
-    if (states.some((state) => state !== 'present'))
+    if (!states.includes('unresolvable') && states.some((state) => state !== 'present'))
       yield [planForLostOwners(node, owners, states, context.graph.dependents(uid))];
   } else if (waitsForDependents(object)) {
     const blockers = context.graph
@@ -88,11 +89,12 @@ function* lookUp(
   dependent: GraphNode,
   context: TaskContext,
 ): Task<OwnerState> {
-  const cached = context.graph.get(owner.uid);
+  const cached = context.graph.ownerOf(dependent.object, owner);
   if (cached !== undefined) return waitsForDependents(cached.object) ? 'waiting' : 'present';
   const resource = context.resourceOf(owner);
   // A kind that is not served now may return.
   if (resource === undefined) return 'present';
+  if (resource.namespaced && !dependent.resource.namespaced) return 'unresolvable';
   const path = objectPath(resource, ownerKey(owner, dependent.object, resource.namespaced));
   const responses = yield [{ method: 'GET', path }];
   const found = responses.find(isOk)?.body as ApiObject | undefined;
