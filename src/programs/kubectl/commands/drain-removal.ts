@@ -12,6 +12,8 @@ import type { DryRun } from '../printers/output.ts';
 import { metadataOf } from '../targets.ts';
 import type { DrainFlags } from './drain-plan.ts';
 
+const retrySeconds = 5;
+
 /** A Pod is `present` until the server accepts its removal, and then `terminating` until it is gone. */
 export class PodRemoval {
   private readonly context: Context;
@@ -42,15 +44,15 @@ export class PodRemoval {
 
     const timeoutMs = parseGoDuration(flags.timeout) ?? 0;
     const isExpired = startTimeout(context, timeoutMs);
-    do {
-      this.announce();
-      for (const pod of present.splice(0)) yield* this.evict(pod);
-      if (present.length > 0) yield* sleep(5000);
-    } while (present.length > 0 && !isExpired());
-
-    for (;;) {
+    // A Pod whose eviction is refused does not hold up the report on the others.
+    for (let seconds = 0; ; seconds += 1) {
+      if (seconds % retrySeconds === 0 && !isExpired()) {
+        this.announce();
+        for (const pod of present.splice(0)) yield* this.evict(pod);
+      }
       for (const pod of terminating.splice(0)) yield* this.checkGone(pod);
-      if (terminating.length === 0 || isExpired()) break;
+      const isRetryDue = present.length === 0 || seconds % retrySeconds === 0;
+      if (present.length + terminating.length === 0 || (isExpired() && isRetryDue)) break;
       yield* sleep(1000);
     }
     return [
