@@ -19,7 +19,7 @@ const causes = [
   [/anti-affinity/, 'antiAffinity'],
   [/pod affinity/, 'affinity'],
   [/topology spread/, 'spread'],
-  [/volume node affinity|volumes to bind/, 'volume'],
+  [/PersistentVolume's node affinity|volumes to bind/, 'volume'],
 ] as const;
 
 /**

@@ -87,7 +87,7 @@ it.each<[string, object[], string]>([
   [
     'bound to a volume elsewhere',
     [claim({ volumeName: 'v' }, done), volume('v', 'z')],
-    all('2 node(s) had volume node affinity conflict'),
+    all("2 node(s) didn't match PersistentVolume's node affinity"),
   ],
   ['WaitForFirstConsumer, a free volume on b', [claim(), late, volume('v', 'b')], 'b'],
   [

@@ -20,7 +20,7 @@ const REASONS = [
   [/pod affinity/, 'affinity'],
   [/topology spread/, 'spread'],
   [/unbound immediate/, 'claim'],
-  [/volume node affinity/, 'volumeElsewhere'],
+  [/PersistentVolume's node affinity/, 'volumeElsewhere'],
   [/volumes to bind/, 'noVolume'],
 ] as const;
 

@@ -18,7 +18,7 @@ import {
 import { type SchedulerPlugin, type NodeRejection, rejection } from '../plugin.ts';
 import { storageClassOf } from '../../../api/storage.ts';
 
-const conflict = rejection(true, 'node(s) had volume node affinity conflict');
+const conflict = rejection(true, "node(s) didn't match PersistentVolume's node affinity");
 const noneThere = rejection(true, "node(s) didn't find available persistent volumes to bind");
 const gone = rejection(
   true,

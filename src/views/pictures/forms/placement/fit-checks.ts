@@ -258,7 +258,9 @@ class NodeChecks {
     const table = waiting && fit.context.observer.decisionOf(waiting)?.table;
     const rejected = table?.rejected.find((each) => each.node === node.metadata.name);
     if (rejected === undefined) return [];
-    const isVolume = rejected.reasons.some((reason) => reason.includes('volume node affinity'));
+    const isVolume = rejected.reasons.some((reason) =>
+      reason.includes("PersistentVolume's node affinity"),
+    );
     const reason = isVolume ? say('volumeElsewhere') : rejected.plugin;
     return [check([text('caption', reason)], false)];
   }
