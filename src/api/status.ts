@@ -222,6 +222,13 @@ export const unauthorized = (message = 'Unauthorized'): Status =>
   failure(401, 'Unauthorized', message);
 
 /** For a verb that the path does not support. */
+export const notAcceptable = (): Status =>
+  failure(
+    406,
+    'NotAcceptable',
+    'only the following media types are accepted: application/json, application/yaml, application/vnd.kubernetes.protobuf',
+  );
+
 export const methodNotAllowed = (): Status =>
   failure(
     405,

@@ -6,6 +6,7 @@ import { tracePanic } from '../../host/panic-record.ts';
 import {
   internalError,
   methodNotAllowed,
+  notAcceptable,
   notFound,
   notFoundPath,
   type Status,
@@ -30,6 +31,7 @@ import type { Resource } from './resource.ts';
 import { subresources } from './subresources/index.ts';
 import { respondNotFound } from './not-found.ts';
 import { verbs } from './verbs/index.ts';
+import { acceptsOnlyTable } from './present.ts';
 import { virtualKinds } from './virtual/index.ts';
 
 /** Applies impersonation and authorizes a request. Returns the error response if it is refused. */
@@ -79,7 +81,10 @@ function handlerOf(context: RequestContext): RequestHandler {
   if (isHead && route.subresource !== 'proxy') return failWith(methodNotAllowed());
   if (/[a-z]/.test(context.request.method)) return failWith(methodNotAllowed());
   const virtual = virtualKinds[`${route.plural}.${route.group}`];
-  if (virtual !== undefined) return virtual;
+  if (virtual !== undefined) {
+    const hasTable = route.plural === 'componentstatuses';
+    return !hasTable && acceptsOnlyTable(context) ? failWith(notAcceptable()) : virtual;
+  }
   const { resource, verb, subresource } = route;
   if (resource === undefined) return aggregatedHandler(context) ?? notFoundHandler;
   if (!resource.kind.namespaced && route.namespace !== '' && route.plural !== 'namespaces') {

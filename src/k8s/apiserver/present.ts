@@ -59,6 +59,11 @@ export function formOf(context: RequestContext): ResponseForm {
   return 'object';
 }
 
+export const acceptsOnlyTable = (context: RequestContext): boolean =>
+  header(context, 'accept')
+    .split(',')
+    .every((type) => /;\s*as=Table\b/.test(type));
+
 /** Converts a stored object to the version that this resource serves. */
 export const asServed = ({ kind, isAlias }: Resource, object: ApiObject): ApiObject =>
   isAlias ? (kind.storedAs?.fromStored(object) ?? object) : object;

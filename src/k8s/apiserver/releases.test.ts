@@ -330,3 +330,17 @@ describe('after an upgrade', () => {
     expect(get(`${roles}/system:monitoring`)(rig)).not.toContain('nodes/metrics');
   });
 });
+
+test('a review is refused for a client that accepts only a Table', () => {
+  const table = 'application/json;as=Table;v=v1;g=meta.k8s.io';
+  const statuses = [table, `${table},application/json`].map(
+    (accept) =>
+      rigs[0]?.request({
+        method: 'POST',
+        path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+        headers: { accept },
+        body: { spec: { resourceAttributes: { verb: 'get', resource: 'pods' } } },
+      }).status,
+  );
+  expect(statuses).toEqual([406, 201]);
+});
