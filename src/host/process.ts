@@ -10,6 +10,7 @@ import {
 } from '../kernel/index.ts';
 import { isPanic, describePanic, isOverflow } from '../kernel/panic.ts';
 import { tracePanic } from './panic-record.ts';
+import type { BackgroundWriters } from './background-writers.ts';
 import type { Cgroup } from './cgroup.ts';
 import { takeLaunchMs } from './launch-costs.ts';
 import type { Files } from './files.ts';
@@ -48,6 +49,8 @@ export interface OutputSink {
   end(): void;
   /** The absolute path of the regular file that it writes to, if any. */
   readonly file?: string | undefined;
+  /** Set if its reader also waits for background jobs. */
+  readonly writers?: BackgroundWriters | undefined;
 }
 
 /** The options for starting a process. */

@@ -4,6 +4,7 @@
  */
 import { type Process, type Program, type Tty, take } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
+import { holdOutputs, releaseOutputs } from '../host/background-writers.ts';
 import { outsideCloneNote } from '../host/outside-repositories.ts';
 import { expandAssigned, expandWords } from './expand.ts';
 import { ExpansionError } from './expansion-error.ts';
@@ -28,23 +29,24 @@ import { roleOf } from './stand-in-roles.ts';
 export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
   const { commands } = item.first;
   const [only] = commands;
-  const streams = { ...shell.streams, stdin: inboxOf('') };
+  const streams = {
+    ...shell.streams,
+    stdin: inboxOf(''),
+    stdout: sharedSink(shell.streams.stdout),
+  };
   let processes: readonly Process[] | undefined;
   if (item.rest.length === 0 && commands.length > 1) {
     processes = yield* startPipeline(shell, commands, streams);
   } else if (item.rest.length === 0 && only?.type === 'simple') {
-    const process = yield* startDirectly(shell, only, {
-      ...streams,
-      stdout: sharedSink(streams.stdout),
-    });
+    const process = yield* startDirectly(shell, only, streams);
     if (process !== undefined) processes = [process];
   } else if (item.rest.length === 0 && only?.type === 'subshell') {
     // `( … ) &` is one process, so that `kill $!` reaches its commands.
     const first = { ...item.first, commands: [{ ...only, type: 'group' as const }] };
-    const own = { ...streams, stdout: sharedSink(streams.stdout) };
-    processes = [startSubshell(shell, [{ ...item, first, isBackground: false }], own)];
+    processes = [startSubshell(shell, [{ ...item, first, isBackground: false }], streams)];
   }
   processes ??= [startSubshell(shell, [{ ...item, isBackground: false }], streams)];
+  processes.forEach(holdOutputs);
   const job = shell.state.jobs.add(processes, item.text ?? '');
   const { pid } = processes.at(-1) as Process;
   shell.state.lastBackground = pid;
@@ -127,18 +129,32 @@ export function* waitForForeground(
   shell: Interpreter,
   processes: readonly Process[],
 ): Coroutine<number[]> {
+  return yield* inForeground(shell, processes, exitCodesOf(processes));
+}
+
+function* exitCodesOf(processes: readonly Process[]): Coroutine<number[]> {
+  const codes: number[] = [];
+  for (const process of processes) codes.push((yield* take(process.exit)) ?? process.exitCode ?? 0);
+  return codes;
+}
+
+/** Runs a wait, during which Ctrl-C reaches the processes. */
+function* inForeground<Result>(
+  shell: Interpreter,
+  processes: readonly Process[],
+  waiting: Coroutine<Result>,
+): Coroutine<Result> {
   // Only a shell with job control sets the foreground group. A script's commands stay in its group.
   const tty = shell.hasJobControl ? shell.process.tty : undefined;
   const before = tty?.foreground ?? [];
   if (tty !== undefined) tty.foreground = processes;
-  const codes: number[] = [];
-  for (const process of processes) codes.push((yield* take(process.exit)) ?? process.exitCode ?? 0);
+  const result = yield* waiting;
   if (tty !== undefined) {
     tty.foreground = before;
     // Ctrl-C also ends any loop around the interrupted command.
     if (processes.some(({ endedBy }) => endedBy === 'SIGINT')) throw new Jump('interrupt', 130);
   }
-  return codes;
+  return result;
 }
 
 /** Returns the state for a subshell that can list its parent's jobs. That of dash cannot. */
@@ -197,6 +213,7 @@ export function* replaceShell(shell: Interpreter, words: readonly string[]): Cor
   if (next !== undefined && next[0] !== name) return yield* replaceShell(shell, next);
   if (state.exportedFunctions.size > 0) exporters.set(process, state);
   shell.pipeFiles.keepFrom(0);
+  releaseOutputs(process, [streams.stdout, streams.stderr]);
   lastPrompts.delete(process);
   process.ignoredSignals = [...new Set([...process.ignoredSignals, ...state.traps.ignored])];
   return yield* process.exec({
@@ -332,6 +349,8 @@ export function* substituteCommand(shell: Interpreter, script: Script): Coroutin
     state,
   );
   const [code] = yield* waitForForeground(shell, [process]);
+  const { writers } = collector;
+  yield* inForeground(shell, [...writers.processes], writers.waitForNone());
   shell.state.status = code ?? 0;
   return collector.text;
 }

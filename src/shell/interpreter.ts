@@ -39,6 +39,7 @@ import { runPendingTraps, handleFailure, runExitTrap, catchExit } from './trap.t
 import { errorPrefix, formatTimes, quoteForTrace } from './reporting.ts';
 import { runCompound } from './compound.ts';
 import { builtinOptionError, builtinOptionNote } from './builtin-options.ts';
+import { releaseOutputs } from '../host/background-writers.ts';
 import { noteLimit } from '../host/limit-notes.ts';
 import { noteBashSyntax } from './bash-syntax.ts';
 import { markRoles, roleOf } from './stand-in-roles.ts';
@@ -55,6 +56,14 @@ function withBoundedStack(running: Coroutine<number>, depth: number): Coroutine<
   return depth === commandsPerStack ? trampoline(running) : callOnTrampoline(running);
 }
 
+/** Returns the redirections of a script's last command and, in a group, of its last command. */
+function finalRedirectionsOf(script: Script): (readonly Redirection[])[] {
+  const item = script.at(-1);
+  const [last, other] = (item?.rest.at(-1)?.pipeline ?? item?.first)?.commands ?? [];
+  if (last === undefined || other !== undefined || last.type === 'function') return [];
+  return [last.redirections, ...(last.type === 'group' ? finalRedirectionsOf(last.body) : [])];
+}
+
 export class Interpreter {
   readonly process: Process;
   readonly state: ShellState;
@@ -62,6 +71,8 @@ export class Interpreter {
   readonly pipeFiles: PipeFiles;
   /** The aliases being expanded, which are not expanded again. */
   private readonly expanding = new Set<string>();
+  /** The redirections of the commands with which the process ends. */
+  private finalRedirections: readonly (readonly Redirection[])[] = [];
   /** The nesting depth of `source` calls. */
   private sources = 0;
   private readonly nesting = new Nesting(maxCommandDepth, 'levels of nested commands');
@@ -130,6 +141,7 @@ export class Interpreter {
       return 2;
     }
     markRoles(this.process, script);
+    if (this.nesting.depth === 0) this.finalRedirections = finalRedirectionsOf(script);
     let read = 0;
     for (const item of script) {
       const { to = 0 } = item;
@@ -206,6 +218,7 @@ export class Interpreter {
 
   /** Runs to the end of the script or to `exit`. */
   *runToExit(script: Script): Coroutine<number> {
+    this.finalRedirections = finalRedirectionsOf(script);
     return yield* runExitTrap(this, yield* catchExit(this, this.run(script)));
   }
 
@@ -262,8 +275,21 @@ export class Interpreter {
     run: () => Coroutine<R>,
   ): Coroutine<R | undefined> {
     if (redirections.length === 0) return yield* run();
-    const streams = yield* redirect(this, redirections);
+    const streams = yield* this.redirect(redirections);
     return streams === undefined ? undefined : yield* this.within(streams, run);
+  }
+
+  private *redirect(redirections: readonly Redirection[]): Coroutine<Streams | undefined> {
+    const streams = yield* redirect(this, redirections);
+    if (streams !== undefined && this.finalRedirections.includes(redirections))
+      this.closeOtherOutputs(streams);
+    return streams;
+  }
+
+  /** Closes the outputs that the shell will not write to again, so that their readers need not wait for it. */
+  private closeOtherOutputs({ stdout, stderr, others }: Streams): void {
+    const more = [...(others?.values() ?? [])].filter((stream) => 'write' in stream);
+    releaseOutputs(this.process, [stdout, stderr, ...more]);
   }
 
   /** Like `within`, but leaves the shell's streams in place if they are the same. */
@@ -325,7 +351,7 @@ export class Interpreter {
 
   private *runSimple(command: Command & { type: 'simple' }): Coroutine<number> {
     const words = yield* expandWords(command.words, this.expansion);
-    const streams = yield* redirect(this, command.redirections);
+    const streams = yield* this.redirect(command.redirections);
     if (streams === undefined) return 1;
     const [name] = words;
     if (name === undefined) {
@@ -385,7 +411,10 @@ export class Interpreter {
       streams.stderr.write(`${note}\n`);
     }
     // `exec` without a command redirects the shell's own streams.
-    if (words[0] === 'exec' && words.length === 1) this.streams = streams;
+    if (words[0] === 'exec' && words.length === 1) {
+      this.streams = streams;
+      this.closeOtherOutputs(streams);
+    }
     // Expand the values first: `local x=$x` reads the outer variable.
     const declared: Assignment[] = [];
     for (const one of command.declared ?? []) {

@@ -1,4 +1,5 @@
 import { checkLimit, checkListLength } from '../kernel/limits.ts';
+import { BackgroundWriters } from '../host/background-writers.ts';
 import { errnoMessage } from '../host/errno.ts';
 import { Inbox, type Process, type OutputSink, normalizePath } from '../host/index.ts';
 import { nullSink } from '../host/process.ts';
@@ -61,19 +62,21 @@ class PipeBuffer extends Inbox<string> {
 
 export function makePipe(): Pipe {
   const inbox = new PipeBuffer();
+  const writers = new BackgroundWriters();
   let isBroken = false;
   return {
     inbox,
     sink: {
       isPipe: true,
       readEnd: inbox,
+      writers,
       isFull: () => !isBroken && inbox.length > pipeCapacity,
       write(text) {
         if (isBroken) return false;
         if (text !== '') inbox.push(text);
         return true;
       },
-      end: () => inbox.close(),
+      end: () => writers.whenNone(() => inbox.close()),
     },
     closeReader() {
       isBroken = true;
@@ -84,6 +87,7 @@ export function makePipe(): Pipe {
 /** A sink that collects its input in a string. */
 export class Collector implements OutputSink {
   readonly isPipe = true;
+  readonly writers = new BackgroundWriters();
   text = '';
   /** Called with the length that the text is about to have. */
   onGrowth: ((length: number) => void) | undefined;
@@ -109,6 +113,7 @@ export const sharedSink = (sink: PipeSink): PipeSink => ({
   isPipe: sink.isPipe,
   isNull: sink.isNull,
   isFull: sink.isFull,
+  writers: sink.writers,
   end: () => undefined,
 });
 

@@ -175,6 +175,8 @@ const causeNotes = {
     'calico-node finds no address with {method}. The interface of each machine is eth0.',
   calicoInstallation: 'the operator cannot install Calico: {problem}',
   gateError: '{program} cannot start: the feature gate {cause}.',
+  backgroundOutput:
+    'the command has ended, but its background job keeps the output open, as on a real machine. Press Ctrl-C. To return at once, start the job with: COMMAND >/dev/null 2>&1 &',
   heyAccount:
     '-a works here, but the real hey 0.1.4 sends no credentials with it. There, use -H "Authorization: Basic $(printf USER:PASSWORD | base64)"',
   heyRate: "hey was slowed to {rate} requests a second, so Requests/sec is not the server's limit.",

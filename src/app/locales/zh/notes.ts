@@ -148,6 +148,8 @@ export const messages: typeof english = {
     calicoAddress: 'calico-node 用 {method} 找不到地址。每台机器的网络接口都是 eth0。',
     calicoInstallation: 'Operator 无法安装 Calico：{problem}',
     gateError: '{program} 无法启动：特性门控 {cause}。',
+    backgroundOutput:
+      '命令已结束，但它的后台作业仍占用着输出，真实的机器上也是如此。请按 Ctrl-C。要立即返回，请这样启动作业：COMMAND >/dev/null 2>&1 &',
     heyAccount:
       '-a 在这里有效，但真实的 hey 0.1.4 不会因此发送凭据。在真实环境中请使用 -H "Authorization: Basic $(printf USER:PASSWORD | base64)"',
     heyRate: 'hey 被限速为每秒 {rate} 个请求，因此 Requests/sec 不代表服务器的上限。',

@@ -1,4 +1,5 @@
 /** `logs` and `exec`. */
+import { BackgroundWriters } from '../../../host/background-writers.ts';
 import { Inbox, type OutputSink, take } from '../../../host/index.ts';
 import { homeOf, identityIn } from '../../../host/runtime/container.ts';
 import { startExec } from '../../../host/runtime/exec.ts';
@@ -119,8 +120,10 @@ const exec: DockerCommand = {
       throw fail(
         `unable to start container process: chdir to cwd ("${cwd}") set in config.json failed: no such file or directory: unknown`,
       );
+    const writers = new BackgroundWriters();
     // The command keeps running if the client leaves.
     const sink = (write: (text: string) => void): OutputSink => ({
+      writers: flags.has('tty') ? undefined : writers,
       write: (text) => (isAttached && process.isRunning && write(text), true),
       end: () => undefined,
     });
@@ -148,13 +151,16 @@ const exec: DockerCommand = {
     if (!started.ok) throw fail(started.error.message.replace(/^.*exec failed: /, ''));
     if (tty !== undefined) tty.foreground = [started.value];
     if (!isAttached) return 0;
-    return yield* forwardInput(process, {
+    const code = yield* forwardInput(process, {
       stdin,
       closesStdin: true,
       tty,
       exit: started.value.exit,
       signal: undefined,
     });
+    // Docker waits only two seconds for the output of background jobs.
+    yield* writers.waitForNone(2_000);
+    return code;
   },
 };
 

@@ -4,6 +4,7 @@
  * Simplified (SSH): Connections are not encrypted. The client names its public key, and does not
  * have to prove that it has the private key.
  */
+import { BackgroundWriters } from '../../../host/background-writers.ts';
 import {
   type Connection,
   Inbox,
@@ -73,6 +74,7 @@ export const sshd = command('sshd', { simulated: '', noEffect: 'D' }, function* 
 class Session {
   private readonly server: Process;
   private readonly connection: Connection;
+  private readonly writers = new BackgroundWriters();
   private readonly stdin = new Inbox<string>();
   /** Set once the client has logged in. */
   private channels: RemoteChannels | undefined;
@@ -140,11 +142,13 @@ class Session {
       ...(this.tty === undefined ? {} : { tty: this.tty }),
     });
     if (this.tty !== undefined) this.tty.foreground = [this.shell];
-    this.shell.onExit(({ exitCode = 255 }) => this.send({ type: 'exit', code: exitCode }));
+    const { shell } = this;
+    this.writers.endSession(shell, () => this.send({ type: 'exit', code: shell.exitCode ?? 255 }));
   }
 
   private sink(type: 'stdout' | 'stderr'): OutputSink {
     return {
+      writers: this.tty === undefined ? this.writers : undefined,
       write: (text) => {
         if (this.connection.isOpen) this.send({ type, text });
         return this.connection.isOpen;
