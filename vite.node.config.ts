@@ -85,6 +85,7 @@ export default defineConfig({
         library: 'src/library/index.ts',
         'shard-thread': 'src/cli/shard-thread.ts',
         'lesson-thread': 'src/cli/lesson/thread.ts',
+        'bench-accident': 'src/cli/bench/accident-process.ts',
         'bench-visitors': 'src/cli/bench/visitors-process.ts',
         'bench-world': 'src/cli/bench/world-process.ts',
         'bench-peer': 'src/cli/bench/peer-process.ts',

@@ -25,6 +25,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   visitors      20 requests a second: visitors-speed, visitors-memory (for --minutes), visitors-frames
   node          ten Pods that run Node.js, with 20 requests a second: speed and memory, for --minutes
   load-loop     a wget loop without a pause, as in the usual autoscaling exercise
+  accidents     a fork loop, floods of log and other runaway workloads: the speed in the worst ten seconds
   live-figures  five figures in an article: frames, CPU out of view and memory; needs Chromium
   classroom     the board's delay and the server's memory with 100 learners; needs npm run build
 An unknown name lists the other benchmarks.

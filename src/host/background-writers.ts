@@ -4,20 +4,12 @@ import { Inbox } from './inbox.ts';
 import { showNote } from './not-simulated.ts';
 import type { OutputSink, Process } from './process.ts';
 import { select } from './program.ts';
+import { WriterSet } from './writer-set.ts';
 
 /** The wait after which a remote command looks as if it hangs. */
 const noteAfterMs = 5_000;
 
-export class BackgroundWriters {
-  readonly processes = new Set<Process>();
-  private listeners: (() => void)[] = [];
-
-  /** Calls `listener` as soon as no job holds the stream, which may be at once. */
-  whenNone(listener: () => void): void {
-    if (this.processes.size === 0) listener();
-    else this.listeners.push(listener);
-  }
-
+export class BackgroundWriters extends WriterSet<Process> {
   /** Waits until no job holds the stream. */
   *waitForNone(timeoutMs?: number): Coroutine {
     const none = new Inbox<never>();
@@ -29,7 +21,7 @@ export class BackgroundWriters {
   endSession(command: Process, end: () => void): void {
     const { site } = command;
     command.onExit(() => {
-      if (this.processes.size === 0) return end();
+      if (this.members.size === 0) return end();
       const address = site.register({ receive: () => showNote(command, 'backgroundOutput') });
       site.after(noteAfterMs, address, {});
       this.whenNone(() => {
@@ -38,21 +30,16 @@ export class BackgroundWriters {
       });
     });
   }
-
-  remove(process: Process): void {
-    if (!this.processes.delete(process) || this.processes.size > 0) return;
-    for (const listener of this.listeners.splice(0)) listener();
-  }
 }
 
-const held = new WeakMap<Process, Set<BackgroundWriters>>();
+const held = new WeakMap<Process, Set<WriterSet<Process>>>();
 
 /** Makes a job's process hold its output streams open until it exits or redirects them. */
 export function holdOutputs(process: Process): void {
   const own = new Set([process.stdout, process.stderr].flatMap((sink) => sink.writers ?? []));
   if (own.size === 0) return;
   held.set(process, own);
-  for (const { processes } of own) processes.add(process);
+  for (const { members } of own) members.add(process);
   process.onExit(() => releaseOutputs(process, []));
 }
 

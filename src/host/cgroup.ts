@@ -52,6 +52,10 @@ export interface ContainerCpu {
 }
 
 export interface Cgroup {
+  /** The workload whose budget its processes use, such as `deployment/web`. */
+  readonly workloadName: string;
+  /** The time of the cause of work that begins now. Soon after its start, that is the creation of its Pod. */
+  readonly causeOfWorkAt: number;
   readonly cpu: ContainerCpu;
   readonly requests: RequestQueue;
   /** Ends the container with the reason OOMKilled. */

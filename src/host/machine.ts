@@ -12,6 +12,7 @@ import { Downloads } from './downloads.ts';
 import { currentRevision } from '../lib/corrections.ts';
 import { CommandTracer, reportChange } from './command-tracer.ts';
 import { UsersFiles } from './users-files.ts';
+import { WorkBudget } from './work-budget.ts';
 import { homeOf } from './home.ts';
 
 /** A machine's name, addresses and hardware. */
@@ -55,6 +56,7 @@ export class Machine {
   readonly usersFiles: UsersFiles;
   readonly calls: CallTracer;
   readonly commands: CommandTracer;
+  readonly budget = new WorkBudget();
   readonly processes = new Map<number, Process>();
   /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();

@@ -1,5 +1,14 @@
 import type { NoteId } from '../lib/notes/catalogue.ts';
 
+/** A workload that has gone past a limit of Kubarium. */
+export interface RunawayOrigin {
+  readonly workload: string;
+  /** The simulated time at which it began. */
+  readonly since: number;
+  /** The typed command that it belongs to, or 0. */
+  readonly command: number;
+}
+
 /** The report of a note for the user's console. */
 export type ConsoleNoteRecord = {
   readonly type: 'console-note';
@@ -8,4 +17,6 @@ export type ConsoleNoteRecord = {
   readonly id?: NoteId;
   /** The part of a program's output that the note repeats. */
   readonly quote?: string;
+  /** Set if the page offers to go back to before a workload began. */
+  readonly runaway?: RunawayOrigin;
 };

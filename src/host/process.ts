@@ -10,7 +10,6 @@ import {
 } from '../kernel/index.ts';
 import { isPanic, describePanic, isOverflow } from '../kernel/panic.ts';
 import { tracePanic } from './panic-record.ts';
-import type { BackgroundWriters } from './background-writers.ts';
 import type { Cgroup } from './cgroup.ts';
 import { takeLaunchMs } from './launch-costs.ts';
 import type { Files } from './files.ts';
@@ -34,6 +33,8 @@ import { FileRefusedError } from './file-refusals.ts';
 import { minPauseMs, OutputMeter } from './output-meter.ts';
 import { type LimitNote, noteLimit } from './limit-notes.ts';
 import { currentCommand, isServingCommand, reportChange } from './command-tracer.ts';
+import { workCosts, type Workload } from './work-budget.ts';
+import type { WriterSet } from './writer-set.ts';
 import { isSystemProgram } from './users-files.ts';
 
 /** A destination for a process's output: a pipe, a terminal or a log. */
@@ -50,7 +51,7 @@ export interface OutputSink {
   /** The absolute path of the regular file that it writes to, if any. */
   readonly file?: string | undefined;
   /** Set if its reader also waits for background jobs. */
-  readonly writers?: BackgroundWriters | undefined;
+  readonly writers?: WriterSet<Process> | undefined;
 }
 
 /** The options for starting a process. */
@@ -130,6 +131,8 @@ export class Process {
   readonly container: string | undefined;
   /** Undefined outside containers. */
   readonly cgroup: Cgroup | undefined;
+  /** The workload that pays for its work. The machine's own services have none. */
+  readonly workload: Workload | undefined;
   /** Its PID namespace. With undefined or `host`, it sees all processes of the machine. */
   readonly pidNamespace: string | undefined;
   readonly isInit: boolean;
@@ -169,6 +172,8 @@ export class Process {
   private waiting: readonly Source[] = [];
   private round = 0;
   private isWaking = false;
+  /** Whether its workload's budget delays an event. */
+  private isPaused = false;
 
   /** Called only by the machine. Use `machine.spawn`. */
   constructor(machine: Machine, pid: number, spawn: SpawnOptions) {
@@ -208,6 +213,8 @@ export class Process {
         !this.container &&
         !isSystemProgram(spawn.parent.program.name));
     this.address = this.site.register(this);
+    this.workload = machine.budget.workloadFor(this);
+    this.workload?.add(this);
   }
 
   /** Returns its own view of the machine's files, if its identity has `checks`. */
@@ -305,10 +312,16 @@ export class Process {
     this.write(this.stderr, text);
   }
 
+  /** Counts work against its workload's budget. It pauses at its next wait if that is used up. */
+  charge(units: number): void {
+    if (this.runner !== undefined) this.workload?.charge(this, units);
+  }
+
   private write(sink: OutputSink, text: string): boolean {
     if (this.runner !== undefined) {
       const isLocal = sink.isPipe === true || sink.isNull === true || sink.file !== undefined;
       (this.outputMeter ??= new OutputMeter()).count(this.site.now, text, isLocal);
+      if (!isLocal) this.charge(workCosts.write);
     }
     return sink.write(text);
   }
@@ -321,6 +334,17 @@ export class Process {
       this.outputMeter.endBurst(this.site.now) || (this.stdout.isFull?.() ? minPauseMs : 0);
     if (ms > 0) this.delayed = this.site.after(ms, this.address, event);
     return ms > 0;
+  }
+
+  /** Postpones an event while its workload is slowed. Returns whether it did. */
+  private delayForBudget(event: ProcessEvent): boolean {
+    const { workload, cgroup } = this;
+    const ms = workload === undefined || this.program.start ? 0 : workload.takePauseMs();
+    if (ms > 0) this.site.after(ms, this.address, event);
+    else this.charge(workCosts.resumption);
+    if (workload && cgroup && ms > 0 !== this.isPaused) workload.holdCpu(cgroup, ms > 0);
+    this.isPaused = ms > 0;
+    return this.isPaused;
   }
 
   /** Ends the wait for output, as a signal interrupts write(2). */
@@ -394,6 +418,8 @@ export class Process {
     this.net.release(this);
     this.cgroup?.cpu.release(this);
     this.cgroup?.memory.release(this);
+    if (this.isPaused && this.cgroup) this.workload?.holdCpu(this.cgroup, false);
+    this.workload?.remove();
     this.daemon?.ended?.();
     if (this.daemon !== undefined) this.traceDaemon(false);
     for (const sink of this.ownSinks) sink.end();
@@ -424,15 +450,19 @@ export class Process {
   private handleEvent(event: ProcessEvent): void {
     switch (event.type) {
       case 'begin':
-        this.run();
+        if (!this.delayForBudget(event)) this.run();
         return;
       case 'wake':
-        if (this.delayForOutput(event)) return;
+        if (this.delayForOutput(event) || this.delayForBudget(event)) return;
         this.isWaking = false;
         this.resumeSelected();
         return;
       case 'timeout':
-        if (event.round === this.round && !this.delayForOutput(event)) {
+        if (
+          event.round === this.round &&
+          !this.delayForOutput(event) &&
+          !this.delayForBudget(event)
+        ) {
           this.stopWaiting();
           this.runner?.resume(undefined);
         }

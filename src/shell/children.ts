@@ -12,6 +12,7 @@ import { argvFor, type FoundProgram, findCommand } from './find-program.ts';
 import type { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
 import { adviceForMissing } from './missing-programs.ts';
+import { awaitProcessSlot } from './process-limit.ts';
 import { parse } from './parser.ts';
 import type { ShellState } from './state.ts';
 import { chargeShellText } from './long-lines.ts';
@@ -20,13 +21,13 @@ import type { AndOr, Command, Script } from './syntax.ts';
 import { dashEcho, hasDashEcho } from './echo.ts';
 import { lastPrompts } from './last-prompt.ts';
 import { noteLimit } from '../host/limit-notes.ts';
-import { showNote } from '../host/not-simulated.ts';
 import { setStandInScope, standInScopeOf } from '../host/runtime/stand-in/scope.ts';
 import { standInLacksNote } from '../host/runtime/stand-in/image-files.ts';
 import { roleOf } from './stand-in-roles.ts';
 
 /** `… &`: starts a job and does not wait for it. */
 export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
+  yield* awaitProcessSlot(shell);
   const { commands } = item.first;
   const [only] = commands;
   const streams = {
@@ -59,6 +60,7 @@ export function* runPipeline(
   shell: Interpreter,
   commands: readonly Command[],
 ): Coroutine<number[]> {
+  yield* awaitProcessSlot(shell);
   return yield* waitForForeground(shell, yield* startPipeline(shell, commands, shell.streams));
 }
 
@@ -189,6 +191,7 @@ export function* runExternal(
 ): Coroutine<number> {
   const found = findCommand(shell.process, shell.state, words);
   if (typeof found === 'string') return reportLookupError(shell, words, found, streams);
+  yield* awaitProcessSlot(shell);
   const { tty, stdout } = shell.process;
   const own = { ...streams, stdout: sharedSink(streams.stdout) };
   const child = launch(shell, found, {
@@ -280,19 +283,6 @@ function launch(
   return child;
 }
 
-/** Like `ulimit -u`: stops a fork bomb before it uses up the browser's memory. */
-const maxProcesses = 2_048;
-
-const forkFailure: Program = {
-  name: 'bash',
-  // oxlint-disable-next-line require-yield -- a program that waits for nothing
-  *main(process) {
-    showNote(process, 'shellLimit');
-    process.printError('bash: fork: Resource temporarily unavailable\n');
-    return 254;
-  },
-};
-
 function spawn(
   { process, state }: Interpreter,
   what: { program: Program; args: readonly string[]; assignments?: Invocation['assignments'] },
@@ -301,7 +291,7 @@ function spawn(
 ): Process {
   if (state.exportedFunctions.size > 0) exporters.set(process, state);
   return process.machine.spawn({
-    program: process.machine.processes.size < maxProcesses ? what.program : forkFailure,
+    program: what.program,
     args: what.args,
     env: { ...state.environment, ...what.assignments },
     cwd: process.cwd,
@@ -338,6 +328,7 @@ function rewriteFileRead(script: Script): Script {
 
 /** Command substitution, `$(…)`: runs a script and returns its output. */
 export function* substituteCommand(shell: Interpreter, script: Script): Coroutine<string> {
+  yield* awaitProcessSlot(shell);
   const collector = new Collector();
   collector.onGrowth = (length) => chargeShellText(shell.process, shell.state, length);
   const state = copyWithJobs(shell);
@@ -350,7 +341,7 @@ export function* substituteCommand(shell: Interpreter, script: Script): Coroutin
   );
   const [code] = yield* waitForForeground(shell, [process]);
   const { writers } = collector;
-  yield* inForeground(shell, [...writers.processes], writers.waitForNone());
+  yield* inForeground(shell, [...writers.members], writers.waitForNone());
   shell.state.status = code ?? 0;
   return collector.text;
 }

@@ -8,6 +8,7 @@ import type { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
 import { compilePattern } from './pattern.ts';
 import { readLine } from './read-line.ts';
+import { awaitProcessSlot } from './process-limit.ts';
 import { sharedSink } from './streams.ts';
 import type { Command, Script, Word } from './syntax.ts';
 import { noteBashSyntax } from './bash-syntax.ts';
@@ -22,6 +23,7 @@ export function* runCompound(
     case 'group':
       return yield* shell.run(command.body);
     case 'subshell': {
+      yield* awaitProcessSlot(shell);
       const streams = { ...shell.streams, stdout: sharedSink(shell.streams.stdout) };
       const [code] = yield* waitForForeground(shell, [startSubshell(shell, command.body, streams)]);
       return code ?? 0;

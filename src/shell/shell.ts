@@ -5,8 +5,7 @@
  * Simplified (Shell; note bashSyntax): bash has no `coproc`, no `lastpipe`, and no DEBUG or RETURN traps. `sh`
  * accepts all bash syntax.
  *
- * Simplified (Shell; note shellLimit): A brace expansion produces at most 200,000 words, and a machine runs at most
- * 2,048 processes.
+ * Simplified (Shell; note shellLimit): A brace expansion produces at most 200,000 words.
  */
 import { type Process, type Program, normalizePath, Terminal } from '../host/index.ts';
 import { reportToScreen } from '../host/screen-report.ts';

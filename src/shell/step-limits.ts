@@ -5,6 +5,7 @@
 import { countRegExpSteps } from '../kernel/regexp/linear.ts';
 import { type Process, sleep } from '../host/index.ts';
 import { compute, whileBusy } from '../host/compute.ts';
+import { workCosts } from '../host/work-budget.ts';
 import { startedWith } from '../lib/corrections.ts';
 import type { Coroutine } from '../kernel/index.ts';
 
@@ -42,6 +43,7 @@ export function countSteps(process: Process, steps = 1): boolean {
     meter.at = now;
   }
   meter.owed += steps;
+  process.charge(steps * workCosts.step);
   return meter.owed > freeSteps;
 }
 

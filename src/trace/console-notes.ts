@@ -29,9 +29,9 @@ export class ConsoleNotes {
 
   take({ at, record }: TraceEntry): void {
     if (record.type !== 'console-note') return;
-    const { id, text, quote } = record as ConsoleNoteRecord;
+    const { id, text, quote, runaway } = record as ConsoleNoteRecord;
     // The lines of a log differ in their times and process IDs.
-    const key = isSimplification(id) ? id : quote?.replaceAll(/\d+/g, '');
+    const key = isSimplification(id) && !runaway ? id : quote?.replaceAll(/\d+/g, '');
     if (this.seen.has(key ?? text)) return;
     this.seen.add(key ?? text);
     // Advice that the learner has just followed would come too late.

@@ -97,7 +97,9 @@ export class DirectorQueries {
   }
 
   async replayProgress(): Promise<ReplayProgress | undefined> {
-    return this.runner.seeking.progress;
+    const { progress } = this.runner.seeking;
+    const runaway = progress && this.runner.timeline.runaways.latestAt(progress.now);
+    return runaway ? { ...progress, runaway } : progress;
   }
 
   async stats(): Promise<Readonly<Record<string, number>>> {

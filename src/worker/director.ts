@@ -96,6 +96,8 @@ export class SessionDirector extends DirectorQueries implements Director {
     const isFar = replayTimeLimit(() => runner.environment.now(), inputs);
     const at = Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt);
     await (prepared ? this.openPrepared(prepared) : runner.goTo(at, { isFar }));
+    // An undo may have replaced the replay by a shorter one.
+    if (runner.timeline === requested.timeline) await runner.seeking.whenIdle();
     if (runner.timeline !== requested.timeline) return undefined;
     // A high speed from the previous session would cost hours of failed requests.
     const isNewIncident = saved === undefined && runner.host.engine?.lesson?.isIncident === true;
@@ -203,10 +205,10 @@ export class SessionDirector extends DirectorQueries implements Director {
     runner.afterAdvance();
   }
 
-  async undo(): Promise<UndoneInput | undefined> {
+  async undo(at = this.runner.now ?? 0): Promise<UndoneInput | undefined> {
     const { runner } = this;
     if (runner.isStartingIncident) return undefined;
-    const taken = runner.timeline.undo(runner.now ?? 0);
+    const taken = runner.timeline.undo(at);
     if (taken !== undefined) await runner.goTo(taken.at - timeResolution);
     return taken;
   }

@@ -23,6 +23,7 @@ import type { HistoryMark, TimedMove } from './protocol.ts';
 import { withEarlierValues } from '../lesson/earlier-values.ts';
 import { bookKey, type KeptViews } from './kept-views/kept-views.ts';
 import { ViewRecorder } from './kept-views/view-recorder.ts';
+import type { RunawayListener } from './playback/runaways.ts';
 import { isNoteShown } from './shown-notes.ts';
 import type { ConsoleNoteRecord } from '../host/note-record.ts';
 import { revisionOf } from '../lib/corrections.ts';
@@ -78,6 +79,7 @@ export interface EngineOptions {
   readonly book?: RecordedChoices | undefined;
   /** Receives the views of the times that it lacks. */
   readonly keptViews?: KeptViews | undefined;
+  readonly onRunaway?: RunawayListener;
 }
 
 /** Feeds trace entries to the observer and the lesson as they are shown. Both engines use it. */
@@ -90,6 +92,7 @@ export class HistoryRecorder {
   isHalted = false;
   onEntry: ((entry: TraceEntry) => void) | undefined;
   viewRecorder: ViewRecorder | undefined;
+  onRunaway: RunawayListener | undefined;
   private lessonKind: LessonKind = 'sandbox';
 
   constructor({ definition, epoch, lesson, book }: EngineOptions) {
@@ -134,14 +137,20 @@ export class HistoryRecorder {
   private show(entry: TraceEntry): void {
     this.advanceTo(entry.at);
     const { record } = entry;
-    if (record.type !== 'console-note' || isNoteShown(record as ConsoleNoteRecord, this.lessonKind))
-      this.observer.take(entry);
+    if (record.type === 'console-note') this.showNote(entry, record as ConsoleNoteRecord);
+    else this.observer.take(entry);
     this.viewRecorder?.handleEntry(entry);
     this.lesson?.handleEntry(entry);
     this.outcomes.handleEntry(entry);
     const lasts = interestOf(entry);
     if (lasts !== undefined) this.interestMs = Math.max(this.interestMs ?? 0, lasts);
     this.onEntry?.(entry);
+  }
+
+  private showNote(entry: TraceEntry, note: ConsoleNoteRecord): void {
+    if (isNoteShown(note, this.lessonKind)) this.observer.take(entry);
+    const cause = note.runaway && this.observer.actions.causeOf(note.runaway);
+    if (note.runaway && cause) this.onRunaway?.(note.runaway, entry.at, cause.at);
   }
 
   /** Applies a lesson move between two trace entries. */
@@ -187,9 +196,11 @@ export class InlineEngine implements Engine {
     this.keepViews(options);
   }
 
-  /** Sets where the views are kept from now on, and the book of the branch that they belong to. */
-  keepViews({ keptViews, book }: Pick<EngineOptions, 'keptViews' | 'book'>): void {
+  /** Sets where the views and runaways are kept from now on, and the book of the branch that they belong to. */
+  keepViews(options: Pick<EngineOptions, 'keptViews' | 'book' | 'onRunaway'>): void {
+    const { keptViews, book, onRunaway } = options;
     const { recorder, now } = this;
+    recorder.onRunaway = onRunaway;
     if (recorder.viewRecorder?.store === keptViews) return;
     recorder.viewRecorder?.stop();
     recorder.viewRecorder = keptViews && new ViewRecorder(keptViews, this, bookKey(book), now);

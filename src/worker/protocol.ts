@@ -98,6 +98,15 @@ export interface Branch {
   readonly without?: string;
 }
 
+/** A workload that went past a limit of Kubarium. `undo(inputAt)` goes back to before it started. */
+export interface Runaway {
+  readonly workload: string;
+  readonly foundAt: number;
+  /** The time of the input that started it, and that input as a text. */
+  readonly inputAt: number;
+  readonly what: string;
+}
+
 /** An input that was undone, and the branch that still has it. */
 export interface UndoneInput {
   /** The input as typed. Empty if it has no text, as with Ctrl-C. */
@@ -126,6 +135,8 @@ export interface Playback {
   /** The shown branch comes first. */
   readonly branches: readonly Branch[];
   readonly canUndo: boolean;
+  /** The latest runaway up to the time that is shown. */
+  readonly runaway?: Runaway;
   readonly whatIf?: PendingWhatIf;
   /** The rules that this branch's world is too old for. The id stays the same while the session grows. */
   readonly earlierRules?: { readonly names: readonly StartRule[]; readonly sessionId: string };
@@ -200,6 +211,8 @@ export interface ReplayProgress {
   readonly until: number;
   /** While a working cluster is built, its times are unknown. This many steps have been played. */
   readonly steps?: number;
+  /** A workload that makes the replay slow. */
+  readonly runaway?: Runaway;
 }
 
 export interface RestoreRequest {
@@ -245,8 +258,8 @@ export interface Director {
   seek(at: number): Promise<void>;
   /** Moves to the next (or previous) write, and pauses. */
   step(direction: 1 | -1): Promise<void>;
-  /** Forks a new branch just before the last visible input, and pauses there. */
-  undo(): Promise<UndoneInput | undefined>;
+  /** Forks a new branch just before the last input up to `at` or the time that is shown, and pauses there. */
+  undo(at?: number): Promise<UndoneInput | undefined>;
   /** Starts a lesson step, or answers a lesson's question. */
   move(move: LessonMove): Promise<void>;
   /** Restarts the current lesson step, without the inputs made since it started. */

@@ -7,7 +7,8 @@ import { isSimplification } from '../lib/notes/format.ts';
  * A limit of Kubarium is never the fault to be found, so it is always shown. A simplification is shown
  * where the learner is taught, and not tested. Any other note could reveal the fault.
  */
-export const isNoteShown = ({ id, quote }: ConsoleNoteRecord, kind: LessonKind): boolean =>
+export const isNoteShown = ({ id, quote, runaway }: ConsoleNoteRecord, kind: LessonKind): boolean =>
   kind === 'sandbox' ||
   quote !== undefined ||
+  runaway !== undefined ||
   (isSimplification(id) && (kind === 'lesson' || kind === 'demo'));

@@ -78,7 +78,7 @@ const simplifications: readonly Row[] = [
   ],
   [
     'nodeBodyLimit',
-    `timeout 9 node -e 'http.createServer((_, r) => setInterval(() => r.write("a".repeat(1e6)), 1)).listen(8091)' & sleep 1; curl -s localhost:8091`,
+    `timeout 15 node -e 'http.createServer((_, r) => { let n = 18; (function more() { r.write("a".repeat(1e6)); if (--n) setTimeout(more, 300) })() }).listen(8091)' & sleep 1; curl -s localhost:8091`,
   ],
   ['nodeMissingPackage', `node -e 'require("mongoose")'`],
   ['notSimulated', `node -e 'http.createServer({ requestTimeout: 5 })'; echo $?`, '0'],
@@ -105,6 +105,22 @@ const simplifications: readonly Row[] = [
   ['heyRate', 'hey -n 200 -c 2 http://worker-1:10256/healthz'],
   ['hardLink', 'ln a b; ln a c'],
   ['shellLimit', 'echo {1..999999}'],
+  [
+    'processLimit',
+    `kubectl run forks --image=busybox --restart=Never -- sh -c 'while true; do sleep 1000 & done'; sleep 15; kubectl logs forks`,
+    "can't fork: Resource temporarily unavailable",
+  ],
+  ['none', `sh -c 'for i in $(seq 3000); do echo $i & done' | wc -l`, '3000'],
+  [
+    'slowedWorkload',
+    `kubectl create ns a; kubectl -n a create deploy flood --image=busybox --replicas=2 -- timeout 5 sh -c 'while true; do date; done'; sleep 10; kubectl delete ns a`,
+    'deployment/flood -n a does more work',
+  ],
+  [
+    'unschedulablePods',
+    `${apply('Job', 'many', 'spec: {parallelism: 9999, template: {spec: {restartPolicy: Never, nodeSelector: {a: b}, containers: [{name: c, image: nginx}]}}}', 'batch/v1')}sleep 150; echo created $(( $(kubectl get job many -o jsonpath={.status.active}) <= 1500 )); kubectl delete job many; sleep 99`,
+    'created 1',
+  ],
   ['agnhostCommand', 'docker run registry.k8s.io/e2e-test-images/agnhost:2.39 webhook'],
   ['ulimit', 'ulimit -n 5'],
   ['bashSyntax', `kubectl exec shell -- sh -c '[[ a ]]'`],

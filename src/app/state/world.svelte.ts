@@ -14,6 +14,8 @@ import type {
   Playback,
   RestoreOutcome,
   RestoreRequest,
+  Runaway,
+  UndoneInput,
   UpdateMessage,
   TerminalText,
   ViewUpdate,
@@ -205,6 +207,7 @@ class ShownWorld {
     this.traffic = updatedTraffic(this.traffic, update);
     this.furthestTraffic = this.#furthest.take(this.traffic, update.now, playback);
     if (isSeek && !isArrival && !isTakeover) this.resets += 1;
+    this.#offerToGoBack(playback, isSeek);
     this.#playback.update(playback);
     this.now = update.now;
     this.version = this.model.version;
@@ -309,9 +312,20 @@ class ShownWorld {
 
   /** Undoes the last input, and shows a notice with a Redo button. */
   undo = async (): Promise<void> => {
+    if (!this.playback.canUndo || lifecycle.isDemo || lifecycle.isSettingUp) return;
+    if (!lifecycle.hasStarted) notify(i18n.current.undoWaits, 'good');
+    await this.#undoWith(() => this.#whenReady((director) => director.undo()));
+  };
+
+  /** Undoes the input that started a runaway, and all later ones. It also cuts a replay short. */
+  async goBackBefore({ inputAt }: Runaway): Promise<void> {
+    await this.#undoWith(async () => this.director?.undo(inputAt));
+  }
+
+  async #undoWith(undo: () => Promise<UndoneInput | undefined>): Promise<void> {
     const [playback, now] = [{ ...this.playback }, this.now];
-    if (!playback.canUndo || lifecycle.isDemo || lifecycle.isSettingUp) return;
-    const undone = await this.#whenReady((director) => director.undo());
+    const undone = await undo();
+    await lifecycle.started;
     this.changes.emit('branch');
     if (undone === undefined) return;
     const isEnd = undone.branch === playback.branch && playback.until - now <= PRESENT_MS;
@@ -322,7 +336,16 @@ class ShownWorld {
     const action = { text: i18n.current.redo, run: () => void redo() };
     const text = i18n.current.undone(undone.what);
     showNotice({ text, kind: 'good', action, closesOnInput: true });
-  };
+  }
+
+  /** Offers once to go back to before a runaway that has just been found. */
+  #offerToGoBack({ runaway }: Playback, isSeek: boolean): void {
+    const isNew = runaway !== undefined && runaway.inputAt !== this.playback.runaway?.inputAt;
+    if (!isNew || isSeek || lifecycle.isDemo || !can.openSessions) return;
+    const { runawayFound, goBackBefore } = i18n.current;
+    const run = (): void => void this.goBackBefore(runaway);
+    notify(runawayFound(runaway.workload, runaway.what), 'bad', { text: goBackBefore, run });
+  }
 
   switchBranch = async (id: string, at?: number): Promise<void> => {
     await this.director?.switchBranch(id, at);

@@ -26,6 +26,15 @@ export interface TrafficFigures {
   readonly externals: readonly number[];
 }
 
+export interface AccidentFigures {
+  /** Simulated seconds per CPU second, in the slowest ten seconds. */
+  readonly speed: number;
+  /** The live heap at the end. */
+  readonly heapBytes: number;
+  /** The ids of the notes that have named a workload. */
+  readonly notes: readonly string[];
+}
+
 /** Returns a pattern for the figures of a process whose Pods have all become Ready. */
 export const allPodsReady = (pods: number): RegExp => new RegExp(`"readyPods":${pods}\\b`);
 

@@ -1,4 +1,5 @@
 /** `kubarium bench`: runs the benchmarks and compares them with their targets. */
+import { measureAccidents } from '../bench/accidents.ts';
 import { measureAccessibility } from '../bench/accessibility.ts';
 import { measureClassroom } from '../bench/classroom.ts';
 import {
@@ -63,6 +64,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'requests over HTTP': requestsThroughBridge,
   'fan-out inside': (bareMs, { watchers = 5_000 }) => fanOutInside(bareMs, watchers),
   'fan-out over HTTP': (bareMs, { watchers = 1_000 }) => fanOutThroughBridge(bareMs, watchers),
+  accidents: (_, options) => measureAccidents(options),
   'load-loop': (_, options) => measureLoadLoop(options),
   'visitors-speed': (_, options) => measureVisitorSpeed(options),
   'visitors-memory': (_, options) => measureVisitorMemory(options),

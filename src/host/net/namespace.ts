@@ -1,3 +1,4 @@
+import { workCosts } from '../work-budget.ts';
 import { reportExceededLimit } from './request-limits.ts';
 import { parameterPath } from '../kernel-facts/sysctl.ts';
 import type { Process } from '../process.ts';
@@ -212,6 +213,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     handler: ConnectionHandler,
     options: ConnectOptions = {},
   ): Connection {
+    owner.charge(workCosts.connection);
     // Linux takes the address 0.0.0.0 for the loopback address.
     const remote = to.ip === '0.0.0.0' ? { ip: '127.0.0.1', port: to.port } : to;
     const ip = this.sourceFor(remote.ip) ?? '0.0.0.0';

@@ -10,6 +10,8 @@ export interface SandboxConfig {
   readonly uid: string;
   /** Starts at 0, and increases with each new sandbox for the same Pod. */
   readonly attempt: number;
+  /** The name of the Pod's owner, for Kubarium's work budget. */
+  readonly workload?: string;
   readonly hostname: string;
   readonly isHostNetwork: boolean;
   /** If the Pod has its own user namespace: the machine's user and group ID for its root. */

@@ -34,6 +34,9 @@ import { reportChange } from '../command-tracer.ts';
 import { noteLimit } from '../limit-notes.ts';
 import { containerPrograms } from './added-commands.ts';
 
+/** The time after a container's start in which its work needs no other cause. */
+const startUpMs = 10_000;
+
 /** CRI's states. */
 export type ContainerState = 'created' | 'running' | 'exited';
 
@@ -48,6 +51,8 @@ export interface ContainerExit {
 /** The namespaces in which a container runs: a Pod's sandbox, or those that Docker has made. */
 export interface ContainerSandbox extends SandboxRecord {
   readonly sharedMemory: Files;
+  /** ms since 1970. */
+  readonly createdAt?: number;
 }
 
 export interface ContainerPort<S extends ContainerSandbox = Sandbox> {
@@ -353,6 +358,16 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     return this.port.standalone === undefined
       ? ['podLimit', { container, pod: `${namespace}/${name}`, message }]
       : ['containerLimit', { container, machine: this.port.machine.name, message }];
+  }
+
+  get workloadName(): string {
+    return this.sandbox.config.workload ?? `container/${this.config.name}`;
+  }
+
+  get causeOfWorkAt(): number {
+    const { now, clock } = this.port.machine.site;
+    const isStarting = clock - (this.startedAt ?? clock) < startUpMs;
+    return isStarting ? now - (clock - (this.sandbox.createdAt ?? this.createdAt)) + 1 : now;
   }
 
   private get programs(): Programs {

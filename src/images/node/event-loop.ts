@@ -6,6 +6,7 @@ import { compute, stayBusy } from '../../host/compute.ts';
 import { Inbox, type Process, select } from '../../host/index.ts';
 import { showNote } from '../../host/not-simulated.ts';
 import { TaskGroup } from '../../host/task-group.ts';
+import { workCosts } from '../../host/work-budget.ts';
 import { type Coroutine, roundTime } from '../../kernel/index.ts';
 import { HostCallError, type HostCalls, type NodeHost, numberArgument } from './calls/host.ts';
 import { machineCalls } from './calls/index.ts';
@@ -121,6 +122,7 @@ export class EventLoop implements NodeHost {
   private *applyEffects(call: number): Coroutine {
     const { process, clock } = this;
     const totalMs = clock.workMs(this.sandbox.steps + stepsPerTurn);
+    process.charge(workCosts.javaScriptTurn + this.sandbox.steps * workCosts.javaScriptStep);
     let doneMs = 0;
     this.effects.push({ afterMs: totalMs, apply: () => undefined });
     for (const { afterMs, apply } of this.effects.splice(0)) {

@@ -34,3 +34,4 @@ export * from './pod-condition.ts';
 export * from './volume-match.ts';
 export * from './discovery.ts';
 export * from '../../lib/x509/verify.ts';
+export { hasTooManyUnschedulable, maxUnschedulablePods } from './unschedulable-limit.ts';

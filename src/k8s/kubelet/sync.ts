@@ -1,6 +1,7 @@
 /** Brings a Pod's containers in line with its spec, by performing the steps of `planSync`. */
 import { qosOf } from '../../api/kinds/pod/qos.ts';
 import { allContainersOf, usedVolumesOf } from '../../api/kinds/pod/queries.ts';
+import { workloadNameOf } from '../../api/kinds/pod/workload-name.ts';
 import type { Pod, Secret, Volume } from '../../api/types.gen.ts';
 import { type RuntimeResult, rpcText, type Sandbox } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -106,6 +107,7 @@ function* createSandbox(
     name: metadata.name,
     uid: metadata.uid,
     attempt,
+    workload: workloadNameOf(pod),
     hostname: kernelHostnameOf(pod, kubelet.config),
     sysctls: Object.fromEntries(
       (spec?.securityContext?.sysctls ?? []).map(({ name, value }) => [

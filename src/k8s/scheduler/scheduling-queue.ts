@@ -13,6 +13,7 @@ import {
   schedulerPodChart,
   type schedulerPodMachine,
 } from './pod-chart.ts';
+import { UnschedulableCounts } from './unschedulable-counts.ts';
 
 const flushEveryMs = 30_000;
 
@@ -44,12 +45,14 @@ export class SchedulingQueue {
   private readonly byKey = new Map<string, QueuedPodInfo>();
   private readonly active: QueuedPodInfo[] = [];
   private readonly unschedulable = new Set<QueuedPodInfo>();
+  private readonly counts: UnschedulableCounts;
   private isFlushing = false;
   private sequence = 0;
 
   constructor(site: Site, consumer: QueueConsumer) {
     this.site = site;
     this.consumer = consumer;
+    this.counts = new UnschedulableCounts(site);
     this.address = site.register(this);
     this.group = new ChartGroup(site, {
       chart: schedulerPodChart,
@@ -87,6 +90,7 @@ export class SchedulingQueue {
   remove(key: string): void {
     this.byKey.get(key)?.chart.send({ type: 'remove' });
     this.byKey.delete(key);
+    this.counts.remove(key);
   }
 
   /** Starts a scheduling cycle for the first active Pod. */
@@ -123,6 +127,7 @@ export class SchedulingQueue {
         return;
       case 'park':
         this.unschedulable.add(pod);
+        this.counts.add(pod.info.key, pod.info.pod);
         return this.flushLater();
       case 'unpark':
         this.unschedulable.delete(pod);

@@ -81,8 +81,13 @@ export const simplificationNotes = {
     "after nsenter -p, ps shows the target's processes here. On Linux you also need -m, because ps reads /proc.",
   hardLink:
     'ln without -s makes a copy here, not a hard link. A change to one file does not show in the other.',
-  shellLimit:
-    'a shell met a limit of Kubarium: 200,000 words from a brace expansion, or 2,048 processes on a machine.',
+  shellLimit: 'a brace expansion gives at most 200,000 words here.',
+  processLimit:
+    '{workload} cannot start another process: a workload may have 2,048 on a machine here. Does a loop start background jobs without waiting for them?',
+  slowedWorkload:
+    '{workload} does more work than Kubarium can simulate in real time, so it is slowed. Does a loop lack a pause, such as sleep 1?',
+  unschedulablePods:
+    '{workload} has 1,000 Pods that cannot be scheduled, so Kubarium holds back its further Pods. A real controller would create them all. Check the number of replicas.',
   agnhostCommand:
     'agnhost has only its most used commands here, and "{command}" is not one of them.',
   loadLoop:

@@ -1,4 +1,5 @@
 /** The log of what the user did, with the outcome of each action. */
+import type { RunawayOrigin } from '../../host/note-record.ts';
 import type { ScreenRecord } from '../../host/screen-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { visitOf } from '../../programs/browser/record.ts';
@@ -31,6 +32,15 @@ export class UserActions {
 
   since(start: Ms): readonly UserAction[] {
     return this.actions.filter(({ at }) => at >= start);
+  }
+
+  /** Returns the action that started a workload's work: its own command, or the last change before it. */
+  causeOf({ since, command }: RunawayOrigin): UserAction | undefined {
+    const isChange = ({ type, hasChanged }: UserAction): boolean =>
+      type === 'line' ? hasChanged === true : type !== 'visit';
+    return (
+      this.lines.get(command) ?? this.actions.findLast((one) => one.at <= since && isChange(one))
+    );
   }
 
   take(entry: TraceEntry): void {

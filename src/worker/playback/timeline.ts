@@ -1,4 +1,5 @@
 /** The branches of a session: every history that was played. */
+import { Runaways } from './runaways.ts';
 import { parseIncidentId } from '../../lib/incident-name.ts';
 import { errorDetails } from '../../lib/error-details.ts';
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
@@ -59,6 +60,7 @@ export class Timeline {
   /** Set while the session is the one that is shown. Its engines then record their views. */
   keptViews: KeptViews | undefined;
   readonly branches = new Map<string, BranchState>();
+  readonly runaways = new Runaways(this);
   current: BranchState;
   private lessonId: string | undefined;
   private createdCount = 0;
@@ -113,7 +115,8 @@ export class Timeline {
     const definition = worldByName(world);
     if (definition === undefined) throw new Error(`unknown world ${world}`);
     const { book } = this.current;
-    return { definition, seed, epoch, inputs, lesson, descriptions, book, keptViews };
+    const onRunaway = this.runaways.add;
+    return { definition, seed, epoch, inputs, lesson, descriptions, book, keptViews, onRunaway };
   }
 
   /** Starts a new branch at `now` with the inputs up to that time. */
@@ -121,6 +124,7 @@ export class Timeline {
     const { current: left } = this;
     this.current = this.add([...inputs], now);
     this.current.book = left.book;
+    if (left.needsMigration) this.current.needsMigration = true;
     if (left.whatIf?.isRequested) this.current.whatIf = left.whatIf;
     this.inheritGiveUp(left);
     // Drop the old branch if it is only a prefix of another. Undo creates many of those.
@@ -166,9 +170,18 @@ export class Timeline {
     now: number,
   ): Pick<
     Playback,
-    'world' | 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo' | 'whatIf' | 'earlierRules'
+    | 'world'
+    | 'openAt'
+    | 'until'
+    | 'branch'
+    | 'branches'
+    | 'canUndo'
+    | 'runaway'
+    | 'whatIf'
+    | 'earlierRules'
   > {
     const { until, id, whatIf, book } = this.current;
+    const runaway = this.runaways.latestAt(now);
     const names = missingStartRules(revisionOf(book));
     const openAt = Math.max(worldByName(this.world)?.openAt ?? 0, this.earliest);
     return {
@@ -178,6 +191,7 @@ export class Timeline {
       branch: id,
       branches: this.views,
       canUndo: this.canUndo(now),
+      ...(runaway && { runaway }),
       ...(whatIf && this.branches.has(whatIf.original) && { whatIf }),
       ...(names.length > 0 && { earlierRules: { names, sessionId: this.sessionId } }),
     };
@@ -203,6 +217,11 @@ export class Timeline {
   /** Whether there is an input up to `now` that can be undone. */
   canUndo(now: number): boolean {
     return this.lastUndoableIndex(now) >= 0;
+  }
+
+  /** Returns the input that `undo` would take back at `now`. */
+  lastUndoable(now: number): TimelineEntry | undefined {
+    return this.current.inputs[this.lastUndoableIndex(now)];
   }
 
   /** Forks just before the last input up to `now`. Returns that input, if there is one. */

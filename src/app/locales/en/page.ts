@@ -115,6 +115,11 @@ export const messages = {
   undo: 'Undo',
   undone: (what: string) => (what === '' ? 'The last action was undone.' : `Undone: ${what}`),
   redo: 'Redo',
+  undoWaits: 'The last action will be undone as soon as your session has been replayed.',
+  runawayFound: (workload: string, what: string) =>
+    `${workload} is too much work for the simulation, and is held back. It started with: ${what}`,
+  runawayReplayed: (workload: string) => `${workload} makes this slow.`,
+  goBackBefore: 'Go back to before it started',
   // Cluster view
   stage: 'Cluster view',
   stageHelp: 'Arrow keys move, Enter opens the inspector, the menu key lists actions.',

@@ -71,8 +71,13 @@ export const messages: typeof english = {
     nsenterProcesses:
       '在这里，nsenter -p 之后 ps 就会显示目标的进程。真实的 Linux 上还需要 -m，因为 ps 读取的是 /proc。',
     hardLink: '在这里，不带 -s 的 ln 创建的是副本而不是硬链接，修改其中一个文件不会影响另一个。',
-    shellLimit:
-      'Shell 遇到了 Kubarium 自身的限制：花括号展开最多生成 200,000 个词，每台机器最多运行 2,048 个进程。',
+    shellLimit: '在这里，花括号展开最多生成 200,000 个词。',
+    processLimit:
+      '{workload} 无法再启动进程：在这里，一个工作负载在每台机器上最多有 2,048 个进程。是否有循环不断启动后台作业，却不等待它们结束？',
+    slowedWorkload:
+      '{workload} 的工作量超出了 Kubarium 能实时模拟的范围，因此被减速。是否有循环缺少停顿（例如 sleep 1）？',
+    unschedulablePods:
+      '{workload} 已有 1,000 个 Pod 无法调度，因此 Kubarium 暂不为它创建更多 Pod；真实的控制器会全部创建。请检查副本数。',
     agnhostCommand: '这里的 agnhost 只有最常用的子命令，不包括 "{command}"。',
     loadLoop:
       '在这里，一个 wget 或 curl 循环每秒约发送 100 个请求，真实环境中是它的数倍。如果 HPA 的指标一直低于目标值，请多启动几个循环，或调低 Pod 的 CPU 请求。',

@@ -138,6 +138,11 @@ export const messages: PageMessages = {
   undo: '撤销',
   undone: (what) => (what === '' ? '已撤销上一次操作。' : `已撤销：${what}`),
   redo: '重做',
+  undoWaits: '会话重放完毕后，将立即撤销上一次操作。',
+  runawayFound: (workload, what) =>
+    `${workload} 的工作量超出了模拟的能力，已被限制。它始于：${what}`,
+  runawayReplayed: (workload) => `${workload} 拖慢了重放。`,
+  goBackBefore: '回到它开始之前',
   stage: '集群视图',
   stageHelp: '方向键移动，回车键打开详情面板，菜单键列出可用操作。',
   zoomIn: '放大',

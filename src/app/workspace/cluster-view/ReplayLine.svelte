@@ -2,7 +2,9 @@
   /** The progress of a replay, as a line along the lower edge of the picture. */
   import type { ReplayProgress } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { can } from '../../route/capabilities.ts';
   import { stall } from '../../state/stall-recovery.ts';
+  import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
 
   let { progress }: { progress: ReplayProgress | undefined } = $props();
@@ -22,6 +24,11 @@
       >
         {text}
       </div>
+      {#if progress.runaway && can.openSessions}
+        {@const { runaway } = progress}
+        <span>{i18n.current.runawayReplayed(runaway.workload)}</span>
+        <button onclick={() => world.goBackBefore(runaway)}>{i18n.current.goBackBefore}</button>
+      {/if}
       {#if progress && stall.canCancel}
         <button onclick={stall.cancelOpening}>{i18n.current.cancel}</button>
       {/if}
@@ -41,7 +48,8 @@
   }
   .label {
     display: flex;
-    gap: 10px;
+    flex-wrap: wrap;
+    gap: 0 10px;
     width: fit-content;
     padding: 0 12px;
     background: var(--paper);

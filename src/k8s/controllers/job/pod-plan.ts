@@ -4,7 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Job, Pod } from '../../../api/types.gen.ts';
-import type { ApiWrite, Reason } from '../../client/index.ts';
+import { type ApiWrite, hasTooManyUnschedulable, type Reason } from '../../client/index.ts';
 import { countBy, take } from '../collections.ts';
 import { isTerminating } from '../owner.ts';
 import { createPod, deletePod } from '../pod-control.ts';
@@ -56,7 +56,7 @@ export function planPods(tally: Tally, hasEnded: boolean): PodPlan {
   const surplus = take(surplusOf(tally, wanted), maxPodsPerReconcile);
   if (surplus.length > 0) return withdraw(job, surplus, ['{} wants {} Pods', keyOf(job), wanted]);
   const missing = wanted - active.length - countBy(attempts, ({ state }) => state === 'awaited');
-  return missing > 0
+  return missing > 0 && !hasTooManyUnschedulable(podsOf(active))
     ? fill(job, vacanciesOf(tally, Math.min(missing, maxPodsPerReconcile)))
     : noPodChanges;
 }

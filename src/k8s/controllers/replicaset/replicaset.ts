@@ -26,6 +26,7 @@ import {
   enqueueOwner,
   defineController,
   enqueueSelf,
+  hasTooManyUnschedulable,
   mapMatches,
   type LabelPredicate,
   type ReconcileResult,
@@ -113,7 +114,7 @@ function reconcile(view: ReconcileView, kind: SetKind, key: string): ReconcileRe
     isTerminating(set) || missing === 0
       ? []
       : missing > 0
-        ? createPods(set, Math.min(missing, burstReplicas))
+        ? createPods(set, hasTooManyUnschedulable(owned) ? 0 : Math.min(missing, burstReplicas))
         : deletePods(
             view,
             set,

@@ -6,6 +6,7 @@ import { keyOf } from '../../../api/object.ts';
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../../api/types.gen.ts';
 import {
   type ApiWrite,
+  hasTooManyUnschedulable,
   type ObjectEvent,
   objectEvent,
   type Reason,
@@ -39,7 +40,9 @@ export function planStatefulSet(
   const writes: ApiWrite[] = [];
   const events: ObjectEvent[] = [];
   const stopsAfter = barriers[isOrdered(set) ? 'OrderedReady' : 'Parallel'];
+  const mayCreate = !hasTooManyUnschedulable(pods);
   for (const task of agendaOf(view, set, pods, revisions.update)) {
+    if (task.action === 'create' && !mayCreate) continue;
     writes.push(...writesFor(view, set, revisions, task));
     if (task.action === 'recreate' && !isTerminating(task.pod))
       events.push(recreatingEvent(set, task.pod));
