@@ -84,6 +84,8 @@ export class ShellState {
     Object.assign(copy, { status, isBash, isInteractive, line, origin, secondsAhead, lastWords });
     copy.standInRole = this.standInRole;
     copy.loops = this.loops;
+    // A subshell of a function ends before the function does, so it has nothing to restore.
+    copy.locals.push(...this.locals.map(() => new Map<string, () => void>()));
     copy.subshells = this.subshells + 1;
     copy.isInCondition = this.isInCondition;
     copy.lastBackground = this.lastBackground;
