@@ -26,7 +26,7 @@ function apply(process: Process, word: string, words: ParsedArgs): number {
   const path = parameterPath(name);
   const entry = files.stat(path);
   if (entry === undefined && !process.net.parameters.has(name)) {
-    if (words.has('e')) return 0;
+    if (words.has('e') || words.has('system')) return 0;
     process.printError(`sysctl: cannot stat ${path}: No such file or directory\n`);
     if (
       /^(dev|fs|kernel|net|user|vm)\./.test(name) &&
@@ -76,7 +76,7 @@ function printAll(process: Process, below: string, words: ParsedArgs): number {
   return 0;
 }
 
-/** Applies the settings in files. Reports unknown parameters and still sets the others. */
+/** Applies the settings in files. An unknown parameter does not stop the others. */
 function load(process: Process, paths: readonly string[], words: ParsedArgs): number {
   let code = 0;
   for (const path of paths) {
