@@ -131,6 +131,12 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     })),
   ].filter(({ actions }) => actions.length > 0);
   world.runUntil(definition.openAt);
+  // Without a worker, the control plane's taint would keep every Pod Pending.
+  for (const one of contexts) {
+    const machines = [...one.view.machines.values()];
+    if (!definition.isDesktop && machines.every(({ description }) => description.role !== 'worker'))
+      enter(scriptSteps(one, 'kubectl taint nodes --all node-role.kubernetes.io/control-plane-'));
+  }
   const end = world.now + forMs;
   while (world.now < end) {
     // With one cluster, no random number is drawn for it.
