@@ -58,6 +58,8 @@ export function readCommandLine(call: MinikubeCall): FoundSubcommand {
 }
 
 function adviceFor(path: string): string {
+  if (/^(--nodes|--ha|node)$/.test(path))
+    return 'It has one node here. For several nodes, start the world three-nodes or ha.';
   return /-env$|build$/.test(path) ? 'Use docker build, then minikube image load IMAGE.' : '';
 }
 
@@ -79,10 +81,14 @@ function readFlags(call: MinikubeCall, command: FoundSubcommand, args: readonly 
     if (token.kind !== 'flag') continue;
     const { text } = token;
     const option = optionNamed(token.name);
-    if (option === undefined) throw call.notSimulated(withDashes(token.name));
+    if (option === undefined)
+      throw call.notSimulated(withDashes(token.name), adviceFor(withDashes(token.name)));
     const [name = ''] = option.names;
     if (option.values?.includes(text) === false)
-      throw call.notSimulated(`--${name}=${text}`, `Use --${name}=${option.values[0]}.`);
+      throw call.notSimulated(
+        `--${name}=${text}`,
+        adviceFor(`--${name}`) || `Use --${name}=${option.values[0]}.`,
+      );
     const error = option.takes === 'nothing' ? flagValueError('bool', text) : undefined;
     if (error !== undefined)
       throw usageError(call, command.path, invalidFlagValue(`--${name}`, text, error));
