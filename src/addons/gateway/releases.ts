@@ -3,6 +3,9 @@
 export const apiVersions =
   'v1.1.0 v1.1.1 v1.2.0 v1.2.1 v1.3.0 v1.4.0 v1.4.1 v1.5.0 v1.5.1 v1.6.0 v1.6.1'.split(' ');
 
+/** The releases after the one that `latest` names. They have its kinds and fields. */
+export const laterApiVersions = ['v1.6.2', 'v1.6.3', 'v1.7.0'];
+
 /** By minor release of NGINX Gateway Fabric 2: its last patch, and the Gateway API that it is built for. */
 const fabricReleases: readonly (readonly [lastPatch: number, api: string])[] = [
   [2, 'v1.3.0'],

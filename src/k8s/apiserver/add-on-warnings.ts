@@ -20,6 +20,11 @@ export function addOnWarning(object: ApiObject): string | undefined {
       containers.some(({ image = '' }) => pattern.test(image)),
     )?.[1];
   }
+  if (
+    object.metadata.name === 'gateways.gateway.networking.k8s.io' &&
+    object.metadata.annotations?.['gateway.networking.k8s.io/bundle-version'] === 'v1.7.0'
+  )
+    return "Kubarium's Gateway API v1.7.0 has only the kinds and fields of v1.6.";
   if (kind === 'Service') {
     const key = Object.keys(object.metadata.annotations ?? {}).find((one) =>
       one.startsWith('projectcalico.org/'),

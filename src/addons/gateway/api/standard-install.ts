@@ -1,12 +1,12 @@
 /**
  * The CustomResourceDefinitions of Gateway API. Upstream: github.com/kubernetes-sigs/gateway-api.
  *
- * Simplified (Gateway API): `standard-install.yaml` exists for v1.1.0 to v1.6.1. Releases before v1.3.0 have its
- * fields. It has the common validation rules, and shorter descriptions. The experimental channel does not exist.
+ * Simplified (Gateway API): `standard-install.yaml` exists for v1.1.0 to v1.7.0, and `latest` is v1.6.1. Releases before
+ * v1.3.0 have its fields, and v1.7.0 has those of v1.6. It has the common validation rules, and shorter descriptions. The experimental channel does not exist.
  */
 import type { JsonObject } from '../../../lib/json.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
-import { apiVersions, minorIn } from '../releases.ts';
+import { apiVersions, laterApiVersions, minorIn } from '../releases.ts';
 import {
   backendTlsPolicySource,
   gatewayClassSource,
@@ -27,7 +27,9 @@ const kustomizationPattern =
 export function standardInstallAt(url: string): string | undefined {
   const [match, version = apiVersions.at(-1) ?? ''] =
     urlPattern.exec(url) ?? kustomizationPattern.exec(url) ?? [];
-  return match && apiVersions.includes(version) ? standardInstall(version) : undefined;
+  return match && [...apiVersions, ...laterApiVersions].includes(version)
+    ? standardInstall(version)
+    : undefined;
 }
 
 export function standardInstall(version: string): string {
