@@ -11,6 +11,9 @@ export const programKey = (name: string, release?: string): string =>
 export const executable = (program: string, release?: string): string =>
   `${magic}${programKey(program, release)}\n`;
 
+/** Returns a file that runs as another does, but has its own checksum. */
+export const variantOf = (file: string, name: string): string => `${file}\0${name}\n`;
+
 /** Returns the program key in an executable file, or undefined if the text is not an executable. */
 export const programIn = (text: string): string | undefined =>
-  text.startsWith(magic) ? text.slice(magic.length).trimEnd() : undefined;
+  text.startsWith(magic) ? text.slice(magic.length).split('\0', 1)[0]?.trimEnd() : undefined;

@@ -5,9 +5,9 @@ import {
   isProgramUrl,
   type MissingFile,
 } from '../lib/web/downloads.ts';
-import { networkAlternativeTo } from './network-plugins.ts';
+import { calicoAlternativeTo } from './network-plugins.ts';
 import { isRepositoryZip } from './outside-repositories.ts';
-import { toolAlternativeAt } from './tool-alternatives.ts';
+import { alternativeToDownload, projectNoteLine } from './tool-alternatives.ts';
 import type { Process } from './process.ts';
 import { isPublic } from './net/address.ts';
 import { githubProxy, originalUrl } from '../lib/web/mirror-urls.ts';
@@ -48,11 +48,14 @@ function noteMissingFile(process: Process, url: string): void {
   const { machine, site, args, tty } = process;
   const alternative = isRepositoryZip(url)
     ? formatNote('repositoryZip', { advice: formatNote('addRepository') })
-    : toolAlternativeAt(url);
-  const advice = alternative ?? networkAlternativeTo(url) ?? adviceFor(url);
+    : alternativeToDownload(url);
+  const advice = alternative ?? calicoAlternativeTo(url) ?? adviceFor(url);
   const note =
     machine.downloadNote(url) ?? `kubarium: ${formatNote('missingFile', { url, advice })}\n`;
   process.writeError(note);
+  // The real manifest may still be of use, with stand-ins. So this is a second line.
+  const substitute = alternative === undefined ? projectNoteLine(url).trimStart() : '';
+  if (substitute !== '') process.writeError(`${substitute}\n`);
   recordLimit(process, note.trimEnd());
   // The stderr of a container or a unit may go only to its log.
   if (process.container !== undefined || process.limitNote !== undefined)

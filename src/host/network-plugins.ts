@@ -13,15 +13,9 @@ const networkPluginAdvice =
 
 export const otherNetworkPluginNote = `Kubarium simulates only the network plugins flannel and Calico. ${networkPluginAdvice}`;
 
-/** Returns what works instead, if a missing URL belongs to a network plugin that would not work here. */
-export function networkAlternativeTo(url: string): string | undefined {
+/** Returns what works instead, if a missing URL belongs to a part of Calico that is not simulated. */
+export function calicoAlternativeTo(url: string): string | undefined {
   if (/calicoctl/.test(url)) return calicoctlNote;
-  if (
-    /\bcilium\b.*(cli|install|index\.yaml)|weave-daemonset|weave\.works\/k8s\/net|reweave\.|\/(antrea|canal)[\w-]*\.ya?ml|kube-?router/.test(
-      url,
-    )
-  )
-    return otherNetworkPluginNote;
   if (/(calico|tigera).*\/(charts|calico(-etcd|-typha|-bpf|-policy-only)?\.yaml)/.test(url))
     return networkPluginAdvice;
   return undefined;

@@ -10,6 +10,7 @@ import { type DnsAnswer, type DnsRecord, type RecordType, reverseName } from '..
 import { queryServer, searchCandidates, resolve, resolverConfig } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { noteOption, programWithOptions, refuseNotSimulated } from '../host/options.ts';
+import { isMisspelt, wordsOf } from '../lib/language-subset.ts';
 
 const timedOut = ';; connection timed out; no servers could be reached\n';
 
@@ -104,6 +105,8 @@ const queryOptions =
 const notedQueryOptions =
   /^\+((no)?(additional|authority|cmd|comments|question|stats|multi(line)?|ttl(id|units)|class|identify)|bufsize=\d+|dnssec|nsid|tcp)$/;
 
+const commonQueryOptions = wordsOf('answer dnssec recurse retry search short timeout trace tries');
+
 export const dig = programWithOptions(
   'dig',
   {
@@ -118,6 +121,15 @@ export const dig = programWithOptions(
     for (const word of words) {
       if (!word.startsWith('+') || queryOptions.test(word) || (isBrief && hidesSection(word)))
         continue;
+      const option = word.replace(/^\+(no)?|=.*/g, '');
+      // dig accepts the start of an option's name.
+      if (
+        isMisspelt(option, commonQueryOptions) &&
+        !commonQueryOptions.some((one) => one.startsWith(option))
+      ) {
+        process.printError(`Invalid option: ${word}\n`);
+        return 1;
+      }
       if (!notedQueryOptions.test(word)) return refuseNotSimulated(process, word);
       noteOption(process, word);
     }

@@ -66,6 +66,12 @@ function* run(process: Process) {
     process.printError('This simulated Perl runs no scripts, only -e\n');
     return 2;
   }
+  const unclosed = /^\s*print\s*\(?(["'])(?:(?!\1)[^])*$/.exec(code)?.[1];
+  if (unclosed !== undefined) {
+    const quote = unclosed === '"' ? `'"'` : `"'"`;
+    process.printError(`Can't find string terminator ${quote} anywhere before EOF at -e line 1.\n`);
+    return 255;
+  }
   for (const statement of code
     .split(';')
     .map((part) => part.trim())

@@ -26,6 +26,7 @@ import {
 } from '../lib/kubernetes/releases.ts';
 import { containerdPackage, kubeadmPackage, kubeletPackage } from './repositories/node-packages.ts';
 import { formatNote } from '../lib/notes/format.ts';
+import { programIn, variantOf } from '../host/executable.ts';
 
 /** The time of the archives' files: 15 May 2025. */
 const packedAt = 1_747_267_200;
@@ -139,7 +140,15 @@ export function downloadedFile(url: string, worldRelease: string): string | unde
   const fileUrl = url.replace(/\.sha256(sum)?$/, '');
   const file = fileUrl.slice(fileUrl.lastIndexOf('/') + 1);
   const found = findDownload(fileUrl);
-  const text = found?.read(found.served, worldRelease, file);
+  let text = found?.read(found.served, worldRelease, file);
+  // The checksum of one version must not fit another, even if the same program stands in for both.
+  if (
+    found !== undefined &&
+    found.asked !== found.served &&
+    text !== undefined &&
+    programIn(text) !== undefined
+  )
+    text = variantOf(text, found.asked);
   if (text === undefined || fileUrl === url) return text;
   const digest = hexDigest([...bytesOf(text)]);
   return /^(kube|crictl)/.test(file) ? digest : `${digest}  ${file}\n`;

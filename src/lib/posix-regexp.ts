@@ -28,7 +28,11 @@ function bracket(text: string, from: number): { readonly source: string; readonl
   }
   for (const first = at; at < text.length && (text[at] !== ']' || at === first); at++) {
     const name = /^\[:(\w+):\]/.exec(text.slice(at))?.[1];
-    if (name !== undefined) {
+    const letter = /^\[([=.])(\w)\1\]/.exec(text.slice(at, at + 5))?.[2];
+    if (letter !== undefined) {
+      source += letter;
+      at += 4;
+    } else if (name !== undefined) {
       source += classes[name] ?? '';
       at += name.length + 3;
     } else if (text[at] === '\\' && /[nt\]\\]/.test(text[at + 1] ?? '')) {
@@ -59,6 +63,13 @@ export function posixToRegExpSource(text: string, isExtended: boolean): string {
       else if (!isExtended && special.has(next)) source += next;
       else source += /[\w.*^$/[\]\\(){}|+?]/.test(next) ? `\\${next}` : escaped(next);
     } else if (!isExtended && special.has(c)) source += `\\${c}`;
+    else if (
+      c === ',' &&
+      /^,\d+\\?\}/.test(text.slice(at, at + 9)) &&
+      /(^|[^\\])\{$/.test(source.slice(-2))
+    )
+      source += '0,';
+    else if (c === '*' && /[^\\]\*$/.test(source.slice(-2))) continue;
     else if (c === '*' && /^$|[(|^]$/.test(source)) source += '\\*';
     else if (!isExtended && c === '$' && !/^($|\\[)|])/.test(text.slice(at + 1))) source += '\\$';
     else if (!isExtended && c === '^' && !/^$|[(|]$/.test(source)) source += '\\^';

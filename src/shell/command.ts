@@ -14,7 +14,7 @@ import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { isGnu } from './commands/gnu.ts';
 import { exhaustMemory, holdInput, holdsInput } from './long-lines.ts';
-import { endlessDevice } from './devices.ts';
+import { endlessDevice, outlastEndlessInput } from './devices.ts';
 import { countSteps, throttle, countMatches } from './step-limits.ts';
 import {
   UsageError,
@@ -155,17 +155,28 @@ export function failWith(process: Process, message: string, status = 1): number 
   return status;
 }
 
+const maxInputBytes = 256 * 1024 * 1024;
+
+/** Visits the parts of standard input as they arrive. */
+export function* forEachInputPart(process: Process, visit: (part: string) => void): Coroutine {
+  for (let [bytes, heldBytes] = [0, 0]; ;) {
+    const part = yield* take(process.stdin);
+    if (part === undefined || part === '') return;
+    bytes += part.length;
+    heldBytes = holdsInput(process, part) ? heldBytes + part.length : 0;
+    yield* holdInput(process, heldBytes);
+    visit(part);
+    // A command that keeps its input runs out of memory instead.
+    if (heldBytes === 0)
+      yield* outlastEndlessInput(process, checkLimit(bytes, maxInputBytes, 'bytes of input'));
+  }
+}
+
 /** Reads all of standard input. */
 export function* readInput(process: Process): Coroutine<string> {
   let text = '';
-  let heldBytes = 0;
-  for (;;) {
-    const chunk = yield* take(process.stdin);
-    if (chunk === undefined || chunk === '') return text;
-    heldBytes = holdsInput(process, chunk) ? heldBytes + chunk.length : 0;
-    yield* holdInput(process, heldBytes);
-    text += chunk;
-  }
+  yield* forEachInputPart(process, (part) => (text += part));
+  return text;
 }
 
 /** The laptop records no owner for the files that its user creates, so they count as that user's. */
@@ -223,6 +234,11 @@ export function* forEachInputLine(
   for (;;) {
     const chunk = yield* take(process.stdin);
     if (chunk === undefined || chunk === '') break;
+    if (!chunk.includes('\n')) {
+      pending += chunk;
+      yield* outlastEndlessInput(process, pending.length);
+      continue;
+    }
     const lines = (pending + chunk).split('\n');
     pending = lines.pop() ?? '';
     for (const line of lines) {

@@ -1,12 +1,9 @@
 /**
  * Advice for programs that courses use and that are not simulated. Like Ubuntu's command-not-found,
  * the shell prints it below the error.
- *
- * Simplified (Other commands): For some programs that are not simulated, the shell suggests what to
- * use instead.
  */
-import { calicoctlNote, otherNetworkPluginNote } from '../host/network-plugins.ts';
-import { toolAlternatives } from '../host/tool-alternatives.ts';
+import { calicoctlNote } from '../host/network-plugins.ts';
+import { alternativeToCommand } from '../host/tool-alternatives.ts';
 import type { Files, Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 import { leftOutNote } from '../host/left-out-packages.ts';
@@ -14,7 +11,6 @@ import { packagesWith } from './commands/packages/other-programs.ts';
 import { toolPackages } from './commands/packages/archive.ts';
 import { installedPackages } from './commands/packages/machine/database.ts';
 
-const cluster = 'A cluster is already running. Try kubectl get nodes.';
 const onLaptop = "The laptop has it. To list a node's Kubernetes containers, use crictl ps.";
 const ubuntu =
   'This command is on the Rocky Linux servers of the world bare-rocky: ssh to one of them.';
@@ -41,33 +37,12 @@ const alternatives: Readonly<Record<string, string>> = {
   ctr: 'It comes with containerd, on the nodes: ssh NODE ctr -n k8s.io images ls.',
   helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
   minikube: 'Run it on the laptop.',
-  ...toolAlternatives,
-  k3d: `${cluster} The world desktop has Services on localhost, as k3d does.`,
-  k3s: cluster,
-  microk8s: cluster,
-  eksctl: `Clouds are not simulated. ${cluster}`,
-  gcloud: `Clouds are not simulated. ${cluster}`,
-  aws: `Clouds are not simulated. ${cluster}`,
-  az: `Clouds are not simulated. ${cluster}`,
-  terraform: `Clouds are not simulated. ${cluster}`,
-  k9s: 'k9s is not simulated. Use the cluster view, or kubectl get pods -A --watch.',
-  lens: 'Lens is not simulated. Use the cluster view.',
-  kubectx: 'Use kubectl config get-contexts and kubectl config use-context NAME.',
-  kubens: 'Use kubectl config set-context --current --namespace=NAME.',
-  stern: 'Use kubectl logs -f -l LABEL=VALUE --prefix.',
-  kustomize: 'kubectl has it built in: kubectl kustomize FOLDER, kubectl apply -k FOLDER.',
   cryptsetup:
     'Disk encryption is not simulated. For swap, use a plain file: mkswap FILE; swapon FILE.',
   crio: 'CRI-O is not simulated. The nodes use containerd.',
   etcd: 'Here etcd runs only as a static Pod: see /etc/kubernetes/manifests/etcd.yaml on a control plane node.',
   zypper: 'SUSE is not simulated. Use apt-get, or dnf in the world bare-rocky.',
-  oc: 'OpenShift is not simulated. Use kubectl.',
   calicoctl: calicoctlNote,
-  cilium: otherNetworkPluginNote,
-  istioctl: 'Istio is not simulated.',
-  linkerd: 'Linkerd is not simulated.',
-  argocd: 'Argo CD is not simulated. Flux is: see the lesson on GitOps.',
-  flux: 'The flux command is not simulated. Install Flux with: kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml',
   git: 'Run it on the laptop.',
   arping: 'Install it with: sudo apt-get install iputils-arping',
   nginx:
@@ -122,6 +97,8 @@ export function adviceForMissing(
   if (!isContainer && alternatives[name] === apacheTools && files.stat('/etc/redhat-release'))
     return 'Install it with: sudo dnf install httpd-tools';
   if (!isContainer && Object.hasOwn(alternatives, name)) return alternatives[name];
+  const alternative = isContainer ? undefined : alternativeToCommand(name);
+  if (alternative !== undefined) return `kubarium: ${alternative}`;
   if (!isContainer && multiplexerAdvice(name)) return multiplexerAdvice(name);
   return isUnsimulated(files, name, isContainer) || (!isContainer && isPreinstalled(files, name))
     ? unsimulatedMessage(name)

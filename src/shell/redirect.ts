@@ -1,7 +1,7 @@
 /** Applies the redirections of a command. Follows POSIX.1-2017, 2.7. */
 import { type Inbox, normalizePath, type Process, type OutputSink } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { endlessDevice, zeroInputs } from './devices.ts';
+import { asEndlessInput, endlessDevice, zeroInputs } from './devices.ts';
 import { expandText, type Expansion } from './expand.ts';
 import type { PipeFiles } from './pipe-files.ts';
 import type { ShellState } from './state.ts';
@@ -108,13 +108,14 @@ function* openTarget(
   if (operator === '<' || (operator === '<>' && content !== undefined)) {
     if (/^\/dev\/(stdin|tty)$/.test(text)) return stdin;
     if (process.files.isUnreadable(at)) return [`${text}: ${errnoMessage('EACCES')}`];
-    const read =
-      text === '/dev/null' ? '' : (endlessDevice(process, text)?.(endlessBytes) ?? content);
-    if (read !== undefined) {
-      const input = inboxOf(read);
+    const device = text === '-' ? undefined : endlessDevice(process, text);
+    if (device !== undefined) {
+      const input = asEndlessInput(inboxOf(device(endlessBytes)));
       if (at === '/dev/zero') zeroInputs.add(input);
       return input;
     }
+    const read = text === '/dev/null' ? '' : content;
+    if (read !== undefined) return inboxOf(read);
     return [`${text}: ${errnoMessage(process.files.stat(at) === undefined ? 'ENOENT' : 'EISDIR')}`];
   }
   const isProtected = operator === '>' && state.options.has('noclobber') && content !== undefined;

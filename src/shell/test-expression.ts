@@ -118,7 +118,9 @@ function unary(operator: string, operand: string, process: Process): boolean | s
     case '-L':
       return process.files.entry(normalizePath(operand, process.cwd))?.type === 'link';
     default:
-      return `${operator}: unary operator expected`;
+      return /^-[GNORSbcgkopu]$/.test(operator)
+        ? `${operator} is not simulated in Kubarium`
+        : `${operator}: unary operator expected`;
   }
 }
 

@@ -43,6 +43,11 @@ const simplifications: readonly Row[] = [
     kubectl run get --rm -i --restart=Never --image=busybox -- wget -qO- web; kubectl delete deploy web; sleep 5`,
     'Welcome to nginx',
   ],
+  [
+    'mysqlLatin1',
+    `docker run -dq --name my -e MYSQL_ALLOW_EMPTY_PASSWORD=1 -e MYSQL_DATABASE=d mysql:5.7; sleep 30
+    docker exec my mysql d -e "create table t (a text); insert into t values ('中')"; docker rm -f my`,
+  ],
   ['nodeRelease', `docker run -q --rm node:12-alpine -p 'null ?? 6 * 7'`, '42'],
   [
     'none',

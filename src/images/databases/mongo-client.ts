@@ -7,7 +7,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { decodeForm } from '../../lib/web/html-form.ts';
-import { IncompleteScriptError, UnsupportedError } from './mongo-script.ts';
+import { IncompleteScriptError, ScriptSyntaxError, UnsupportedError } from './mongo-script.ts';
 import { type Login, type MongoRequest, parseMessage } from './mongo-server.ts';
 
 /** The message is the whole line that the user sees. */
@@ -29,6 +29,8 @@ export function reportMongoError(process: Process, problem: unknown): number {
   if (problem instanceof UnsupportedError) return refuseNotSimulated(process, problem.message);
   if (problem instanceof IncompleteScriptError)
     process.printError('SyntaxError: Unexpected end of input\n');
+  else if (problem instanceof ScriptSyntaxError)
+    process.printError(`SyntaxError: ${problem.message}\n`);
   else if (problem instanceof MongoError) process.printError(`${problem.message}\n`);
   else throw problem;
   return 1;

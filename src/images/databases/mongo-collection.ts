@@ -5,6 +5,18 @@ import { type MongoClient, MongoError } from './mongo-client.ts';
 import { formatValue } from './mongo-format.ts';
 import { UnsupportedError } from './mongo-script.ts';
 import { isDocumentList } from './mongo-server.ts';
+import { isMisspelt, wordsOf } from '../../lib/language-subset.ts';
+
+const commonMethods =
+  wordsOf(`aggregate count countDocuments createCollection createIndex createIndexes createUser
+  deleteMany deleteOne drop dropDatabase find findOne insert insertMany insertOne limit pretty remove sort stats
+  toArray update updateMany updateOne version`);
+
+/** Returns the real shell's error for a typo of a method. Any other method may exist there. */
+export const unknownMethodError = (method: string, what: string): Error =>
+  isMisspelt(method, commonMethods)
+    ? new MongoError(`TypeError: ${method} is not a function`)
+    : new UnsupportedError(what);
 
 export class Cursor {
   readonly documents: readonly JsonObject[];
@@ -22,7 +34,7 @@ export class Cursor {
     if (method === 'count' || method === 'size') return documents.length;
     if (method === 'limit' && typeof count === 'number')
       return new Cursor(documents.slice(0, Math.abs(count) || undefined), isPretty);
-    throw new UnsupportedError(`${method}() of a cursor`);
+    throw unknownMethodError(method, `${method}() of a cursor`);
   }
 }
 
@@ -109,7 +121,7 @@ export function* callCollection(
     return acknowledge({ deletedCount }, { nRemoved: deletedCount });
   }
   if (!/^update(One|Many)?$/.test(method))
-    throw new UnsupportedError(`${method}() of a collection`);
+    throw unknownMethodError(method, `${method}() of a collection`);
   const { $set: fields, ...others } = requireDocument(second);
   if (
     !isObject(fields) ||

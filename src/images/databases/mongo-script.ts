@@ -1,5 +1,6 @@
 /** Parses the statements of MongoDB's shells: chains of calls, with JavaScript literals as arguments. */
 import { checkNesting } from '../../kernel/limits.ts';
+import { findUnpaired, isMisspelt } from '../../lib/language-subset.ts';
 
 /** One name of a chain such as `db.items.find()`, with its arguments if it is called. */
 export interface Step {
@@ -21,12 +22,18 @@ export type Statement =
 /** The text ends inside a statement. */
 export class IncompleteScriptError extends Error {}
 
+/** The text is no JavaScript. */
+export class ScriptSyntaxError extends Error {}
+
 /** The message names the feature that is not simulated. */
 export class UnsupportedError extends Error {}
 
 const blank = /(?:\s+|\/\/.*|\/\*[^]*?\*\/)*/y;
 const identifier = /[\p{L}_$][\p{L}\d_$]*/uy;
 const quoted = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`(?:[^`\\$]|\\.|\$(?!\{))*`/y;
+/** Strings, comments and regular expressions. */
+const literals =
+  /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`[^`]*`|\/\/.*|\/\*[^]*?\*\/|\/(?:[^/\\\n]|\\.)+\//g;
 const escapes: Readonly<Record<string, string>> = {
   n: '\n',
   r: '\r',
@@ -133,6 +140,18 @@ export class ScriptParser {
   private fail(): never {
     this.match(blank);
     if (this.at === this.text.length) throw new IncompleteScriptError();
+    // The text of a prompt may still lack its closing brackets.
+    const unpaired = findUnpaired(this.rest, literals) ?? '';
+    if (/['"]/.test(unpaired)) throw new ScriptSyntaxError('Unterminated string constant.');
+    if (/[)\]}]/.test(unpaired)) throw new ScriptSyntaxError('Unexpected token');
+    if (isMisspelt(/^\w+(?= \w+\s*(;|$))/m.exec(this.rest)?.[0] ?? '', ['show']))
+      throw new ScriptSyntaxError('Missing semicolon.');
+    // Two values without a comma, as in `{a: 1 b: 2}`.
+    if (
+      /[\d"'] +[a-z"']$/i.test(this.text.slice(Math.max(0, this.at - 20), this.at + 1)) &&
+      !/^in\b|^instanceof\b/.test(this.text.slice(this.at, this.at + 11))
+    )
+      throw new ScriptSyntaxError(`Unexpected token, expected ","`);
     const near = this.match(/.{0,30}/y);
     throw new UnsupportedError(
       `cannot read '${near}': JavaScript other than calls with literal values`,

@@ -3,10 +3,17 @@ import { formatMicroTime, parseTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { isList, isObject, type Json } from '../../lib/json.ts';
 import { type MongoClient, MongoError, replicaSets } from './mongo-client.ts';
-import { callCollection, Cursor, Namespace, requireDocument } from './mongo-collection.ts';
+import {
+  callCollection,
+  Cursor,
+  Namespace,
+  requireDocument,
+  unknownMethodError,
+} from './mongo-collection.ts';
 import { formatValue, stringify } from './mongo-format.ts';
 import { type Expression, type Statement, type Step, UnsupportedError } from './mongo-script.ts';
 import { replication, roleCommands } from './mongo-server.ts';
+import { isMisspelt } from '../../lib/language-subset.ts';
 
 type Value = Json | Cursor | Namespace | undefined;
 
@@ -53,6 +60,10 @@ export class MongoSession {
   private *show(subject: string): Coroutine<string> {
     if (/^(collections|tables)$/.test(subject))
       return ((yield* this.client.send('listCollections')) as string[]).join('\n');
+    if (subject === 'db' || isMisspelt(subject, ['collections', 'databases', 'tables']))
+      throw new MongoError(
+        `MongoshInvalidInputError: [COMMON-10001] '${subject}' is not a valid argument for "show".`,
+      );
     if (!/^(dbs|databases)$/.test(subject)) throw new UnsupportedError(`show ${subject}`);
     const names = (yield* this.client.send('listDatabases')) as string[];
     const width = Math.max(...names.map((name) => name.length));
@@ -216,7 +227,8 @@ export class MongoSession {
         return yield* client.send(method, { db, documents: [user] });
       }
       default:
-        throw new UnsupportedError(
+        throw unknownMethodError(
+          method,
           /^(isMaster|hello)$/.test(method) ? replicaSets : `db.${method}()`,
         );
     }

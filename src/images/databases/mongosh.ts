@@ -15,6 +15,7 @@ import { connectionOptions, MongoClient, MongoError, reportMongoError } from './
 import {
   IncompleteScriptError,
   ScriptParser,
+  ScriptSyntaxError,
   type Statement,
   UnsupportedError,
 } from './mongo-script.ts';
@@ -58,7 +59,7 @@ function* runInput(process: Process, session: MongoSession, text: string): Corou
     } catch (problem) {
       if (problem instanceof IncompleteScriptError) return parser.rest;
       reportMongoError(process, problem);
-      if (!(problem instanceof UnsupportedError)) continue;
+      if (!(problem instanceof UnsupportedError || problem instanceof ScriptSyntaxError)) continue;
       // The later statements may depend on the one that was left out.
       if (process.tty === undefined) session.exitCode = 1;
       break;

@@ -7,10 +7,8 @@ import { parseOptions, type ParsedOptions, refuseOption } from '../options.ts';
 import { readAllInput } from '../standard-input.ts';
 import { defaultOptionFiles, defaultSocket, readOptionFiles } from './mysql-options.ts';
 import { mysqlClientFlags } from './mysql-settings.ts';
-import type { SqlValue } from './sql/expression.ts';
-import { splitStatements } from './sql/tokens.ts';
-import { connectSocket, connectSql, type SqlAnswer, type SqlConnection } from './sql/wire.ts';
-import type { QueryResult } from './sql/query-result.ts';
+import { MysqlSession } from './mysql-session.ts';
+import { connectSocket, connectSql, type SqlConnection } from './sql/wire.ts';
 
 const letters = `h=host P=port u=user p?password D=database e=execute S=socket t=table B=batch s=silent
   N=skip-column-names f=force V=version A=no-auto-rehash ?=help I=help c=comments C=compress E=vertical
@@ -107,98 +105,14 @@ export const mysqlClient = (version: string): Program =>
       options.operands[0] ?? options.value('database'),
     );
     if (typeof connection === 'string') throw new StartError(connection);
+    const { host, socket } = targetOf(process, options);
+    const route = socket === undefined ? `${host} via TCP/IP` : 'Localhost via UNIX socket';
+    const session = new MysqlSession(process, options, connection, route);
     const statement = options.value('execute');
-    const isTerminal = process.tty !== undefined && !options.has('batch');
-    if (statement === undefined && isTerminal) return yield* runInteractive(process, connection);
-    const text = statement ?? (yield* readAllInput(process));
-    const { whole, rest } = splitStatements(text);
-    const isTable = options.has('table') || (isTerminal && !options.has('silent'));
-    for (const one of rest.trim() === '' ? whole : [...whole, rest]) {
-      const answer = yield* connection.send({ type: 'sql', text: one.trim() });
-      if (answer?.type === 'sql-refused') {
-        process.printError(`${answer.text.replace('):', `) at line ${lineOf(text, one)}:`)}\n`);
-        if (options.has('force')) continue;
-        return 1;
-      }
-      if (answer?.type !== 'sql-outcome') return connectionLost(process);
-      const { outcome } = answer;
-      process.print(isTable ? table(outcome) : plain(outcome, options.has('skip-column-names')));
-    }
-    return 0;
+    if (statement === undefined && process.tty !== undefined && !options.has('batch'))
+      return yield* session.runPrompt();
+    return yield* session.runBatch(statement ?? (yield* readAllInput(process)));
   });
-
-const lineOf = (text: string, statement: string): number =>
-  text.slice(0, Math.max(0, text.indexOf(statement.trim()))).split('\n').length;
-
-function connectionLost(process: Process): number {
-  process.printError('ERROR 2013 (HY000): Lost connection to MySQL server during query\n');
-  return 1;
-}
-
-function* runInteractive(process: Process, connection: SqlConnection): Coroutine<number> {
-  const { ready } = connection;
-  if (ready.type !== 'sql-ready') return 1;
-  process.print(
-    'Welcome to the MySQL monitor.  Commands end with ; or \\g.\n' +
-      `Your MySQL connection id is ${ready.id}\nServer version: ${ready.version}\n\n` +
-      "Type 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.\n\n",
-  );
-  let text = '';
-  for (;;) {
-    process.print(text.trim() === '' ? 'mysql> ' : '    -> ');
-    const typed = yield* take(process.stdin);
-    if (typed === undefined || /^\s*(exit|quit|\\q)\s*;?\s*$/i.test(typed)) {
-      process.print('Bye\n');
-      return 0;
-    }
-    text += `${typed.trimEnd()}\n`;
-    // `use` also works without a semicolon.
-    if (/^\s*use \w+\s*$/i.test(text)) text += ';';
-    const { whole, rest } = splitStatements(text.replaceAll(/\\[gG]/g, ';'));
-    for (const statement of whole) {
-      const answer = yield* connection.send({ type: 'sql', text: statement });
-      if (answer === undefined) return connectionLost(process);
-      process.print(formatAnswer(answer));
-    }
-    text = rest;
-  }
-}
-
-function formatAnswer(answer: SqlAnswer): string {
-  if (answer.type === 'sql-refused') return `${answer.text}\n`;
-  if (answer.type !== 'sql-outcome') return '';
-  const { outcome } = answer;
-  const { rows, count, tag } = outcome;
-  if (tag === 'USE') return 'Database changed\n';
-  if (rows === undefined)
-    return `Query OK, ${count} row${count === 1 ? '' : 's'} affected (0.01 sec)\n\n`;
-  if (count === 0) return 'Empty set (0.00 sec)\n\n';
-  return `${table(outcome)}${count} row${count === 1 ? '' : 's'} in set (0.00 sec)\n\n`;
-}
-
-const formatValue = (value: SqlValue): string =>
-  value === null ? 'NULL' : typeof value === 'boolean' ? (value ? '1' : '0') : String(value);
-
-function plain({ columns = [], rows }: QueryResult, isBare: boolean): string {
-  if (rows === undefined || rows.length === 0) return '';
-  const lines = rows.map((row) => row.map(formatValue).join('\t'));
-  return `${(isBare ? lines : [columns.map(({ name }) => name).join('\t'), ...lines]).join('\n')}\n`;
-}
-
-function table({ columns = [], rows }: QueryResult): string {
-  if (rows === undefined || rows.length === 0) return '';
-  const cells = rows.map((row) => row.map(formatValue));
-  const widths = columns.map(({ name }, i) =>
-    Math.max(name.length, ...cells.map((row) => row[i]?.length ?? 0)),
-  );
-  const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+`;
-  const head = `|${columns.map(({ name }, i) => ` ${name.padEnd(widths[i] ?? 0)} `).join('|')}|`;
-  const body = cells.map(
-    (row) =>
-      `|${row.map((cell, i) => ` ${columns[i]?.isNumeric ? cell.padStart(widths[i] ?? 0) : cell.padEnd(widths[i] ?? 0)} `).join('|')}|`,
-  );
-  return `${[rule, head, rule, ...body, rule].join('\n')}\n`;
-}
 
 const adminCommands =
   /^(create|debug|drop|extended-status|flush-.*|kill|password|processlist|refresh|reload|shutdown|st(art|op)-.*|status|variables|version)$/;

@@ -149,6 +149,7 @@ const errorMessages: Readonly<Record<SqlErrorKind, (names: readonly string[]) =>
     `1044 (42000): Access denied for user '${name}'@'${host}' to database '${database}'`,
   'table-denied': ([command, name, host, table]) =>
     `1142 (42000): ${command} command denied to user '${name}'@'${host}' for table '${table}'`,
+  'no-parameter': ([name]) => `1193 (HY000): Unknown system variable '${name}'`,
   'no-function': ([name]) => `1305 (42000): FUNCTION ${name} does not exist`,
 };
 

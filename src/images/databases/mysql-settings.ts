@@ -59,8 +59,8 @@ export const mysqlClientFlags: SettingsDeclaration = {
   // All text is UTF-8, and there is no completion of names.
   simulated: `text host port user database execute socket protocol connect-timeout defaults-file
 text defaults-extra-file default-character-set=utf8|utf8mb4
-bool password table batch silent skip-column-names force version no-auto-rehash no-defaults`,
-  notSimulated: `bool help auto-* binary-* column-* comments compress debug* enable-* vertical html
+bool password table vertical batch silent skip-column-names force version no-auto-rehash no-defaults`,
+  notSimulated: `bool help auto-* binary-* column-* comments compress debug* enable-* html
 bool xml named-commands ignore-spaces local-infile no-beep line-numbers skip-* unbuffered one-database
 bool pager quick raw reconnect get-server-public-key safe-updates i-am-a-dummy verbose wait syslog
 bool show-warnings sigint-ignore connect-expired-password relative ssl

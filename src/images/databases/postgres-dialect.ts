@@ -123,6 +123,7 @@ const errorMessages: Readonly<Partial<Record<SqlErrorKind, (names: readonly stri
     unsupported: ([what]) => `${what} is not simulated in Kubarium`,
     account: ([name, , verb]) =>
       `role "${name}" ${verb === 'CREATE' ? 'already exists' : 'does not exist'}`,
+    'no-parameter': ([name]) => `unrecognized configuration parameter "${name}"`,
     'no-function': ([name]) => `function ${name}() does not exist`,
   };
 

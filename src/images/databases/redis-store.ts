@@ -274,7 +274,7 @@ export class RedisStore {
 export const notSimulatedReply = (what: string): string =>
   `(error) ERR ${what} is not simulated in Kubarium`;
 
-/** The real commands that people may type, besides the simulated ones. */
+/** The real commands besides the simulated ones. */
 const otherCommands: string[] =
   `acl bgrewriteaof bitcount blpop brpop client cluster command copy debug discard dump eval exec expireat
   expiretime failover function geoadd getbit getdel getex getrange getset hdel hello hexists hget hgetall
@@ -283,7 +283,15 @@ const otherCommands: string[] =
   psubscribe publish pubsub randomkey readonly rename renamenx replicaof restore role rpoplpush sadd scan
   scard script sdiff select setbit setrange shutdown sinter sismember slaveof slowlog smembers sort spop
   srandmember srem subscribe sunion swapdb sync time touch unlink wait watch xadd xlen xrange xread zadd
-  zcard zcount zincrby zrange zrangebyscore zrank zrem zrevrange zscore`.split(/\s+/);
+  zcard zcount zincrby zrange zrangebyscore zrank zrem zrevrange zscore help asking bitfield bitfield_ro bitop bitpos blmove
+  blmpop brpoplpush bzmpop bzpopmax bzpopmin eval_ro evalsha evalsha_ro fcall fcall_ro geodist geohash geopos
+  georadius georadiusbymember geosearch geosearchstore hexpire hexpireat hgetdel hgetex hincrbyfloat hpersist
+  hpexpire hpttl hrandfield hsetex hstrlen httl lcs lmpop lpos lpushx pexpire pexpiretime pfmerge psetex psync pttl
+  punsubscribe readwrite replconf reset rpushx sdiffstore sentinel sintercard sinterstore smismember smove sort_ro
+  spublish sscan ssubscribe substr sunionstore sunsubscribe unsubscribe unwatch waitaof xack xautoclaim xclaim xdel
+  xgroup xinfo xpending xreadgroup xrevrange xsetid xtrim zdiff zdiffstore zinter zintercard zinterstore zlexcount
+  zmpop zmscore zpopmax zpopmin zrandmember zrangebylex zrangestore zremrangebylex zremrangebyrank
+  zremrangebyscore zrevrangebylex zrevrangebyscore zrevrank zscan zunion zunionstore`.split(/\s+/);
 
 function unknownCommandReply([name = '', ...rest]: readonly string[]): string {
   if (otherCommands.includes(name.toLowerCase())) return notSimulatedReply(name.toUpperCase());

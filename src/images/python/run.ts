@@ -4,6 +4,7 @@
 import { checkListLength, LimitError } from '../../kernel/limits.ts';
 import { type Process, sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { findSyntaxError, isUndefinedFunction } from './mistakes.ts';
 import type { BufferedOutput } from './output.ts';
 import {
   type Block,
@@ -198,7 +199,7 @@ class Script {
       case 'random.choice':
         return draw(itemsOf(first));
       default:
-        throw new UnsupportedPythonError(`${name}()`);
+        throw isUndefinedFunction(name) ? nameError(name) : new UnsupportedPythonError(`${name}()`);
     }
   }
 }
@@ -245,9 +246,11 @@ export function* runPython(
       process.writeError(`${problem.value}\n`);
     } else if (problem instanceof PythonError)
       process.writeError(`Traceback (most recent call last):\n${problem.message}\n`);
-    else if (problem instanceof UnsupportedPythonError)
-      process.printError(`${formatNote('pythonFeature', { what: problem.message })}\n`);
-    else throw problem;
+    else if (problem instanceof UnsupportedPythonError) {
+      const mistake = findSyntaxError(text);
+      if (mistake !== undefined) process.writeError(`SyntaxError: ${mistake}\n`);
+      else process.printError(`${formatNote('pythonFeature', { what: problem.message })}\n`);
+    } else throw problem;
     return 1;
   }
 }

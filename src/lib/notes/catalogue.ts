@@ -67,6 +67,8 @@ export const simplificationNotes = {
   undescribedPath:
     '{image} has only some of its pages here, and {path} is not one of them. The real image may have it.',
   busyboxCgi: "BusyBox's httpd runs no CGI scripts here. It sends them as ordinary files.",
+  mysqlLatin1:
+    'MySQL treats all text as UTF-8 here. In the real image, the mysql client uses latin1, and so does a 5.7 server, which garbles Chinese text. There, use --default-character-set=utf8mb4, and utf8mb4 for the database.',
   portOnlyServer:
     'the server {program} only accepts connections here, and answers no commands. To store data, use Redis, MySQL or PostgreSQL.',
   healthCheck:
@@ -169,6 +171,7 @@ const causeNotes = {
     'git cannot reach real servers from here. Clone the repository on your own computer, or download its zip. {advice}',
   githubClone: 'git cannot reach GitHub from here. Download {url} with your own browser. {advice}',
   missingFile: '{url} is not built in. {advice}',
+  missingTool: '{name} is not simulated here. {advice}',
   placeholder:
     'the answer from {url} is a placeholder of the simulated internet. It comes neither from the real site nor from your cluster.',
   remoteKustomization:
@@ -218,8 +221,79 @@ const noteParts = {
   ownDownload: 'Save the real file, and give it to the sandbox or to kubarium run --url URL=FILE.',
 } as const;
 
+/** The substitutes for tools and add-ons. `host/tool-alternatives.ts` assigns them. */
+export const substituteNotes = {
+  useCluster: 'Use the cluster of the world three-nodes, or minikube start in the world minikube.',
+  useDesktop: 'The world desktop has a cluster with Services on localhost.',
+  useKubeadm: 'To build a cluster on plain servers, use kubeadm in the world bare.',
+  noCloud: 'There are no clouds, but a cluster is ready in the world three-nodes.',
+  useManifests:
+    'There are no clouds. Describe objects in manifests, and use kubectl apply or helm.',
+  useSsh: 'Run the commands on each machine with ssh, in a for loop.',
+  useDockerBuild: 'Use docker build and docker push, then kubectl apply or kubectl set image.',
+  useDockerPull: 'Use docker pull, docker inspect, docker history and docker push.',
+  useRegistry: 'For a registry of your own, run the image registry:2.',
+  useCreate: 'For each service, use kubectl create deployment and kubectl expose.',
+  useHelm: 'Use helm, or Kustomize with kubectl apply -k.',
+  useKubectlKustomize:
+    'kubectl has it built in: kubectl kustomize FOLDER, kubectl apply -k FOLDER.',
+  useClusterView: 'Use the cluster view, or kubectl get pods -A --watch.',
+  useHeadlamp:
+    'For a web interface, use Headlamp: helm install headlamp headlamp --repo https://kubernetes-sigs.github.io/headlamp',
+  useKubectl: 'Use kubectl.',
+  useContexts:
+    'Use kubectl config use-context NAME, and kubectl config set-context --current --namespace=NAME.',
+  useLogs: 'Use kubectl logs -f -l LABEL=VALUE --prefix.',
+  usePortForward: 'To reach a Service from the laptop, use kubectl port-forward.',
+  useHey: 'To send load, use hey: hey -z 30s -c 5 -q 4 URL',
+  useFlux:
+    'For GitOps, use Flux: kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml',
+  useRollout:
+    'Use kubectl rollout. For a canary release, run two Deployments behind one Service, or give an HTTPRoute weights.',
+  useJobs: 'Use Jobs and CronJobs.',
+  useArgoParts: 'For GitOps, use Flux. For releases, use kubectl rollout. For workflows, use Jobs.',
+  useGatewayFabric:
+    'For Gateway API, install its CRDs, then NGINX Gateway Fabric, whose GatewayClass is nginx: helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric --create-namespace -n nginx-gateway',
+  useIngressNginx:
+    'For an Ingress controller, use Traefik or ingress-nginx: helm install ingress-nginx ingress-nginx --repo https://kubernetes.github.io/ingress-nginx',
+  noMesh:
+    'There is no service mesh. To split traffic, use an HTTPRoute with NGINX Gateway Fabric. To restrict it, use NetworkPolicies.',
+  useCalico:
+    'For a Pod network with NetworkPolicies, use Calico: kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.32.1/manifests/calico.yaml',
+  useMetallb:
+    'For LoadBalancer Services, use MetalLB: kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml',
+  useLocalPath:
+    'For dynamic volumes, use local-path-provisioner, whose volumes stay on one node: kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml',
+  useTop:
+    'For CPU and memory, install metrics-server and use kubectl top. There are no queries, dashboards or alerts.',
+  useHpa: 'Scale on CPU or memory with a HorizontalPodAutoscaler: kubectl autoscale.',
+  useSetResources:
+    'Read the usage with kubectl top, and change the requests with kubectl set resources.',
+  useJoin:
+    'No node is added automatically. To add one yourself, use kubeadm join in the world prepared.',
+  useTlsSecret: 'Create a certificate with openssl, and store it with kubectl create secret tls.',
+  useOpenssl: 'Use openssl or cfssl.',
+  useSecrets: 'Use Secrets, and encrypt them at rest with an EncryptionConfiguration.',
+  useAdmissionPolicy: 'Use a ValidatingAdmissionPolicy, or Pod Security Admission.',
+  useDryRun:
+    'To check a manifest, use kubectl apply --dry-run=server. In a namespace with the label pod-security.kubernetes.io/warn=restricted, it also warns of unsafe Pods.',
+  noScanner:
+    'No image has vulnerability data or a list of its software here, so there is no substitute.',
+  useNodeFiles:
+    'Check the settings yourself: /etc/kubernetes/manifests on a control plane node, and /var/lib/kubelet/config.yaml.',
+  useChecksum: 'Check a binary with its .sha256 file and sha256sum --check.',
+  useSnapshot:
+    'Back up the objects with etcdctl snapshot save, or with kubectl get -o yaml. Neither has the files of volumes.',
+  useCrd: 'Write a CustomResourceDefinition, and a controller in Node.js or as a shell script.',
+  useStatefulSet:
+    'Run PostgreSQL, MySQL, MongoDB or Redis in a StatefulSet, with its official image.',
+  noSubstitute: 'There is no substitute.',
+} as const;
+
 /** Programs' own messages about a limit, which notes quote. The first text that matches a line counts. */
 const limitMessages = {
+  languageGap:
+    'your input may be valid. Only a part of {language} is simulated, and it does not have "{word}" in this place.',
   pythonModule:
     'This simulated Python runs small scripts only: it does not know the module {name}.',
   pythonSyntax:
@@ -246,6 +320,7 @@ export const noteTexts = {
   ...limitNotes,
   ...causeNotes,
   ...noteParts,
+  ...substituteNotes,
   ...limitMessages,
 };
 

@@ -6,6 +6,7 @@ import { TemplateError, TemplateRunner, parseTemplate } from '../../lib/go-templ
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Flavor } from './engine/errors.ts';
 import { headingFunctions, templateFunctions } from './template-functions.ts';
+import { gapNoteAt, isMisspelt } from '../../lib/language-subset.ts';
 
 /** The flag `--format` of the commands that print a list. */
 export const listFormatFlag = {
@@ -55,10 +56,24 @@ export function runTemplate(
     return new TemplateRunner(parseTemplate(template, '', functions), false).run(value);
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
+    const text = error.text + missingFieldNote(flavor, error.text, value);
     throw flavor === 'docker'
-      ? new CommandError(`template parsing error: ${error.text}`)
-      : new CommandError(`Error: ${error.text}`, 125);
+      ? new CommandError(`template parsing error: ${text}`)
+      : new CommandError(`Error: ${text}`, 125);
   }
+}
+
+/** Returns a note for a missing field, unless the value has it elsewhere or in another spelling. */
+function missingFieldNote(flavor: Flavor, error: string, value: Json): string {
+  const field = /no entry for key "([A-Z]\w*)"/.exec(error)?.[1];
+  if (field === undefined) return '';
+  const fields =
+    JSON.stringify(value)
+      .toLowerCase()
+      .match(/(?<=")\w+(?=":)/g) ?? [];
+  const isMistake =
+    fields.some((one) => one === field.toLowerCase()) || isMisspelt(field.toLowerCase(), fields);
+  return isMistake ? '' : gapNoteAt(`${flavor} --format`, `.${field}`);
 }
 
 /**

@@ -106,6 +106,8 @@ export function manageRemotes(repository: Repository, args: ParsedArgs): void {
     if (current !== undefined) repository.process.print(args.has('v') ? long : 'origin\n');
     return;
   }
+  if (!/^(add|get-url|prune|remove|rename|rm|set-(branches|head|url)|show|update)$/.test(action))
+    throw new CommandError(`error: unknown subcommand: \`${action}'`, 129);
   if (action !== 'add' && action !== 'set-url') throw notSimulated(`git remote ${action}`);
   if (url === undefined) throw new CommandError(`usage: git remote ${action} <name> <url>`, 129);
   if (name !== 'origin') throw notSimulated('a remote with another name than origin');

@@ -89,6 +89,9 @@ export const backendOf = (all: readonly Proxy[], proxy: Proxy): Proxy | undefine
     ? proxy
     : all.find(({ kind, name }) => kind !== 'frontend' && name === proxy.backend);
 
+const balanceAlgorithms =
+  /^($|(roundrobin|static-rr|leastconn|first|hash|source|uri|url_param|hdr|random|rdp-cookie|sticky|log-hash)\b)/;
+
 /** Returns the settings of a line, or an error message if HAProxy does not know one of them. */
 function settingsOf({ kind }: Proxy, words: readonly string[]): GivenSetting[] | string {
   const isNegated = words[0] === 'no';
@@ -105,6 +108,8 @@ function settingsOf({ kind }: Proxy, words: readonly string[]): GivenSetting[] |
       : `unknown keyword '${name.replace('global.', '').replace('.', ' ')}' in '${kind}' section`;
   const value = isNegated ? 'no' : rest.join(',');
   if (name === 'mode' && !/^(tcp|http|log)$/.test(value)) return `unknown proxy mode '${value}'.`;
+  if (name === 'balance' && !balanceAlgorithms.test(value))
+    return "balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', 'hdr(name)' and 'rdp-cookie(name)' options.";
   const settings: GivenSetting[] = [[name, value]];
   if (name === 'bind' && rest.length > 1) settings.push(['bind.options', '']);
   const options = name === 'server' ? rest.slice(2) : name === 'default-server' ? rest : [];

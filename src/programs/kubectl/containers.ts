@@ -14,7 +14,7 @@ import { parseGoDuration } from '../../lib/go/duration.ts';
 import { pods } from './generate.ts';
 import { usageError } from './pairs.ts';
 import { fieldAt } from './pod-spec.ts';
-import { type Info, itemsOf, metadataOf } from './targets.ts';
+import { type Info, itemsOf, metadataOf, splitResourceName } from './targets.ts';
 import { watchUntil } from './watch-until.ts';
 
 const defaultKey = 'kubectl.kubernetes.io/default-container';
@@ -73,10 +73,11 @@ export function podRunningTimeoutMs(
 
 /** Resolves `web`, `pod/web` or `deploy/web` to a Pod. */
 export function* findPod(context: Context, word: string, timeoutMs: number): Coroutine<Pod> {
-  const slash = word.indexOf('/');
-  if (slash < 0) return (yield* context.get(pods, context.namespace, word)) as unknown as Pod;
-  const resource = yield* context.resource(word.slice(0, slash));
-  const object = yield* context.get(resource, context.namespace, word.slice(slash + 1));
+  if (!word.includes('/'))
+    return (yield* context.get(pods, context.namespace, word)) as unknown as Pod;
+  const [type, name] = splitResourceName(word);
+  const resource = yield* context.resource(type);
+  const object = yield* context.get(resource, context.namespace, name);
   return yield* podForObject(context, { resource, object }, timeoutMs);
 }
 

@@ -9,6 +9,7 @@ import { applySetFlags } from './help/apply.ts';
 import { globalFlags } from './help/flags.ts';
 import { recordFlag } from './record.ts';
 import { acceptedFlags, differencesOf, flagNote, tooOldNote } from './release.ts';
+import { alternativeToCommand } from '../../host/tool-alternatives.ts';
 
 interface CommandLine {
   readonly command: Command | undefined;
@@ -66,6 +67,8 @@ function commandNote(process: Process, error: string): string {
   const name = /unknown command "(.*?)"/.exec(error)?.[1];
   if (name === 'krew')
     return '\nkubarium: Krew is not simulated. Save a script as kubectl-NAME in your PATH to add a plugin.';
+  const alternative = alternativeToCommand(`kubectl-${name}`);
+  if (alternative !== undefined) return `\nkubarium: ${alternative}`;
   const newer = commands.find(({ help }) => help.name === name);
   const note = tooOldNote(process, `"kubectl ${name}"`, newer?.help.since);
   const isAlpha = name === 'kuberc' && differencesOf(process)('alphaKubercCommand');

@@ -14,6 +14,7 @@ import { CommandError } from '../../lib/command-error.ts';
 import { buildKustomization } from './commands/kustomize.ts';
 import { listPages } from './list-pages.ts';
 import { type ReadResult, readManifests } from './manifest/read.ts';
+import { projectNoteLine } from '../../host/tool-alternatives.ts';
 
 /** The arguments and flags that select a command's objects. */
 export interface Selection {
@@ -125,14 +126,12 @@ function* fromArguments(
       : args;
 
   if (words.some((word) => word.includes('/'))) {
-    const malformed = words.find((word) => !/^[^/,]+\/[^/]+$/.test(word)) ?? '';
-    const subject = 'arguments in resource/name form';
-    rejectIf(
-      [words.some((word) => !word.includes('/')), mixedForms],
-      [malformed.split('/').length > 2, `${subject} may not have more than one slash`],
-      [malformed !== '', `${subject} must have a single resource and name`],
-      [isBulk, 'selectors and the all flag cannot be used when passing resource/name arguments'],
-    );
+    rejectIf([words.some((word) => !word.includes('/')), mixedForms]);
+    words.forEach(splitResourceName);
+    rejectIf([
+      isBulk,
+      'selectors and the all flag cannot be used when passing resource/name arguments',
+    ]);
     const sources: Source[] = [];
     for (const [type = '', name = ''] of words.map((word) => word.split('/')))
       sources.push(byName(yield* context.resource(type), name));
@@ -169,6 +168,20 @@ function* withNested(coroutine: Coroutine<Sources>, { isNested }: Selection): Co
     if (isNested !== true || !(error instanceof CommandError)) throw error;
     throw new CommandError(error.message.replace(/^error: /, ''), error.code);
   }
+}
+
+/** Splits `deploy/web` into its type and its name. Throws if one of them is missing. */
+export function splitResourceName(word: string): readonly [type: string, name: string] {
+  const [type = '', name = '', ...others] = word.split('/');
+  const subject = 'arguments in resource/name form';
+  rejectIf(
+    [others.length > 0, `${subject} may not have more than one slash`],
+    [
+      !/^[^,]+$/.test(type) || !/^[^,]+$/.test(name),
+      `${subject} must have a single resource and name`,
+    ],
+  );
+  return [type, name];
 }
 
 /** The error message for `deploy/web svc`. */
@@ -311,7 +324,7 @@ export function* infoOf(context: Context, object: JsonObject, source: string): C
       `resource mapping not found for name: ${JSON.stringify(name)} namespace: ` +
         `${JSON.stringify(own)} from ${JSON.stringify(source)}: no matches for kind ` +
         `${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}\nensure CRDs are installed first` +
-        (networkApiNote(apiVersion) ?? ''),
+        (networkApiNote(apiVersion) ?? projectNoteLine(apiVersion)),
     );
   }
   if (!resource.isNamespaced) return { resource, namespace: '', name, object, source };

@@ -5,9 +5,17 @@
  */
 import { checkLimit, Nesting } from '../../kernel/limits.ts';
 import type { Program } from '../../host/index.ts';
+import { gapNote, type LanguageSubset } from '../../lib/language-subset.ts';
 import { command, forEachInputLine, notSimulatedError, splitLines } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { readScriptFile } from './script-file.ts';
+
+const gnuBc: LanguageSubset = {
+  language: 'bc',
+  literals: /"[^"]*"|#.*/g,
+  lacking:
+    /\b(?:auto|define|else|halt|print|return)\b|\+\+|--|&&|\|\||[-+*/%^]=|\/\*|[![{§]|\b\d*[A-F][\dA-F]*\b/,
+};
 
 /** A fixed-point number: `scale` of its `digits` are after the decimal point. */
 interface Decimal {
@@ -236,7 +244,7 @@ export const bc: Program = command(
         } else if (problem instanceof UsageError)
           process.printError(
             problem.message === 'syntax error'
-              ? '(standard_in) 1: syntax error\n'
+              ? `(standard_in) 1: syntax error${gapNote(gnuBc, line)}\n`
               : `Runtime error (func=(main), adr=3): ${problem.message}\n`,
           );
         else throw problem;

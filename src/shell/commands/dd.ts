@@ -13,6 +13,7 @@ import { appendLarge, bytesPerMs, freeBytesAt } from '../../host/large-writes.ts
 import { chargeLongLine, holdBytes } from '../long-lines.ts';
 import { errnoMessage, fileSink } from '../streams.ts';
 import { isGnu, quoteForError } from './gnu.ts';
+import { printEndlessly } from '../devices.ts';
 
 /** The largest copy to a pipe or terminal. */
 const maxBytes = 128 * 1024 * 1024;
@@ -76,6 +77,8 @@ function* copy(process: Process, { operands }: ParsedArgs): Coroutine<number> {
   if (file !== undefined && copied > maxStoredBytes)
     copied = yield* appendLarge(process, file, length);
   else if (target === '/dev/null') yield* discard(process, length);
+  else if (length === Infinity && target === undefined && sink.isPipe)
+    yield* printEndlessly(process, source.text(0, 65_536), 10);
   else if (copied > maxBytes)
     return failWith(
       process,

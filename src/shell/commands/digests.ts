@@ -1,4 +1,4 @@
-/** cksum, md5sum, sha1sum and sha256sum. */
+/** cksum, md5sum, sha1sum, sha256sum and shasum. */
 import { normalizePath, type Process, type Program } from '../../host/index.ts';
 import { md5, sha1 } from '../../lib/hashes/digests.ts';
 import { hexDigest } from '../../lib/hashes/sha256.ts';
@@ -7,7 +7,8 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { command, failWith, splitLines, readOperand, type ParsedArgs } from '../command.ts';
 import { isGnu } from './gnu.ts';
 
-type Digest = (bytes: ArrayLike<number>) => string;
+/** @param length the length of the digest that the result is compared with. */
+type Digest = (bytes: ArrayLike<number>, length?: number) => string;
 
 /** `--check`: reads a list of checksums and reports whether each file matches. */
 function* check(
@@ -26,7 +27,7 @@ function* check(
       if (path === undefined) continue;
       if (has('ignore-missing') && !process.files.stat(normalizePath(path, process.cwd))) continue;
       const text = yield* readOperand(process, path);
-      const isSame = text !== undefined && digest(bytesOf(text)) === expected;
+      const isSame = text !== undefined && digest(bytesOf(text), expected.length) === expected;
       count += 1;
       if (!isSame) wrong += 1;
       if (!has('status') && !(isSame && has('quiet')))
@@ -50,22 +51,39 @@ function* check(
   return 1;
 }
 
+function* printDigests(process: Process, words: ParsedArgs, digest: Digest): Coroutine<number> {
+  const { operands } = words;
+  let status = 0;
+  for (const path of operands.length === 0 ? ['-'] : operands) {
+    const text = yield* readOperand(process, path);
+    if (text === undefined) status = 1;
+    else process.print(`${digest(bytesOf(text))} ${words.has('b') ? '*' : ' '}${path}\n`);
+  }
+  return status;
+}
+
+const simulated = 'b,binary c,check ignore-missing strict';
+
 const checksumCommand = (name: string, digest: Digest): Program =>
   command(
     name,
-    { simulated: 'b,binary c,check ignore-missing quiet status,s strict', noEffect: 't,text' },
-    function* (process, words) {
-      const { operands } = words;
-      if (words.has('c')) return yield* check(process, name, digest, words);
-      let status = 0;
-      for (const path of operands.length === 0 ? ['-'] : operands) {
-        const text = yield* readOperand(process, path);
-        if (text === undefined) status = 1;
-        else process.print(`${digest(bytesOf(text))} ${words.has('b') ? '*' : ' '}${path}\n`);
-      }
-      return status;
-    },
+    { simulated: `${simulated} quiet status,s`, noEffect: 't,text' },
+    (process, words) =>
+      words.has('c') ? check(process, name, digest, words) : printDigests(process, words, digest),
   );
+
+/** Perl's `shasum`. Without `-a`, it checks a digest with the algorithm that has its length. */
+const shasum = command(
+  'shasum',
+  { simulated: `${simulated} quiet,q status,s a,algorithm=1|256`, noEffect: 't,text' },
+  (process, words) => {
+    const digest: Digest = (bytes, length) =>
+      (words.value('a') ?? (length === 64 ? '256' : '1')) === '1' ? sha1(bytes) : hexDigest(bytes);
+    return words.has('c')
+      ? check(process, 'shasum', digest, words)
+      : printDigests(process, words, digest);
+  },
+);
 
 /** The POSIX CRC, computed over the bytes followed by their count. */
 function checksum(bytes: Uint8Array): number {
@@ -98,4 +116,5 @@ export const digestCommands: readonly Program[] = [
   checksumCommand('md5sum', md5),
   checksumCommand('sha1sum', sha1),
   checksumCommand('sha256sum', hexDigest),
+  shasum,
 ];

@@ -3,7 +3,7 @@ import { checkLimit, checkTextLength } from '../../kernel/limits.ts';
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { noteImageProgram } from '../../host/unsimulated-files.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
-import { command, failWith, readOperand } from '../command.ts';
+import { command, failWith, forEachInputPart, readOperand } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { copyCommands } from './copy.ts';
 import { find } from './find.ts';
@@ -11,7 +11,11 @@ import { baseName, cannotMessage, forEachPath, joinPath, noteUnasked } from './f
 import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { ls } from './ls.ts';
 import { applyMode, permissionCommands } from './permissions.ts';
-import { parseDateString } from './date.ts';
+import { dateStrings, parseDateString } from './date-string.ts';
+import { gapNote } from '../../lib/language-subset.ts';
+import { bytesOf, textOf } from '../../kernel/bytes.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { endlessDevice, printEndlessly } from '../devices.ts';
 
 const at = (process: Process, path: string) => normalizePath(path, process.cwd);
 
@@ -144,7 +148,10 @@ const touch = command(
         ? parseDateString(date ?? 'now', site.clock)
         : files.writtenAt(at(process, other));
     if (time === undefined)
-      return failWith(process, `invalid date format ${quoteForError(process, date ?? '')}`);
+      return failWith(
+        process,
+        `invalid date format ${quoteForError(process, date ?? '')}${gapNote(dateStrings, date ?? '')}`,
+      );
     return forEachPath(process, operands, (path) => {
       const to = at(process, path);
       const entry = files.stat(to);
@@ -167,20 +174,44 @@ const sync = command('sync', { simulated: '', noEffect: 'd,data f,file-system' }
 const base64Options = { simulated: 'd,D,decode i,ignore-garbage w,wrap=', counts: 'w' };
 
 const base64 = command('base64', base64Options, function* (process, { operands, has, value }) {
-  const text = yield* readOperand(process, operands[0] ?? '-');
+  const [path = '-'] = operands;
+  if (!has('d')) return yield* printBase64(process, path, Number(value('w') ?? 76));
+  const text = yield* readOperand(process, path);
   if (text === undefined) return 1;
   checkTextLength(text.length);
-  if (!has('d')) {
-    const width = Number(value('w') ?? 76);
-    const encoded = encodeBase64(text);
-    process.print(width === 0 ? encoded : wrapped(encoded, width));
-    return 0;
-  }
   const decoded = decodeBase64(text.replaceAll(has('i') ? /[^A-Za-z0-9+/=]/g : /\s/g, ''));
   if (decoded === undefined) return failWith(process, 'invalid input');
   process.print(decoded);
   return 0;
 });
+
+/** The bytes that `base64` collects before it prints, so that `head` can end an endless pipeline. */
+const base64BlockBytes = 65_536;
+
+function* printBase64(process: Process, path: string, width: number): Coroutine<number> {
+  const encode = (text: string): string =>
+    width === 0 ? encodeBase64(text) : wrapped(encodeBase64(text), width);
+  /** Rounds a number of bytes down to whole lines without padding. */
+  const wholeLines = (bytes: number): number => bytes - (bytes % (3 * (width || 1)));
+  const device = endlessDevice(process, path);
+  if (device !== undefined)
+    return yield* printEndlessly(process, encode(device(wholeLines(base64BlockBytes))), 10);
+  const file = path === '-' ? '' : yield* readOperand(process, path);
+  if (file === undefined) return 1;
+  let rest = file;
+  if (path === '-')
+    yield* forEachInputPart(process, (part) => {
+      rest += part;
+      if (rest.length < base64BlockBytes / 4) return;
+      const bytes = bytesOf(rest);
+      const end = wholeLines(checkTextLength(bytes.length));
+      process.print(encode(textOf(bytes.subarray(0, end))));
+      rest = textOf(bytes.subarray(end));
+    });
+  checkTextLength(rest.length);
+  process.print(encode(rest));
+  return 0;
+}
 
 /** Wraps a text into lines of `width` characters. */
 function wrapped(text: string, width: number): string {

@@ -258,7 +258,9 @@ class Search {
       }
       case '-mmin':
       case '-mtime': {
-        const age = this.argument(name, /^[-+]?\d+$/);
+        const age = this.argument(name, /^[-+]?(\d+\.?\d*|\.\d+)$/);
+        if (age.includes('.'))
+          throw new UsageError(`a fraction after ${name} is not simulated in Kubarium`);
         const unit = name === '-mmin' ? 60_000 : 86_400_000;
         return ({ at }) => matchesCount(age, Math.floor((site.clock - files.writtenAt(at)) / unit));
       }

@@ -7,18 +7,33 @@
 import { type Files, type Program, normalizePath, type Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { command, failWith, forEachLine, readOperand, type ParsedArgs } from '../command.ts';
+import {
+  command,
+  failWith,
+  forEachLine,
+  readOperand,
+  type ParsedArgs,
+  notSimulatedError,
+} from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { posixToRegExpSource } from '../../lib/posix-regexp.ts';
 import { baseName } from './file-helpers.ts';
+
+/** The syntax of PCRE that JavaScript rejects, or reads as plain letters. */
+const perlOnly =
+  /\\[ACEGHNPQRVXZaeghpz]|\\x\{|\[:\^?[a-z]+:\]|\(\?(?:[-a-zA-Z]+[:)]|P[<=>]|[>#|(&'\d])|\(\*[A-Z]+|[*+?}]\+/;
+
+function perlToRegExpSource(text: string): string {
+  const [lacking] = perlOnly.exec(text.replaceAll(/\\\W|\[(?!\[?:)[^[\]]*\]/g, '_')) ?? [];
+  if (lacking !== undefined) throw notSimulatedError(`${lacking} in a pattern of -P`, 2);
+  return text.replace(/^(.*)\\K/, '(?<=$1)');
+}
 
 /** Compiles the pattern. Each of its lines is an alternative. Throws a SyntaxError. */
 function expressionOf(words: ParsedArgs, pattern: string): RegExp {
   const source = (text: string) => {
     if (words.has('F')) return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
-    return words.has('P')
-      ? text.replace(/^(.*)\\K/, '(?<=$1)')
-      : posixToRegExpSource(text, words.has('E'));
+    return words.has('P') ? perlToRegExpSource(text) : posixToRegExpSource(text, words.has('E'));
   };
   const any = pattern.split('\n').map(source).join('|');
   const whole = words.has('x')

@@ -6,8 +6,9 @@ import { gunzipSync, gzipSync } from 'fflate';
 import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { failWith, readInput, type ParsedArgs, command } from '../command.ts';
+import { failWith, readOperand, type ParsedArgs, command } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
+import { endlessDevice } from '../devices.ts';
 
 const suffix = '.gz';
 
@@ -36,7 +37,8 @@ function* processFile(
 ): Coroutine<number> {
   const path = normalizePath(name, process.cwd);
   const isStdin = name === '-';
-  const text = isStdin ? yield* readInput(process) : process.files.read(path);
+  const isStream = isStdin || endlessDevice(process, path) !== undefined;
+  const text = isStream ? yield* readOperand(process, name) : process.files.read(path);
   if (text === undefined) {
     const problem = process.files.stat(path) === undefined ? 'ENOENT' : 'EISDIR';
     return failWith(process, `${name}: ${errnoMessage(problem)}`);

@@ -13,6 +13,8 @@ import {
   firstHostIdOf,
 } from '../../host/runtime/namespaces.ts';
 import { accountName } from './accounts.ts';
+import { isMisspelt, wordsOf } from '../../lib/language-subset.ts';
+import { UsageError } from '../numbers.ts';
 
 /** Returns the processes visible in the viewer's PID namespace. */
 export const visibleProcesses = (viewer: Process): Process[] =>
@@ -175,6 +177,11 @@ function asTree(processes: readonly Process[]): Map<Process, number> {
   return depths;
 }
 
+/** Real columns that look like typos of the simulated ones. */
+const similarColumns = wordsOf(
+  'bsdstart cgroupns cputime cputimes egroup etimes fgroup lstart rgroup sgroup',
+);
+
 export const ps = command('ps', options, function* (process, words) {
   const bsd = words.operands.join('').replaceAll(/\d/g, '');
   const [other] = /[^aefjluwxZ]/.exec(bsd) ?? [];
@@ -183,6 +190,12 @@ export const ps = command('ps', options, function* (process, words) {
   const known = columnsOf(process);
   const columnOf = (name: string): Column => {
     const column = known.get(name.replace(/^p(cpu|mem)$/, '%$1'));
+    if (
+      column === undefined &&
+      name.length > 5 &&
+      isMisspelt(name, [...known.keys(), ...similarColumns])
+    )
+      throw new UsageError(`unknown user-defined format specifier "${name}"`);
     if (column === undefined) throw notSimulatedError(`the column ${name}`);
     return column;
   };

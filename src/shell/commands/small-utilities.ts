@@ -64,7 +64,17 @@ class Expression {
       );
     }
     this.at += 1;
-    if (word === 'length') return String(this.nesting.within(() => this.primary()).length);
+    const operand = (): string => this.nesting.within(() => this.primary());
+    if (word === 'length') return String(operand().length);
+    if (word === 'match') return matched(operand(), operand());
+    if (word === 'index') {
+      const [text, wanted] = [operand(), operand()];
+      return String([...text].findIndex((letter) => wanted.includes(letter)) + 1);
+    }
+    if (word === 'substr') {
+      const [text, from, length] = [operand(), Number(operand()), Number(operand())];
+      return from > 0 && length > 0 ? text.slice(from - 1, from - 1 + length) : '';
+    }
     if (word !== '(') return word;
     const inside = this.nesting.within(() => this.level(0));
     if (this.words[this.at] !== ')') throw new SyntaxError('syntax error: expecting ‘)’');

@@ -61,6 +61,8 @@ export const messages: typeof english = {
     tomcatApplications: '这里的 Tomcat 只提供静态文件，不运行 WAR 包、Servlet 或 JSP。',
     undescribedPath: '这里只模拟了 {image} 的部分页面，其中没有 {path}。真实的镜像可能有这个页面。',
     busyboxCgi: '这里 BusyBox 的 httpd 不运行 CGI 脚本，只把它们当作普通文件返回。',
+    mysqlLatin1:
+      '这里的 MySQL 把所有文本都当作 UTF-8。真实镜像中的 mysql 客户端默认使用 latin1，5.7 的服务端也是如此，中文会变成乱码。在真实环境中，请加上 --default-character-set=utf8mb4，并让数据库使用 utf8mb4。',
     portOnlyServer:
       '这里的 {program} 只接受连接，不响应命令。要存储数据，请使用 Redis、MySQL 或 PostgreSQL。',
     healthCheck: '这里不会运行镜像的 HEALTHCHECK，容器不会变为 healthy 或 unhealthy。',
@@ -144,6 +146,7 @@ export const messages: typeof english = {
       '这里的 git 无法访问真实的服务器。请在你自己的电脑上克隆该仓库，或下载它的 zip。{advice}',
     githubClone: '这里的 git 无法访问 GitHub。请用你自己的浏览器下载 {url} 这个文件。{advice}',
     missingFile: '没有内置 {url} 这个文件。{advice}',
+    missingTool: '这里没有模拟 {name}。{advice}',
     placeholder: '{url} 的响应只是模拟互联网的占位内容，既不来自真实网站，也不来自你的集群。',
     remoteKustomization:
       'Kubarium 不支持 git URL 形式的 kustomization。多数项目也会发布单个 YAML 文件，请用 kubectl apply -f 加上它的 URL。',
@@ -185,6 +188,68 @@ export const messages: typeof english = {
     githubPage: '这是该文件在 GitHub 上的网页地址。要获取文件本身，请把 /blob/ 换成 /raw/。',
     ownDownload: '请保存真实的文件，再把它添加到沙箱，或传给 kubarium run --url URL=FILE。',
 
+    useCluster: '请使用世界 three-nodes 中的集群，或在世界 minikube 中运行 minikube start。',
+    useDesktop: '世界 desktop 中有一个集群，可以通过 localhost 访问它的 Service。',
+    useKubeadm: '要在普通服务器上搭建集群，请在世界 bare 中使用 kubeadm。',
+    noCloud: '这里没有云平台，但世界 three-nodes 中有现成的集群。',
+    useManifests: '这里没有云平台。请用清单描述对象，再使用 kubectl apply 或 helm。',
+    useSsh: '请在 for 循环中用 ssh 到每台机器上运行命令。',
+    useDockerBuild:
+      '请使用 docker build 和 docker push，然后使用 kubectl apply 或 kubectl set image。',
+    useDockerPull: '请使用 docker pull、docker inspect、docker history 和 docker push。',
+    useRegistry: '如需自己的镜像仓库，请运行镜像 registry:2。',
+    useCreate: '请对每个服务使用 kubectl create deployment 和 kubectl expose。',
+    useHelm: '请使用 helm，或通过 kubectl apply -k 使用 Kustomize。',
+    useKubectlKustomize: 'kubectl 内置了它：kubectl kustomize FOLDER、kubectl apply -k FOLDER。',
+    useClusterView: '请使用集群视图，或运行 kubectl get pods -A --watch。',
+    useHeadlamp:
+      '如需 Web 界面，请使用 Headlamp：helm install headlamp headlamp --repo https://kubernetes-sigs.github.io/headlamp',
+    useKubectl: '请使用 kubectl。',
+    useContexts:
+      '请使用 kubectl config use-context NAME 和 kubectl config set-context --current --namespace=NAME。',
+    useLogs: '请使用 kubectl logs -f -l LABEL=VALUE --prefix。',
+    usePortForward: '要从笔记本电脑访问 Service，请使用 kubectl port-forward。',
+    useHey: '要产生负载，请使用 hey：hey -z 30s -c 5 -q 4 URL',
+    useFlux:
+      '如需 GitOps，请使用 Flux：kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml',
+    useRollout:
+      '请使用 kubectl rollout。如需金丝雀发布，可以让一个 Service 选中两个 Deployment，或在 HTTPRoute 中设置权重。',
+    useJobs: '请使用 Job 和 CronJob。',
+    useArgoParts: 'GitOps 请使用 Flux，发布请使用 kubectl rollout，工作流请使用 Job。',
+    useGatewayFabric:
+      '如需 Gateway API，请先安装它的 CRD，再安装 NGINX Gateway Fabric（GatewayClass 为 nginx）：helm install ngf oci://ghcr.io/nginx/charts/nginx-gateway-fabric --create-namespace -n nginx-gateway',
+    useIngressNginx:
+      '如需 Ingress 控制器，请使用 Traefik 或 ingress-nginx：helm install ingress-nginx ingress-nginx --repo https://kubernetes.github.io/ingress-nginx',
+    noMesh:
+      '这里没有服务网格。要分配流量，请配合 NGINX Gateway Fabric 使用 HTTPRoute；要限制流量，请使用 NetworkPolicy。',
+    useCalico:
+      '如需支持 NetworkPolicy 的 Pod 网络，请使用 Calico：kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.32.1/manifests/calico.yaml',
+    useMetallb:
+      '如需 LoadBalancer 类型的 Service，请使用 MetalLB：kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml',
+    useLocalPath:
+      '如需动态制备卷，请使用 local-path-provisioner（它的卷固定在一个节点上）：kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml',
+    useTop:
+      '要查看 CPU 和内存，请安装 metrics-server 并使用 kubectl top。这里没有查询、仪表盘和告警。',
+    useHpa: '请用 HorizontalPodAutoscaler 按 CPU 或内存扩缩容：kubectl autoscale。',
+    useSetResources: '请用 kubectl top 查看用量，再用 kubectl set resources 修改资源请求。',
+    useJoin: '这里不会自动添加节点。要手动添加，请在世界 prepared 中使用 kubeadm join。',
+    useTlsSecret: '请用 openssl 创建证书，再用 kubectl create secret tls 保存。',
+    useOpenssl: '请使用 openssl 或 cfssl。',
+    useSecrets: '请使用 Secret，并通过 EncryptionConfiguration 对其进行静态加密。',
+    useAdmissionPolicy: '请使用 ValidatingAdmissionPolicy 或 Pod 安全性准入。',
+    useDryRun:
+      '要检查清单，请使用 kubectl apply --dry-run=server。如果命名空间带有标签 pod-security.kubernetes.io/warn=restricted，它还会对不安全的 Pod 发出警告。',
+    noScanner: '这里的镜像没有漏洞数据，也没有软件物料信息，因此没有替代工具。',
+    useNodeFiles:
+      '请自行检查配置：控制平面节点上的 /etc/kubernetes/manifests，以及 /var/lib/kubelet/config.yaml。',
+    useChecksum: '请用 .sha256 文件和 sha256sum --check 校验二进制文件。',
+    useSnapshot:
+      '请用 etcdctl snapshot save 或 kubectl get -o yaml 备份对象。两者都不包含卷中的文件。',
+    useCrd: '请编写 CustomResourceDefinition，再用 Node.js 或 shell 脚本编写控制器。',
+    useStatefulSet: '请用官方镜像在 StatefulSet 中运行 PostgreSQL、MySQL、MongoDB 或 Redis。',
+    noSubstitute: '也没有替代工具。',
+    languageGap:
+      '你的输入可能没有错。这里只模拟了 {language} 的一部分，不支持在这个位置使用“{word}”。',
     pythonModule: '这里模拟的 Python 只能运行简单脚本，没有 {name} 模块。',
     pythonSyntax: '这里模拟的 Python 只能运行简单脚本，不支持此处的 {word}。',
     pythonFeature: '这里模拟的 Python 只能运行简单脚本，不支持 {what}。',

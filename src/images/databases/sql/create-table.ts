@@ -84,11 +84,11 @@ function column(reader: SqlParser): Column {
 
 function typeName(reader: SqlParser): string {
   let type = reader.name().toLowerCase();
+  if (reader.accept('varying')) type += ' varying';
   if (reader.accept('(')) {
     type += `(${reader.list(() => reader.take().text).join(',')})`;
     reader.expect(')');
   }
-  for (const more of ['unsigned', 'varying', 'precision'])
-    if (reader.accept(more)) type += ` ${more}`;
+  for (const more of ['unsigned', 'precision']) if (reader.accept(more)) type += ` ${more}`;
   return { integer: 'int', serial: 'serial', bool: 'tinyint(1)' }[type] ?? type;
 }

@@ -172,7 +172,11 @@ export class SqlParser {
         args: [{ type: 'value', value: 0 }, this.nesting.within(() => this.primary())],
       };
     }
-    if (token.kind !== 'word' && token.kind !== 'name') {
+    const isKeyword =
+      token.kind === 'word' &&
+      (reservedWords.test(token.text) ||
+        (/^interval$/i.test(token.text) && /^(text|number)$/.test(this.next.kind)));
+    if (isKeyword || (token.kind !== 'word' && token.kind !== 'name')) {
       this.at -= token.kind === 'end' ? 0 : 1;
       throw this.syntaxError();
     }
@@ -210,6 +214,8 @@ const levels = [
   ['+', '-', '||'],
   ['*', '/', '%'],
 ];
+/** The words that both servers reserve, and that a learner may write where a column is expected. */
+const reservedWords = /^(all|array|case|default|distinct|exists|from|on|select|where)$/i;
 const notLevel = 2;
 const compareLevel = 3;
 const constants: Readonly<Record<string, SqlValue>> = { null: null, true: true, false: false };
@@ -218,6 +224,10 @@ const functionsWithoutParens = new Set([
   'current_user',
   'current_timestamp',
   'current_date',
+  'current_schema',
+  'current_time',
+  'localtime',
+  'localtimestamp',
   'session_user',
 ]);
 

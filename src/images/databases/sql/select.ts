@@ -7,6 +7,7 @@ import {
   type SqlValue,
   evaluateExpression,
 } from './expression.ts';
+import { isMisspelt } from '../../../lib/language-subset.ts';
 import { SqlError } from './sql-error.ts';
 import type { SqlSession } from './session.ts';
 import { isNumeric, type Table } from './tables.ts';
@@ -59,9 +60,13 @@ function scopeOf(
 ): SqlScope {
   const scope: SqlScope = {
     column(name, at) {
-      const found =
-        table?.columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase()) ??
-        -1;
+      const names = table?.columns.map((column) => column.name.toLowerCase()) ?? [];
+      const found = names.indexOf(name.toLowerCase());
+      if (found < 0 && !session.isMysql && name.toLowerCase() === 'user') return session.user;
+      // The two system tables have only some of their columns.
+      const isPartial = names.includes('authentication_string') || names.includes('datname');
+      if (found < 0 && isPartial && !isMisspelt(name.toLowerCase(), names))
+        throw new SqlError('unsupported', [`The column ${name}`]);
       if (found < 0) throw new SqlError('no-column', [name, clause], at);
       return rows[0]?.[found] ?? null;
     },
@@ -79,6 +84,8 @@ function scopeOf(
       const fact = session.dialect.facts[name];
       if (fact === undefined && name.startsWith('@'))
         throw new SqlError('unsupported', [`The variable ${name}`]);
+      if (fact === undefined && session.real.functions.test(name))
+        throw new SqlError('unsupported', [`The function ${name}()`]);
       if (fact === undefined) throw new SqlError('no-function', [name], at);
       return fact(session);
     },
@@ -89,7 +96,10 @@ function scopeOf(
 export function select(session: SqlSession, reader: SqlParser): QueryResult {
   const isDistinct = reader.accept('distinct');
   const wanted = reader.list(() => itemOf(reader));
-  const table = reader.accept('from') ? session.table(reader) : undefined;
+  const hasTable = reader.accept('from') && !(session.isMysql && reader.accept('dual'));
+  const table = hasTable ? session.table(reader) : undefined;
+  // Columns ignore their qualifier, so an alias needs no record.
+  if (table !== undefined) readAlias(reader);
   if (
     reader.accept(',') ||
     ['join', 'inner', 'left', 'right', 'cross'].some((word) => reader.accept(word))
@@ -98,8 +108,13 @@ export function select(session: SqlSession, reader: SqlParser): QueryResult {
   }
   const items = wanted.flatMap((item) => (item === undefined ? columnsOf(table) : [item]));
   const matches = session.condition(reader, table);
+  const keys = reader.accept('group') ? listAfterBy(reader, () => reader.expression()) : [];
+  const sortKeys = reader.accept('order')
+    ? listAfterBy(reader, () => readSortKey(reader, items))
+    : [];
+  const [from, to] = limits(reader);
+  reader.expectEnd();
   const rows = (table?.rows ?? [[]]).filter((row) => matches(row));
-  const keys = reader.accept('group', 'by') ? reader.list(() => reader.expression()) : [];
   const groups = groupsOf(
     session,
     table,
@@ -107,8 +122,7 @@ export function select(session: SqlSession, reader: SqlParser): QueryResult {
     keys,
     items.some(({ expression }) => hasAggregate(expression)),
   );
-  const ordered = order(session, reader, table, groups, items);
-  const [from, to] = limits(reader);
+  const ordered = order(session, table, groups, sortKeys);
   const all = ordered.map((group) =>
     items.map(({ expression }) =>
       evaluateExpression(expression, scopeOf(session, table, group, 'field list')),
@@ -139,18 +153,25 @@ function itemOf(reader: SqlParser): Item | undefined {
   const from = reader.next.at;
   const expression = reader.expression();
   const written = reader.between(from);
-  const last = reader.next;
-  if (
-    reader.accept('as') ||
-    last.kind === 'name' ||
-    (last.kind === 'word' && !reserved.test(last.text))
-  ) {
-    return { name: reader.take().text, expression };
-  }
-  return { name: titleOf(reader, expression, written), expression };
+  return { name: readAlias(reader) ?? titleOf(reader, expression, written), expression };
 }
 
-const reserved = /^(from|where|order|group|limit|having|union|join|offset|for|into)$/i;
+function readAlias(reader: SqlParser): string | undefined {
+  const { kind, text: word } = reader.next;
+  const isAlias =
+    kind === 'name' ||
+    (kind === 'word' && !reserved.test(word)) ||
+    (kind === 'text' && reader.titlesAreWritten);
+  return reader.accept('as') || isAlias ? reader.take().text : undefined;
+}
+
+const reserved =
+  /^(from|where|order|group|limit|having|union|intersect|except|join|inner|left|right|cross|full|natural|offset|fetch|for|into|on|at|over|filter|within|window|collate|regexp|rlike|similar|div|mod|xor|use|force|lock|partition|tablesample)$/i;
+
+function listAfterBy<T>(reader: SqlParser, one: () => T): T[] {
+  reader.expect('by');
+  return reader.list(one);
+}
 
 /** Returns a column's title: MySQL uses the source text, PostgreSQL the function name. */
 const titleOf = (reader: SqlParser, expression: Expression, written: string): string =>
@@ -186,19 +207,22 @@ function groupsOf(
   return [...groups.values()];
 }
 
+interface SortKey {
+  readonly by: Expression;
+  readonly isDown: boolean;
+}
+
+function readSortKey(reader: SqlParser, items: readonly Item[]): SortKey {
+  const by = resolveOrderKey(reader.expression(), items);
+  return { by, isDown: !reader.accept('asc') && reader.accept('desc') };
+}
+
 function order(
   session: SqlSession,
-  reader: SqlParser,
   table: Table | undefined,
   groups: (readonly Row[])[],
-  items: readonly Item[],
+  keys: readonly SortKey[],
 ): readonly (readonly Row[])[] {
-  if (!reader.accept('order', 'by')) return groups;
-  const keys = reader.list(() => {
-    const written = reader.expression();
-    const isDescending = reader.accept('desc') || (reader.accept('asc'), false);
-    return { by: resolveOrderKey(written, items), isDown: isDescending };
-  });
   const value = (group: readonly Row[], by: Expression) =>
     evaluateExpression(by, scopeOf(session, table, group, 'order clause'));
   return groups.toSorted((a, b) => {

@@ -2,6 +2,7 @@
 import { type BindError, bindTcp } from '../../../host/bind.ts';
 import type { Endpoint, FileError, Process } from '../../../host/index.ts';
 import { LimitError } from '../../../kernel/limits.ts';
+import { gapNote } from '../../../lib/language-subset.ts';
 import { SqlError } from './sql-error.ts';
 import { type SqlDialect, SqlSession } from './session.ts';
 import type { Databases } from './tables.ts';
@@ -81,6 +82,7 @@ function runStatement(server: SqlServer, session: SqlSession, text: string): Sql
       return { type: 'sql-refused', text: server.formatError(error, text) };
     }
     if (!(problem instanceof SqlError)) throw problem;
-    return { type: 'sql-refused', text: server.formatError(problem, text) };
+    const note = problem.kind === 'syntax' ? gapNote(session.real.subset, text, problem.at) : '';
+    return { type: 'sql-refused', text: server.formatError(problem, text) + note };
   }
 }

@@ -2,10 +2,12 @@
  * A small SQL engine with databases, tables, rows, conditions and groups. It rejects joins,
  * subqueries and transaction isolation as not simulated.
  */
+import { isMisspelt } from '../../../lib/language-subset.ts';
 import { type Accounts, changeAccount } from './accounts.ts';
 import { runMetaCommand } from './catalogue.ts';
 import { createTable } from './create-table.ts';
 import { type Expression, isTrue, SqlParser, type SqlValue } from './expression.ts';
+import { realMysql, realPostgres, type RealSql } from './real-sql.ts';
 import { SqlError } from './sql-error.ts';
 import { select, evaluateForRow } from './select.ts';
 import type { Database, Databases, Table } from './tables.ts';
@@ -33,19 +35,14 @@ export interface SqlDialect {
 
 const privilegesNotice = 'Privileges are not simulated in Kubarium: every role may do everything.';
 
-/** The first words of the statements that are not simulated. */
-const otherStatements =
-  'alter analyze call change comment copy do explain flush kill load lock rename replace reset rollback savepoint set start stop unlock vacuum with';
-
-/** The words after CREATE or DROP that are not simulated. */
-const otherObjects =
-  /^(event|extension|function|index|materialized|or|procedure|publication|role|schema|sequence|subscription|tablespace|temp|temporary|trigger|type|unique|user|view)$/i;
-
-/** Returns the error for the next word, after CREATE or DROP. */
-const unknownObjectError = (reader: SqlParser, verb: string): SqlError =>
-  otherObjects.test(reader.next.text)
-    ? new SqlError('unsupported', [`${verb} ${reader.next.text.toUpperCase()}`])
+/** Returns the error for the next word. It is a gap if the real server has the word there. */
+const unknownWordError = (reader: SqlParser, realWords: RegExp, before = ''): SqlError =>
+  realWords.test(reader.next.text)
+    ? new SqlError('unsupported', [before + reader.next.text.toUpperCase()])
     : reader.syntaxError();
+
+/** The databases and schemas in which a server describes itself. */
+const systemSchemas = /^(information_schema|mysql|performance_schema|sys|pg_catalog)$/i;
 
 /** The options of CREATE DATABASE that change nothing here, where all text is UTF-8. */
 const databaseOptions =
@@ -72,6 +69,10 @@ export class SqlSession {
 
   get isMysql(): boolean {
     return this.dialect.name === 'mysql';
+  }
+
+  get real(): RealSql {
+    return this.isMysql ? realMysql : realPostgres;
   }
 
   get accountHost(): string {
@@ -106,7 +107,7 @@ export class SqlSession {
 
   private statement(reader: SqlParser): QueryResult {
     if (reader.accept('select')) return select(this, reader);
-    if (reader.accept('insert', 'into')) return this.insert(reader);
+    if (reader.accept('insert')) return this.insert(reader);
     if (reader.accept('update')) return this.update(reader);
     if (reader.accept('delete', 'from')) return this.remove(reader);
     if (reader.accept('create')) return this.create(reader);
@@ -116,8 +117,10 @@ export class SqlSession {
     if (reader.accept('show')) return this.isMysql ? this.show(reader) : this.showParameter(reader);
     if (reader.accept('alter', 'user') || reader.accept('alter', 'role'))
       return changeAccount(this, reader, 'ALTER');
-    if (this.isMysql && (reader.accept('describe') || reader.accept('desc')))
+    if (this.isMysql && (reader.accept('describe') || reader.accept('desc'))) {
+      if (reader.accept('select')) throw new SqlError('unsupported', ['EXPLAIN']);
       return describe(this.table(reader));
+    }
     for (const word of ['begin', 'commit'] as const) {
       if (reader.accept(word)) return commandResult(word.toUpperCase());
     }
@@ -134,10 +137,18 @@ export class SqlSession {
       reader.skipRest();
       return commandResult('SET');
     }
-    for (const word of otherStatements.split(' ')) {
-      if (reader.accept(word)) throw new SqlError('unsupported', [word.toUpperCase()]);
-    }
-    throw reader.syntaxError();
+    const error = unknownWordError(reader, this.real.statements);
+    const isAboutObject = reader.accept('alter') || reader.accept('flush');
+    throw isAboutObject &&
+      isMisspelt(reader.next.text.toLowerCase(), [
+        'table',
+        'database',
+        'privileges',
+        'tables',
+        'user',
+      ])
+      ? reader.syntaxError()
+      : error;
   }
 
   /** Parses a table name (`t` or `db.t`) and returns the table. */
@@ -150,7 +161,14 @@ export class SqlSession {
     if (database !== undefined) this.authorize(privilege, [database, name]);
     const tables = this.tablesOf(database);
     const table = tables.get(name) ?? this.catalogue(name);
-    if (table === undefined) throw new SqlError('no-table', [name, database ?? ''], at);
+    if (table === undefined) {
+      const schema = this.isMysql ? database : second && first;
+      if (systemSchemas.test(schema ?? '') || (!this.isMysql && name.startsWith('pg_')))
+        throw new SqlError('unsupported', [`The system table ${name}`]);
+      if (reader.next.text === '(' && this.real.functions.test(name) && privilege === 'SELECT')
+        throw new SqlError('unsupported', [`The function ${name}()`]);
+      throw new SqlError('no-table', [name, database ?? ''], at);
+    }
     return table;
   }
 
@@ -183,7 +201,7 @@ export class SqlSession {
     }
     if (reader.accept('index')) return this.createIndex(reader);
     if (!reader.accept('database') && !(this.isMysql && reader.accept('schema')))
-      throw unknownObjectError(reader, 'CREATE');
+      throw unknownWordError(reader, this.real.objects, 'CREATE ');
     const isOptional = reader.accept('if', 'not', 'exists');
     const name = reader.name();
     const options = reader.skipRest();
@@ -212,9 +230,11 @@ export class SqlSession {
 
   private drop(reader: SqlParser): QueryResult {
     const isTable = reader.accept('table');
-    if (!isTable && !reader.accept('database')) throw unknownObjectError(reader, 'DROP');
+    if (!isTable && !reader.accept('database'))
+      throw unknownWordError(reader, this.real.objects, 'DROP ');
     const isOptional = reader.accept('if', 'exists');
     const name = reader.name();
+    reader.expectEnd();
     const all: Map<string, unknown> = isTable ? this.tablesOf(this.database) : this.databases.all;
     this.authorize('DROP', isTable ? [this.database ?? '', name] : [name, '*']);
     if (!all.delete(name) && !isOptional) {
@@ -227,6 +247,7 @@ export class SqlSession {
   private truncate(reader: SqlParser): QueryResult {
     reader.accept('table');
     const table = this.table(reader, 'DROP');
+    reader.expectEnd();
     table.rows = [];
     return commandResult('TRUNCATE TABLE');
   }
@@ -246,15 +267,19 @@ export class SqlSession {
         [...this.databases.all.keys()].filter((name) => this.mayUse(name)).sort(),
       );
     if (reader.accept('grants')) return showGrants(this, reader);
-    if (reader.accept('tables')) {
-      return singleColumnResult(
-        `Tables_in_${this.database ?? ''}`,
-        [...this.tablesOf(this.database).keys()].sort(),
-      );
-    }
+    if (reader.accept('tables', 'from') || reader.accept('tables', 'in'))
+      return this.showTables(reader.name());
+    if (reader.accept('tables')) return this.showTables(this.database);
+    if (reader.accept('table', 'status')) throw new SqlError('unsupported', ['SHOW TABLE STATUS']);
     reader.accept('global');
     if (reader.accept('variables', 'like')) return this.showVariables(reader.take().text);
-    throw new SqlError('unsupported', [`SHOW ${reader.name().toUpperCase()}`]);
+    throw unknownWordError(reader, this.real.shown, 'SHOW ');
+  }
+
+  private showTables(database: string | undefined): QueryResult {
+    if (database !== undefined && !this.mayUse(database))
+      throw new SqlError('database-denied', [this.user, this.accountHost, database]);
+    return singleColumnResult(`Tables_in_${database}`, [...this.tablesOf(database).keys()].sort());
   }
 
   private showVariables(pattern: string): QueryResult {
@@ -270,11 +295,16 @@ export class SqlSession {
   private showParameter(reader: SqlParser): QueryResult {
     const name = reader.take().text.toLowerCase();
     const value = this.dialect.variables?.get(name);
-    if (value === undefined) throw new SqlError('unsupported', [`SHOW ${name}`]);
+    if (value === undefined)
+      throw this.real.shown.test(name)
+        ? new SqlError('unsupported', [`SHOW ${name}`])
+        : new SqlError('no-parameter', [name]);
     return singleColumnResult(name, [value]);
   }
 
   private insert(reader: SqlParser): QueryResult {
+    const isModifier = /^(ignore|delayed|(low|high)_priority)$/i.test(reader.next.text);
+    if (!reader.accept('into') && (!this.isMysql || isModifier)) throw reader.syntaxError();
     const table = this.table(reader, 'INSERT');
     let names: readonly string[] = table.columns.map(({ name }) => name);
     if (reader.accept('(')) {
@@ -288,6 +318,7 @@ export class SqlSession {
       reader.expect(')');
       return values;
     });
+    reader.expectEnd();
     for (const values of rows) this.add(table, names, values);
     return commandResult(`INSERT 0 ${rows.length}`, rows.length);
   }
@@ -321,13 +352,15 @@ export class SqlSession {
     const table = this.table(reader, 'UPDATE');
     reader.expect('set');
     const changes = reader.list(() => {
-      const name = reader.name();
+      const first = reader.name();
+      const name = reader.accept('.') ? reader.name() : first;
       const at = table.columns.findIndex((column) => column.name === name);
       if (at < 0) throw new SqlError('no-column', [name, 'field list']);
       reader.expect('=');
       return { at, to: reader.expression() };
     });
     const matches = this.condition(reader, table);
+    reader.expectEnd();
     let count = 0;
     table.rows = table.rows.map((row) => {
       if (!matches(row)) return row;
@@ -342,6 +375,7 @@ export class SqlSession {
   private remove(reader: SqlParser): QueryResult {
     const table = this.table(reader, 'DELETE');
     const matches = this.condition(reader, table);
+    reader.expectEnd();
     const rest = table.rows.filter((row) => !matches(row));
     const count = table.rows.length - rest.length;
     table.rows = rest;

@@ -17,7 +17,8 @@ export type SqlErrorKind =
   | 'database-denied'
   | 'table-denied'
   | 'unsupported'
-  | 'no-function';
+  | 'no-function'
+  | 'no-parameter';
 
 export class SqlError extends Error {
   readonly kind: SqlErrorKind;

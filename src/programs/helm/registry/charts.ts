@@ -148,7 +148,7 @@ export class RegistryChart {
     if (this.client.isLocal) return '';
     const versions = yield* this.versions(404);
     return versions.length === 0
-      ? registriesNote
+      ? registriesNote(this.path)
       : `\nkubarium: the simulated versions are ${versions.join(', ')}`;
   }
 }

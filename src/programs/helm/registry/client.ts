@@ -55,7 +55,7 @@ export class RegistryClient {
       ? `${textIn(code).toLowerCase().replaceAll('_', ' ')}: ${textIn(message)}`
       : reason;
     throw new HelmError(
-      `${prefix}: response status code ${status}: ${detail}${this.isLocal ? '' : registriesNote}`,
+      `${prefix}: response status code ${status}: ${detail}${this.isLocal ? '' : registriesNote(url)}`,
     );
   }
 

@@ -1,11 +1,18 @@
 /** Kubarium's notes on where charts come from. */
 import type { HelmContext } from '../context.ts';
+import { alternativeToProject, projectNoteLine } from '../../../host/tool-alternatives.ts';
 
 export const sampleRepository = 'https://stefanprodan.github.io/podinfo';
 
-export const repositoriesNote = `\nKubarium's internet has only a few chart repositories. Try ${sampleRepository}`;
+/** Returns the last line of the error for a missing repository. The download has named any substitute. */
+export const repositoriesNote = (url: string): string =>
+  alternativeToProject(url) === undefined
+    ? `\nKubarium's internet has only a few chart repositories. Try ${sampleRepository}`
+    : '';
 
-export const registriesNote =
+/** Returns the last line of the error for a chart that a registry lacks. */
+export const registriesNote = (reference: string): string =>
+  projectNoteLine(reference) ||
   '\nkubarium: the simulated registries have only a few charts, such as oci://ghcr.io/stefanprodan/charts/podinfo. For a real chart, use its https:// repository or its .tgz file.';
 
 /** Warns that Bitnami's charts work here, but often not on a real cluster. */

@@ -106,7 +106,9 @@ export function* downloadFirstIndex(
   } catch (error) {
     const message = messageOf(error);
     if (!/^https?:/i.test(repository.url)) throw error;
-    const note = /^failed to fetch https:\/\/[^/:]+\/.* 404 /.test(message) ? repositoriesNote : '';
+    const note = /^failed to fetch https:\/\/[^/:]+\/.* 404 /.test(message)
+      ? repositoriesNote(repository.url)
+      : '';
     throw new HelmError(`${invalid}: ${message}${note}`);
   }
 }

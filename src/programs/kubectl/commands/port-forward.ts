@@ -29,6 +29,7 @@ import { pods } from '../generate.ts';
 import { portForwardHelp } from '../help/port-forward.ts';
 import { usageError } from '../pairs.ts';
 import { openUpgradedStream } from '../streams.ts';
+import { splitResourceName } from '../targets.ts';
 
 export const portForward = command(portForwardHelp, function* (context, { args }, flags) {
   const [target = '', ...words] = args;
@@ -61,9 +62,9 @@ function* targetOf(
   word: string,
   timeoutMs: number,
 ): Coroutine<{ readonly pod: Pod; readonly service: Service | undefined }> {
-  const slash = word.indexOf('/');
-  const resource = slash < 0 ? pods : yield* context.resource(word.slice(0, slash));
-  const object: JsonObject = yield* context.get(resource, context.namespace, word.slice(slash + 1));
+  const [type, name] = word.includes('/') ? splitResourceName(word) : [undefined, word];
+  const resource = type === undefined ? pods : yield* context.resource(type);
+  const object: JsonObject = yield* context.get(resource, context.namespace, name);
   const pod = yield* podForObject(context, { resource, object }, timeoutMs);
   const isService = resource.kind === 'Service' && resource.group === '';
   return { pod, service: isService ? (object as unknown as Service) : undefined };

@@ -12,6 +12,18 @@ import { AwkInterpreter } from './interpreter.ts';
 import type { Script } from './ast.ts';
 import { parseAwk } from './parser.ts';
 import { AwkSyntaxError } from './tokens.ts';
+import { anyWordOf, gapNote, type LanguageSubset } from '../../../lib/language-subset.ts';
+
+/** The extensions of gawk, the awk of Ubuntu's and Red Hat's servers. */
+const gawk: LanguageSubset = {
+  language: 'gawk',
+  literals: /"(?:\\.|[^"\\\n])*"|#.*|(?<=(?:^|[\n(,~!&|{};])[ \t]{0,9})\/(?:\\.|[^/\\\n])+\//g,
+  lacking: new RegExp(
+    String.raw`${anyWordOf(
+      'and asorti? compl gensub isarray [lr]shift mktime or patsplit strftime strtonum systime typeof xor',
+    )}(?=\()|${anyWordOf('BEGINFILE ENDFILE func switch')}|\]\[|\|&|@\w+`,
+  ),
+};
 
 const usage = 'usage: awk [-F fs][-v var=value][prog | -f progfile][file ...]\n';
 const unescaped = (text: string) => text.replaceAll('\\t', '\t').replaceAll('\\n', '\n');
@@ -50,7 +62,11 @@ export const awk = command(
       script = parseAwk(programs.join('\n'));
     } catch (problem) {
       if (!(problem instanceof AwkSyntaxError || problem instanceof SyntaxError)) throw problem;
-      return failWith(process, `line 1: ${problem.message}`, 2);
+      return failWith(
+        process,
+        `line 1: ${problem.message}${gapNote(gawk, programs.join('\n'))}`,
+        2,
+      );
     }
     const machine = new AwkInterpreter(process, script);
     for (const [name, value] of assignments) machine.set(name, { given: value });
@@ -77,7 +93,7 @@ export const awk = command(
       return status === 0 ? machine.status : 2;
     } catch (problem) {
       if (!(problem instanceof SyntaxError)) throw problem;
-      return failWith(process, problem.message, 2);
+      return failWith(process, problem.message + gapNote(gawk, programs.join('\n')), 2);
     }
   },
 );

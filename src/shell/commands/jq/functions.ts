@@ -257,7 +257,11 @@ export const functions: Readonly<Record<string, Function>> = {
     format === '%Y-%m-%dT%H:%M:%SZ'
       ? formatTime((value as number) * 1000)
       : formatDate((value as number) * 1000, String(format)),
-  'ascii/0': (value) => String.fromCodePoint(value as number),
+  'ascii/0': (value) => {
+    if (typeof value !== 'number' || !(value >= 0 && value < 128))
+      throw new JqError('ascii only takes integers in 0..127');
+    return String.fromCharCode(value);
+  },
   'tojson_sorted/0': (value) =>
     JSON.stringify(value, Object.keys((value ?? {}) as JsonObject).toSorted()),
 };

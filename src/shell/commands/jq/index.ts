@@ -20,7 +20,7 @@ import { countSteps, throttle } from '../../step-limits.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readScriptFile } from '../script-file.ts';
 import { UsageError } from '../../numbers.ts';
-import { unsimulatedBuiltins } from './unsimulated.ts';
+import { jqSyntax, unsimulatedBuiltins } from './unsimulated.ts';
 import { JqInterpreter, UnknownFunctionError } from './run.ts';
 import type { Scope } from './scope.ts';
 import type { Filter } from './filter.ts';
@@ -28,6 +28,7 @@ import { parseFilter } from './parser.ts';
 import { JqError, compare, isTrue } from './values.ts';
 import { FilterError } from './tokens.ts';
 import { isStdinTerminal, isStdoutTerminal } from '../../../host/terminal.ts';
+import { gapNote } from '../../../lib/language-subset.ts';
 
 interface Options {
   readonly flags: ReadonlySet<string>;
@@ -159,6 +160,7 @@ export const jq = command('jq', spec, function* (process, words) {
     process.printError(`jq: ${text}\n`);
     return status;
   };
+  let script = '';
   let options: Options;
   let filter: Filter;
   let paths: readonly string[];
@@ -174,7 +176,7 @@ export const jq = command('jq', spec, function* (process, words) {
       return 2;
     }
     paths = files;
-    const script = options.flags.has('f')
+    script = options.flags.has('f')
       ? yield* readScriptFile(process, given, (why) => `Could not open ${given}: ${why}`, 2)
       : given;
     filter = parseFilter(script);
@@ -182,7 +184,7 @@ export const jq = command('jq', spec, function* (process, words) {
     if (problem instanceof SyntaxError) return fail('invalid JSON text passed to --argjson', 2);
     if (!(problem instanceof FilterError)) throw problem;
     return fail(
-      `error: ${problem.message} at <top-level>, line 1:\n${process.args.find((arg, at) => at > 0 && !arg.startsWith('-')) ?? ''}\njq: 1 compile error`,
+      `error: ${problem.message} at <top-level>, line 1:\n${process.args.find((arg, at) => at > 0 && !arg.startsWith('-')) ?? ''}\njq: 1 compile error${gapNote(jqSyntax, script)}`,
       3,
     );
   }
@@ -234,7 +236,7 @@ export const jq = command('jq', spec, function* (process, words) {
     } catch (problem) {
       if (!(problem instanceof JqError)) throw problem;
       status = fail(
-        `error (at ${paths.at(-1) ?? '<stdin>'}:${(lines ??= splitLines(text).length)}): ${problem.message}`,
+        `error (at ${paths.at(-1) ?? '<stdin>'}:${(lines ??= splitLines(text).length)}): ${problem.message}${/is not (defined|a valid format)$/.test(problem.message) ? gapNote(jqSyntax, script) : ''}`,
         5,
       );
     }

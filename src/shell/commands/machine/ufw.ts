@@ -96,6 +96,9 @@ function status(machine: Machine, style = ''): string {
   return `Status: active${details}${rows.length > 2 ? `\n\n${rows.join('\n')}\n` : ''}`;
 }
 
+const ufwVerbs =
+  /^-|^(allow|app|default|delete|deny|disable|enable|help|insert|limit|logging|prepend|reject|reload|reset|route|rule|show|status|version)\b/;
+
 /** Runs a ufw command and returns its output, or undefined if the command is not supported. */
 function runUfw(machine: Machine, line: string): string | undefined {
   const { files } = machine;
@@ -144,7 +147,9 @@ export const ufw: Program = {
     const output = runUfw(process.machine, line);
     if (output === undefined) {
       process.printError(
-        'kubarium: this is invalid or not simulated. ufw simulates status, enable, disable, reload, and [delete] allow|deny with a PORT or from RANGE.\n',
+        !ufwVerbs.test(line)
+          ? 'ERROR: Invalid syntax\n'
+          : 'kubarium: this is invalid or not simulated. ufw simulates status, enable, disable, reload, and [delete] allow|deny with a PORT or from RANGE.\n',
       );
       return 1;
     }

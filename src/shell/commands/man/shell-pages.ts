@@ -88,7 +88,7 @@ chmod [-R] MODE FILE... :: change the permissions of files
   chmod 600 FILE   only the owner can read and write
   chmod +x FILE    make the file executable
 chown [-R] USER[:GROUP] FILE... :: change the owner of files
-cksum,md5sum,sha1sum,sha256sum [FILE]... :: print checksums
+cksum,md5sum,sha1sum,sha256sum,shasum [FILE]... :: print checksums
 clear :: clear the terminal
 cmp FILE1 FILE2 :: find the first byte in which two files differ
 column -t [-s SEPARATOR] [FILE] :: align text as a table

@@ -1,5 +1,6 @@
 /** The common filters of `ss`: `state established '( dport = :6443 or sport = :6443 )'`. */
 import { notSimulatedError } from '../../command.ts';
+import { UsageError } from '../../numbers.ts';
 
 /** A row of ss: protocol, state, the two queues, the local address and the peer's address. */
 type Row = readonly string[];
@@ -12,6 +13,9 @@ const stateNames: Readonly<Record<string, RegExp>> = {
   'syn-sent': /^SYN-SENT/,
 };
 
+const otherStates =
+  /^(big|bucket|synchronized|syn-r(ec)?v|fin-wait-[12]|time-wait|closed?|close-wait|last-ack|closing|unconnected|unconn|estab|listen)$|[A-Z]/;
+
 /** Parses states, followed by conditions that are joined with `and` and `or`. Throws a UsageError. */
 export function parseSocketFilter(operands: readonly string[]): {
   hasStates: boolean;
@@ -21,7 +25,8 @@ export function parseSocketFilter(operands: readonly string[]): {
   const refusal = () => notSimulatedError(`the filter '${whole}'`);
   const states: RegExp[] = [];
   const rest = whole.replaceAll(/state +(\S+)/g, (_, name: string) => {
-    if (!Object.hasOwn(stateNames, name)) throw refusal();
+    if (!Object.hasOwn(stateNames, name))
+      throw otherStates.test(name) ? refusal() : new UsageError(`wrong state name: ${name}`, 255);
     states.push(stateNames[name] as RegExp);
     return '';
   });

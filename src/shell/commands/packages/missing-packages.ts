@@ -11,6 +11,7 @@ import { multiplexerAdvice } from '../../missing-programs.ts';
 import { toolPackages } from './archive.ts';
 import { isKnownPackage } from './known-packages.ts';
 import { formatNote } from '../../../lib/notes/format.ts';
+import { alternativeToCommand } from '../../../host/tool-alternatives.ts';
 
 export type PackageManager = 'apt' | 'apk' | 'dnf';
 
@@ -51,5 +52,7 @@ export function leaveOut(process: Process, name: string): void {
     ? formatNote('packageLeftOut', { name })
     : `${name} is left out. Kubarium does not have this package, but the real repository may have it`;
   process.printError(`kubarium: ${multiplexerAdvice(name) ?? note}\n`);
+  const alternative = alternativeToCommand(name);
+  if (alternative !== undefined) process.printError(`kubarium: ${alternative}\n`);
   recordLeftOut(process.files, name);
 }

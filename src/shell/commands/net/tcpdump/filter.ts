@@ -2,6 +2,8 @@
 import { isInCidr, isIp } from '../../../../host/net/address.ts';
 import type { Packet } from '../../../../host/net/packet.ts';
 import { UsageError } from '../../../numbers.ts';
+import { anyWordOf, findGap, type LanguageSubset } from '../../../../lib/language-subset.ts';
+import { notSimulatedError } from '../../../command.ts';
 
 /** The packet fields that a filter tests. */
 export type Header = Pick<Packet, 'protocol' | 'src' | 'sport' | 'dst' | 'dport'>;
@@ -11,8 +13,20 @@ type EndTest = (ip: string, port: number | undefined) => boolean;
 const syntaxError = (why = 'syntax error') =>
   new UsageError(`can't parse filter expression: ${why}`);
 
-export const tokenizeFilter = (text: string): readonly string[] =>
-  text.match(/&&|\|\||[()!]|[^\s()!&|]+|\S/g) ?? [];
+const pcapFilters: LanguageSubset = {
+  language: 'pcap-filter',
+  lacking: new RegExp(
+    `(?<![\\w.-]|host )${anyWordOf(`ah broadcast esp ether gateway geneve greater icmp6 igmp inbound len less mask mpls multicast
+    outbound proto protochain rarp sctp stp vlan vrrp vxlan`)}(?![.-])|\\bsrc (?:or|and) dst\\b|[\\da-f]*:[\\da-f]*:\\S*|\\bnet \\d+(?:\\.\\d+){0,2}(?![\\d.])`,
+  ),
+};
+
+/** Splits a filter into tokens. Throws a UsageError if it has a part that is not simulated. */
+export function tokenizeFilter(text: string): readonly string[] {
+  const gap = findGap(pcapFilters, text);
+  if (gap !== undefined) throw notSimulatedError(`"${gap}" in a filter`);
+  return text.match(/&&|\|\||[()!]|[^\s()!&|]+|\S/g) ?? [];
+}
 
 /** Returns the host names in an expression, which must be resolved before it is compiled. */
 export const hostNamesIn = (tokens: readonly string[]): readonly string[] =>
