@@ -1,10 +1,10 @@
-/** Collects the packages that the simulated npm can install: express and its dependencies. */
+/** Collects the packages that the simulated npm can install: express 4 and 5, and their dependencies. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const offeredNames = ['express'];
+const offeredFolders = ['node_modules/express', 'node_modules/express-4'];
 const keptFile = /\.(json|[cm]?js)$|^licen[cs]e/i;
 const unusedEntry =
   /^(\..*|node_modules|tests?|examples?|bench(mark)?s?|(tsconfig|eslint\.config|test-core-js|package-support)\..*)$/;
@@ -21,20 +21,15 @@ function findFolder(tree, from, name) {
   return findFolder(tree, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))), name);
 }
 
-/** Lays the packages out as npm does in an empty project. Returns our folder for each of those. */
-function layOut(lock) {
-  const tree = Object.fromEntries(offeredNames.map((name) => Array(2).fill(childOf('', name))));
-  const queue = Object.keys(tree);
-  for (const folder of queue)
-    for (const name of Object.keys(lock[tree[folder]].dependencies ?? {})) {
-      const source = findFolder(lock, tree[folder], name);
-      const visible = findFolder(tree, folder, name);
-      if (visible && lock[tree[visible]].version === lock[source].version) continue;
-      const target = childOf(visible ? folder : '', name);
-      tree[target] = source;
-      queue.push(target);
+/** Returns the folders of the offered packages and of all that they need, each with those that it needs. */
+function collectFolders(lock) {
+  const needs = new Map(offeredFolders.map((folder) => [folder, []]));
+  for (const [folder, found] of needs)
+    for (const name of Object.keys(lock[folder].dependencies ?? {})) {
+      found.push(findFolder(lock, folder, name));
+      if (!needs.has(found.at(-1))) needs.set(found.at(-1), []);
     }
-  return tree;
+  return needs;
 }
 
 function readFiles(folder, prefix = '') {
@@ -50,22 +45,24 @@ function readFiles(folder, prefix = '') {
 }
 
 /** Returns the packages' folders, such as `node_modules/express`, relative to the repository. */
-export const packageFolders = () => [...new Set(Object.values(layOut(readLock())))].toSorted();
+export const packageFolders = () => [...collectFolders(readLock()).keys()].toSorted();
 
 /** Returns the JSON that src/images/node/npm/registry.ts reads. */
 export function collectPackages() {
   const lock = readLock();
-  const tree = layOut(lock);
-  const describe = (folder) => {
-    const { version, integrity, license, dependencies, engines } = lock[tree[folder]];
-    const name = folder.replace(/.*node_modules\//, '');
+  const nameOf = (folder) => lock[folder].name ?? folder.replace(/.*node_modules\//, '');
+  const idOf = (folder) => `${nameOf(folder)}@${lock[folder].version}`;
+  const describe = ([folder, needs]) => {
+    const { version, integrity, license, dependencies, engines } = lock[folder];
+    const name = nameOf(folder);
     const resolved = `https://registry.npmjs.org/${name}/-/${name}-${version}.tgz`;
     return {
-      folder,
-      needs: Object.keys(dependencies ?? {}).map((one) => findFolder(tree, folder, one)),
+      name,
+      needs: needs.map(idOf),
       lock: { version, resolved, integrity, license, dependencies, engines },
-      files: Object.fromEntries(readFiles(tree[folder])),
+      files: Object.fromEntries(readFiles(folder)),
     };
   };
-  return JSON.stringify(Object.keys(tree).toSorted().map(describe));
+  const entries = [...collectFolders(lock)].map((entry) => [idOf(entry[0]), describe(entry)]);
+  return JSON.stringify(Object.fromEntries(entries));
 }

@@ -50,6 +50,8 @@ export const corrections = {
   upgradeRunsJob: '1.1.0',
   /** The default role for trust bundles exists. Creating it shifts the uids in the names of volumes. */
   trustBundleRole: '1.1.0',
+  /** npm installs express 4 where a range asks for it, and not express 5. */
+  express4: '1.2.0',
 } as const satisfies Releases;
 
 /** These cannot change in a running world. */

@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createCluster } from '../../src/library/index.ts';
 import type { Cluster } from '../../src/library/kubarium.d.ts';
@@ -33,34 +33,45 @@ let folder: string;
 beforeAll(async () => {
   cluster = await createCluster({ world: 'one-node@latest' });
   folder = mkdtempSync(join(tmpdir(), 'node-programs-'));
-  await cluster.run('npm install express');
+  await cluster.run('npm install express && npm install --prefix express-4 express@4');
+  const modules = join(import.meta.dirname, '../../node_modules');
+  symlinkSync(modules, join(folder, 'node_modules'), 'junction');
+  mkdirSync(join(folder, 'express-4/node_modules'), { recursive: true });
   symlinkSync(
-    join(import.meta.dirname, '../../node_modules'),
-    join(folder, 'node_modules'),
+    join(modules, 'express-4'),
+    join(folder, 'express-4/node_modules/express'),
     'junction',
   );
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
+/** The folders in which the programs run. Those below `express-4` get that version. */
+const places = [
+  ...readdirSync(programs),
+  'express-4/express-bodies.mjs',
+  'express-4/express-files',
+];
+
 // The programs print Linux's paths, signals and error numbers.
-test.runIf(process.platform === 'linux').each(readdirSync(programs))('%s', async (name) => {
+test.runIf(process.platform === 'linux').each(places)('%s', async (place) => {
+  const name = basename(place);
   const files = filesOf(name);
   for (const file of files) {
     const text = readFileSync(join(programs, file), 'utf8');
-    const path = file === name ? `${name}/${name}` : file;
+    const path = join(dirname(place), file === name ? `${name}/${name}` : file);
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
     await cluster.write(path, text);
   }
   const main = ['main.js', 'main.mjs'].find((file) => files.includes(`${name}/${file}`)) ?? name;
   const real = spawnSync(process.execPath, [main, 'one', '--two'], {
-    cwd: join(folder, name),
+    cwd: join(folder, place),
     env: { TZ: 'UTC', LANG: 'en_US.UTF-8' },
     input,
     encoding: 'utf8',
     timeout: 60_000,
   });
-  const { stdout, stderr, code } = await cluster.run(`cd ${name} && node ${main} one --two`, {
+  const { stdout, stderr, code } = await cluster.run(`cd ${place} && node ${main} one --two`, {
     stdin: input,
   });
   expect(real.stdout, real.stderr).not.toBe('');

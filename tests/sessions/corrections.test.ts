@@ -97,6 +97,10 @@ const rows: readonly Row[] = [
     // A probe's path has no first slash.
     { name: 'moreSpellings' },
   ]),
+  ...ofRelease('681b9d90', [
+    // The server has the route `/{*rest}`, which only express 5 knows.
+    { name: 'express4', work: ['curl -s localhost:3000/a', 'kept'] },
+  ]),
 ];
 
 const tables: readonly Record<string, string>[] = [corrections, startRules, markRules];

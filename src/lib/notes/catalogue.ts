@@ -307,7 +307,7 @@ const limitMessages = {
   npmLeftOut:
     'npm skips {names} here. The simulated registry has only express and its dependencies.',
   npmVersion:
-    'npm installs {name} {version} instead of {asked}. The simulated registry has only this version, which may behave differently.',
+    'npm installs {name} {version} instead of {asked}. This is the nearest version in the simulated registry, and may behave differently.',
   npmInstead: '{name} is not simulated. Use npm install, npm run or node.',
   valueTooLong: "{what} exceeds Kubarium's limit of {count} characters in one value",
   limitExceeded: "{what} exceeds Kubarium's limit of {limit}",

@@ -4,8 +4,11 @@ const app = express();
 app.set('env', 'production');
 app.use(json({ limit: '1kb' }), express.urlencoded({ extended: true }), express.text());
 app.use(Router().post('/', (request, response) => response.status(201).json([request.body])));
-app.post('/rejected', async () => {
-  throw new Error('no database');
+app.post('/rejected', async (request, response, next) => {
+  const error = new Error('no database');
+  // Only express 4 has `del`. It does not handle a rejected promise.
+  if (app.del) return next(error);
+  throw error;
 });
 app.post('/unhandled', (request) => request.missing.field);
 app.use((error, request, response, next) =>

@@ -258,7 +258,7 @@ export const messages: typeof english = {
     npmPackage: '这里的 npm 无法安装 {names}。模拟的软件源只有 express 及其依赖。',
     npmLeftOut: '这里的 npm 跳过了 {names}。模拟的软件源只有 express 及其依赖。',
     npmVersion:
-      'npm 安装的是 {name} {version}，而不是 {asked}。模拟的软件源只有这个版本，其行为可能有所不同。',
+      'npm 安装的是 {name} {version}，而不是 {asked}。这是模拟的软件源中最接近的版本，其行为可能有所不同。',
     npmInstead: '这里没有模拟 {name}。请使用 npm install、npm run 或 node。',
     valueTooLong: '{what} 超出了 Kubarium 的上限：单个值最多 {count} 个字符',
     limitExceeded: '{what} 超出了 Kubarium 的上限：{limit}',

@@ -2,7 +2,7 @@
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { npmError, usageError } from './errors.ts';
-import { lockNameOf, lockProblems, writeLock } from './lock-file.ts';
+import { lockNameOf, lockProblems, readLock, resolveTree, writeLock } from './lock-file.ts';
 import {
   type Changes,
   checkAvailable,
@@ -10,7 +10,7 @@ import {
   updateModules,
 } from './node-modules.ts';
 import { dependenciesOf, type Dependency, dependencyFields, type Project } from './project.ts';
-import { findPackage, withDependencies } from './registry.ts';
+import { findPackage } from './registry.ts';
 import { runScripts } from './scripts.ts';
 
 const installScripts = ['preinstall', 'install', 'postinstall', 'prepare'];
@@ -74,13 +74,14 @@ function* finishInstall(project: Project, manifest: JsonObject, changes: Changes
   printSummary(project, changes);
 }
 
-/** Parses `NAME` or `NAME@RANGE`. */
+/** Parses `NAME` or `NAME@RANGE`. Without a range, that of package.json stays. */
 function parseSpec({ settings }: Project, manifest: JsonObject, spec: string): Dependency {
-  const [, name = spec, range = 'latest'] = /^(.[^@]*)@(.+)$/.exec(spec) ?? [];
-  if (settings.isOn('save-dev')) return { name, range, field: 'devDependencies' };
-  if (settings.isOn('save-optional')) return { name, range, field: 'optionalDependencies' };
-  const known = settings.isOn('save-prod') ? [] : dependenciesOf(manifest);
-  return { name, range, field: known.find((one) => one.name === name)?.field ?? 'dependencies' };
+  const [, name = spec, given] = /^(.[^@]*)@(.+)$/.exec(spec) ?? [];
+  const known = dependenciesOf(manifest).find((one) => one.name === name);
+  const one = { name, range: given ?? known?.range ?? 'latest', isNamed: true };
+  if (settings.isOn('save-dev')) return { ...one, field: 'devDependencies' };
+  if (settings.isOn('save-optional')) return { ...one, field: 'optionalDependencies' };
+  return { ...one, field: (!settings.isOn('save-prod') && known?.field) || 'dependencies' };
 }
 
 function* replaceDependencies(
@@ -91,12 +92,14 @@ function* replaceDependencies(
   const { settings } = project;
   const before = project.readJson('package.json');
   const kept = dependenciesOf(before ?? {}).filter(({ name }) => !names.includes(name));
-  const wanted = includedDependencies(project, manifestWith({}, [...kept, ...added]));
+  const wanted = includedDependencies(project, manifestWith({}, [...kept, ...added])).map(
+    (one) => added.find(({ name }) => name === one.name) ?? one,
+  );
   if (added.length > 0) checkAvailable(project, wanted, {});
   const changes = yield* applyChanges(project, wanted, names);
   const prefix = settings.isOn('save-exact') ? '' : '^';
   const saved = added.map((one) => {
-    const version = findPackage(one.name)?.lock.version;
+    const version = findPackage(project, one)?.lock.version;
     return version === undefined ? one : { ...one, range: prefix + version };
   });
   if (settings.isOn('save', true) && !settings.isOn('global') && (before || added.length > 0)) {
@@ -125,10 +128,13 @@ function* applyChanges(
 ): Coroutine<Changes> {
   const { settings } = project;
   if (settings.isOn('package-lock-only')) return { added: 0, removed: 0 };
-  const affected = withDependencies(named.map((name) => ({ name })));
-  const isExtra = (folder: string): boolean =>
-    !settings.isOn('global') || affected.some((one) => one.folder === folder);
-  return yield* updateModules(project, wanted, isExtra);
+  const tree = resolveTree(project, wanted, readLock(project));
+  const installed = named.map((name): Dependency => {
+    const range = project.versionIn(`node_modules/${name}`) ?? 'latest';
+    return { name, range, field: 'dependencies' };
+  });
+  const affected = settings.isOn('global') ? resolveTree(project, installed, {}) : undefined;
+  return yield* updateModules(project, wanted, tree, (folder) => affected?.has(folder) ?? true);
 }
 
 function printSummary(project: Project, changes: Changes): void {

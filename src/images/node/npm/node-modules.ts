@@ -5,9 +5,10 @@ import { isCompatibleRange } from '../../../lib/formats/semver.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { formatNote, type Note } from '../../../lib/notes/format.ts';
 import { limitError } from './errors.ts';
-import { lockedVersion } from './lock-file.ts';
+import { pinnedVersion } from './lock-file.ts';
+import type { PackageTree } from './package-tree.ts';
 import { dependenciesOf, type Dependency, type Project } from './project.ts';
-import { allPackages, findPackage, reachRegistry, withDependencies } from './registry.ts';
+import { findPackage, packageNames, reachRegistry } from './registry.ts';
 
 /** The packages that a program does not load, even if they are among its `dependencies`. */
 const developmentTools = /^(nodemon|eslint|prettier|jest|mocha|npm|@types\/.*)$/;
@@ -37,7 +38,7 @@ export function includedDependencies(
 const isLocation = (range: string): boolean => /[:/]/.test(range);
 
 const isMissing = ({ name, range }: Dependency): boolean =>
-  findPackage(name) === undefined || isLocation(range);
+  !packageNames().has(name) || isLocation(range);
 
 const listNames = (all: readonly Dependency[]): string =>
   all
@@ -48,14 +49,15 @@ const listNames = (all: readonly Dependency[]): string =>
 /**
  * Refuses a package that the program needs and the registry lacks, and names other differences.
  *
- * Simplified (Node.js): npm has one version of express and of each of its dependencies, and no other
+ * Simplified (Node.js): npm has one version each of express 4 and 5, their dependencies, and no other
  * package. It leaves out other development and optional dependencies. It has no cache and no audit.
  */
 export function checkAvailable(
-  { process }: Project,
+  project: Project,
   wanted: readonly Dependency[],
   lock: JsonObject,
 ): void {
+  const { process } = project;
   const warn = (...note: Note): void => process.printError(`kubarium: ${formatNote(...note)}\n`);
   const missing = wanted.filter(isMissing);
   const needed = missing.filter(
@@ -63,34 +65,52 @@ export function checkAvailable(
   );
   if (needed.length > 0) throw limitError('npmPackage', { names: listNames(needed) });
   if (missing.length > 0) warn('npmLeftOut', { names: listNames(missing) });
-  for (const { name, range } of wanted) {
-    const version = findPackage(name)?.lock.version;
+  for (const dependency of wanted) {
+    const { name, range } = dependency;
+    const pinned = pinnedVersion(lock, dependency);
+    const version = findPackage(project, dependency, pinned)?.lock.version;
     if (version === undefined) continue;
-    const asked = [range, lockedVersion(lock, name) ?? ''].find(
+    const asked = [range, pinned ?? ''].find(
       (one) => !/^(latest)?$/.test(one) && !isCompatibleRange(one, version),
     );
     if (asked !== undefined) warn('npmVersion', { name, version, asked });
   }
 }
 
-/** Adds the wanted packages. @param isExtra whether a package that is not wanted is to be removed. */
+/** Returns the folders below a project's or a package's folder that hold packages of the registry. */
+function installedFolders(project: Project, parent = ''): string[] {
+  const known = packageNames();
+  return (project.process.files.list(project.pathOf(`${parent}node_modules`)) ?? [])
+    .filter((name) => known.has(name))
+    .map((name) => `${parent}node_modules/${name}`)
+    .flatMap((folder) =>
+      // A link may lead back up.
+      project.process.files.entry(project.pathOf(folder))?.type === 'link'
+        ? folder
+        : [folder, ...installedFolders(project, `${folder}/`)],
+    );
+}
+
+/** Adds the packages of a tree. @param isExtra whether a package outside of the tree is to be removed. */
 export function* updateModules(
   project: Project,
   wanted: readonly Dependency[],
+  tree: PackageTree,
   isExtra: (folder: string) => boolean,
 ): Coroutine<Changes> {
-  const needed = withDependencies(wanted);
-  const added = needed.filter(({ folder, lock }) => project.versionIn(folder) !== lock.version);
-  const removed = [...(project.has('node_modules') ? allPackages().values() : [])].filter(
-    (one) => !needed.includes(one) && isExtra(one.folder) && project.has(one.folder),
+  const changed = [...tree].flatMap(([folder, { lock }]) =>
+    project.versionIn(folder) === lock.version ? [] : `${folder}/`,
   );
+  // Replacing a package also replaces those inside it.
+  const added = [...tree].filter(([folder]) => changed.some((one) => `${folder}/`.startsWith(one)));
+  const removed = installedFolders(project).filter((one) => !tree.has(one) && isExtra(one));
   if (added.length > 0) {
     yield* reachRegistry(project);
     project.makeFolder('node_modules');
     yield* sleep(downloadMsPerPackage * added.length);
   }
-  for (const { folder } of [...removed, ...added]) project.remove(folder);
-  for (const { folder, files } of added)
+  for (const folder of [...removed, ...added.map(([one]) => one)]) project.remove(folder);
+  for (const [folder, { files }] of added)
     for (const [name, text] of Object.entries(files)) project.write(`${folder}/${name}`, text);
   // The command of a package that was left out says that it is not simulated.
   const commands = project.settings.isOn('global') ? '../bin' : 'node_modules/.bin';

@@ -15,6 +15,8 @@ export interface Dependency {
   readonly name: string;
   readonly range: string;
   readonly field: (typeof dependencyFields)[number];
+  /** Whether the command line gives its range, so that a locked version does not count. */
+  readonly isNamed?: boolean;
 }
 
 export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {});

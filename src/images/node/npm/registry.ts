@@ -5,37 +5,57 @@ import { httpRequest } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import { textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
+import { isCompatibleRange } from '../../../lib/formats/semver.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { npmError } from './errors.ts';
-import type { Project } from './project.ts';
+import type { Dependency, Project } from './project.ts';
 
 export interface Package {
-  /** Its place in a project, such as `node_modules/express`. */
-  readonly folder: string;
-  /** The folders of its dependencies. */
+  readonly name: string;
+  /** Its dependencies, each as `name@version`. */
   readonly needs: readonly string[];
   /** Its entry in a lock file. */
   readonly lock: JsonObject & { readonly version: string };
   readonly files: Readonly<Record<string, string>>;
 }
 
-let cached: ReadonlyMap<string, Package> | undefined;
+let cached: Readonly<Record<string, Package>> | undefined;
 
-/** Returns the packages by folder. They are immutable, so all worlds share them. */
-export const allPackages = (): ReadonlyMap<string, Package> =>
-  (cached ??= new Map(
-    (JSON.parse(textOf(readNodeAsset('packages'))) as Package[]).map((one) => [one.folder, one]),
-  ));
+/** Returns the packages by `name@version`. They are immutable, so all worlds share them. */
+const allPackages = (): Readonly<Record<string, Package>> =>
+  (cached ??= JSON.parse(textOf(readNodeAsset('packages'))) as Record<string, Package>);
 
-export const findPackage = (name: string): Package | undefined =>
-  allPackages().get(`node_modules/${name}`);
+export const needsOf = ({ needs }: Package): Package[] =>
+  needs.flatMap((id) => allPackages()[id] ?? []);
 
-/** Returns those of the wanted packages that exist, and all that they need. */
-export function withDependencies(wanted: readonly { readonly name: string }[]): readonly Package[] {
-  const found = new Set(wanted.flatMap(({ name }) => findPackage(name) ?? []));
-  for (const { needs } of found)
-    for (const folder of needs) found.add(allPackages().get(folder) as Package);
-  return [...found].toSorted((a, b) => (a.folder < b.folder ? -1 : 1));
+export const packageNames = (): ReadonlySet<string> =>
+  new Set(Object.values(allPackages()).map(({ name }) => name));
+
+/** Returns a number that sorts versions. */
+function rankOf(version: string): number {
+  const [major = 0, minor = 0, patch = 0] = (version.match(/\d+/g) ?? []).map(Number);
+  return major * 1e6 + minor * 1e3 + patch;
+}
+
+/**
+ * Returns the newest version in a range, or else the one that is nearest to it.
+ * @param locked a version that the project already has. It counts in place of the range.
+ */
+export function findPackage(
+  { process }: Project,
+  { name, range }: Dependency,
+  locked?: string,
+): Package | undefined {
+  const all = Object.values(allPackages())
+    .filter((one) => one.name === name)
+    .toSorted((a, b) => rankOf(b.lock.version) - rankOf(a.lock.version));
+  if (name === 'express' && !hasCorrection(process.machine, 'express4')) return all[0];
+  const asked = locked ?? range;
+  const fitting = all.find(({ lock }) => isCompatibleRange(asked, lock.version));
+  if (fitting !== undefined || !/\d/.test(asked)) return fitting ?? all[0];
+  const major = /\d+/.exec(asked)?.[0] ?? '';
+  return all.findLast(({ lock }) => rankOf(lock.version) >= rankOf(major)) ?? all[0];
 }
 
 const timeoutMs = 30_000;
