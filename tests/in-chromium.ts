@@ -19,10 +19,8 @@ export interface ChromiumModule<Exports extends Record<string, (...args: never[]
   close(): Promise<void>;
 }
 
-/** @param entry the absolute path of a module that uses nothing of Node. */
-export async function loadInChromium<Exports extends Record<string, (...args: never[]) => unknown>>(
-  entry: string,
-): Promise<ChromiumModule<Exports>> {
+/** Returns a script that puts a module's exports into the global `loaded`. */
+export async function bundleAsScript(entry: string): Promise<string> {
   const [{ output }] = (await build({
     configFile: false,
     plugins: [descriptions(), embeddedNodeAssets()],
@@ -35,12 +33,20 @@ export async function loadInChromium<Exports extends Record<string, (...args: ne
       rolldownOptions: { output: { strict: true } },
     },
   })) as [Rolldown.RolldownOutput];
+  return output[0].code;
+}
+
+/** @param entry the absolute path of a module that uses nothing of Node. */
+export async function loadInChromium<Exports extends Record<string, (...args: never[]) => unknown>>(
+  entry: string,
+): Promise<ChromiumModule<Exports>> {
+  const content = await bundleAsScript(entry);
   const browser = await chromium.launch({
     executablePath: CHROMIUM_PATH,
     args: [...CHROMIUM_ARGUMENTS, longLivedPageFlag],
   });
   const page = await browser.newPage();
-  await page.addScriptTag({ content: output[0].code });
+  await page.addScriptTag({ content });
   return {
     async call(name, ...args) {
       const result = await page.evaluate(

@@ -24,6 +24,12 @@ const browsers = {
     ],
     debian: { name: 'firefox-esr', program: 'firefox-esr/firefox-esr' },
   },
+  // JavaScriptCore, the engine of Safari, without a browser around it.
+  jsc: {
+    commands: ['jsc'],
+    paths: [],
+    debian: { name: 'libjavascriptcoregtk-4.0-bin', program: '../bin/jsc' },
+  },
 };
 
 /** @typedef {keyof typeof browsers} BrowserName */
@@ -36,7 +42,7 @@ const playwrightsChromium = () =>
   createRequire(import.meta.url)('playwright').chromium.executablePath();
 
 /**
- * Returns the path in `$CHROMIUM` or `$FIREFOX`, or else that of an installed or downloaded browser.
+ * Returns the path in `$CHROMIUM`, `$FIREFOX` or `$JSC`, or else that of an installed or downloaded browser.
  * @param {BrowserName} name
  * @returns {string | undefined}
  */
@@ -71,6 +77,12 @@ export function ensureBrowser(name) {
       `${path} does not start. If a library is missing, run: npx playwright install-deps ${name}`,
     );
   }
+}
+
+/** Downloads JavaScriptCore if the system has it as a package. Without it, its tests are skipped. */
+export function tryToGetJsc() {
+  if (findBrowser('jsc') === undefined && !unpackDebianPackage('jsc'))
+    console.log('JavaScriptCore could not be downloaded, so its tests are skipped.');
 }
 
 /**

@@ -4,7 +4,7 @@
  * matching files, from any set.
  */
 import { rmSync } from 'node:fs';
-import { ensureBrowser } from './browsers.mjs';
+import { ensureBrowser, tryToGetJsc } from './browsers.mjs';
 import { fail, installPackages, run } from './set-up.mjs';
 import { commandLineTests, fullParts, quickSteps } from './testing/parts.mjs';
 import { runSteps } from './testing/run-steps.mjs';
@@ -59,6 +59,7 @@ installPackages();
 const steps = await selectSteps();
 ensureBrowser('chromium');
 if (parts.includes('page')) ensureBrowser('firefox');
+if (parts.includes('simulation')) tryToGetJsc();
 
 rmSync(reportFolder, { recursive: true, force: true });
 const results = await runSteps(steps);

@@ -52,6 +52,8 @@ export const corrections = {
   trustBundleRole: '1.1.0',
   /** npm installs express 4 where a range asks for it, and not express 5. */
   express4: '1.2.0',
+  /** A Node.js program's recursion ends early enough for Safari's stack. */
+  shallowStack: '1.2.0',
 } as const satisfies Releases;
 
 /** These cannot change in a running world. */

@@ -100,6 +100,8 @@ const rows: readonly Row[] = [
   ...ofRelease('681b9d90', [
     // The server has the route `/{*rest}`, which only express 5 knows.
     { name: 'express4', work: ['curl -s localhost:3000/a', 'kept'] },
+    // The server calls 400 functions deep.
+    { name: 'shallowStack', work: ['curl -s localhost:3000', 'kept'] },
   ]),
 ];
 

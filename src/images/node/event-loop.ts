@@ -8,10 +8,11 @@ import { showNote } from '../../host/not-simulated.ts';
 import { TaskGroup } from '../../host/task-group.ts';
 import { workCosts } from '../../host/work-budget.ts';
 import { type Coroutine, roundTime } from '../../kernel/index.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { HostCallError, type HostCalls, type NodeHost, numberArgument } from './calls/host.ts';
 import { machineCalls } from './calls/index.ts';
 import { HaltError } from './engine/instance.ts';
-import { maxSteps, Sandbox } from './engine/sandbox.ts';
+import { earlierStackBytes, maxSteps, Sandbox, stackBytes } from './engine/sandbox.ts';
 import { ProgramClock } from './program-clock.ts';
 import { ProgramMemory, runtimeBytes } from './program-memory.ts';
 
@@ -93,7 +94,8 @@ export class EventLoop implements NodeHost {
     while (process.isRunning) {
       const { message, call } = yield* this.nextEvent();
       const bytesBefore = sandbox.heapBytes;
-      const halt = this.forCall(call, () => sandbox.run(JSON.stringify(message)));
+      const stack = hasCorrection(process.machine, 'shallowStack') ? stackBytes : earlierStackBytes;
+      const halt = this.forCall(call, () => sandbox.run(JSON.stringify(message), stack));
       if (halt === undefined) memory.update(sandbox);
       else {
         sandbox.release();

@@ -45,7 +45,7 @@ export const simplificationNotes = {
   appArmorRules:
     'the only AppArmor rules that have an effect here deny writes, such as "deny /data/** w,". The other rules of the profile {name} block nothing.',
   nodeEndless:
-    'a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate.',
+    'a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate. To make CPU load, wait in a loop instead: `const end = Date.now() + 3000; while (Date.now() < end);`',
   nodeWriteRate:
     'A Node.js program writes to the Kubernetes API very often, so Kubarium slows it down. Does it react to its own changes, or retry without a pause?',
   nodeBodyLimit:

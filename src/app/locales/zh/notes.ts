@@ -40,7 +40,7 @@ export const messages: typeof english = {
     appArmorRules:
       '这里只有禁止写入的 AppArmor 规则会生效，例如 "deny /data/** w,"。配置文件 {name} 中的其他规则不会阻止任何操作。',
     nodeEndless:
-      '一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。',
+      '一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。如果只想产生 CPU 负载，可以改为循环等待：`const end = Date.now() + 3000; while (Date.now() < end);`',
     nodeWriteRate:
       '一个 Node.js 程序写入 Kubernetes API 过于频繁，Kubarium 已对它限速。它是否在响应自己的修改，或者在不停地重试？',
     nodeBodyLimit:

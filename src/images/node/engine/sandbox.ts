@@ -8,8 +8,13 @@ import { type EngineRoots, evalFlags, nativeFunctions, Turn, type TurnHost } fro
 /** The work of one turn. A step is a loop iteration or a call inside QuickJS, a few nanoseconds. */
 export const maxSteps = 120_000_000;
 
-/** The stack at which QuickJS throws a RangeError. It fits into that of any browser's worker. */
-const stackBytes = 170_000;
+/**
+ * The stack at which QuickJS throws a RangeError. Each byte takes up to 4.7 bytes of the browser's own stack, in Safari's
+ * interpreter for WebAssembly. A worker there has 512 kB, of which 128 kB are reserved.
+ */
+export const stackBytes = 64_000;
+/** The limit in histories without the correction `shallowStack`. */
+export const earlierStackBytes = 170_000;
 /** The further stack for code that does not check it. Beyond that, the program is halted. */
 const spareStackBytes = 24_000;
 
@@ -23,12 +28,20 @@ const loadingHost: TurnHost = {
   },
 };
 
-function beginTurn(instance: EngineInstance, roots: EngineRoots, host: TurnHost): Turn {
+// oxlint-disable-next-line max-params -- only a program's turn has the last one
+function beginTurn(
+  instance: EngineInstance,
+  roots: EngineRoots,
+  host: TurnHost,
+  limit = stackBytes,
+): Turn {
   const { exports, heapStart } = instance;
   exports.stepsLeft.value = maxSteps;
   exports.stackPointer.value = heapStart;
-  exports.stackEnd.value = heapStart - stackBytes - spareStackBytes;
+  exports.stackEnd.value = heapStart - limit - spareStackBytes;
   exports.stackLimitAddress.value = roots.runtime + runtimeFields.stackLimit;
+  if (roots.runtime !== 0) exports.QTS_RuntimeSetMaxStackSize(roots.runtime, limit);
+  exports.stepsLeft.value = maxSteps;
   return (instance.callbacks = new Turn(instance, roots, host));
 }
 
@@ -38,7 +51,6 @@ function loadTemplate(): NonNullable<typeof template> {
   beginTurn(instance, { runtime: 0, context: 0, receiver: 0 }, loadingHost);
   api.initialize();
   const runtime = api.QTS_NewRuntime();
-  api.QTS_RuntimeSetMaxStackSize(runtime, stackBytes);
   api.QTS_RuntimeEnableModuleLoader(runtime, 1);
   const context = api.QTS_NewContext(runtime, 0);
   adjustRuntime(instance, runtime);
@@ -96,9 +108,9 @@ export class Sandbox {
   }
 
   /** Handles an event, given as JSON. After a halt, the sandbox can only be released. */
-  run(event: string): HaltError | undefined {
+  run(event: string, stackLimit: number): HaltError | undefined {
     const instance = (this.running = this.heap.load());
-    const turn = beginTurn(instance, this.roots, this.host);
+    const turn = beginTurn(instance, this.roots, this.host, stackLimit);
     try {
       turn.values.expectSuccess(turn.callHook('onEvent', turn.values.newString(event)));
       return undefined;
