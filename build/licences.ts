@@ -19,6 +19,10 @@ It contains, under the MIT License:
   '@vscode/l10n': 'Copyright (c) Microsoft Corporation. The MIT License is in the NOTICE above.',
   '@xterm/xterm':
     'Contains code of Visual Studio Code, Copyright (c) Microsoft Corporation, under the MIT License.',
+  'cookie-signature':
+    'Copyright (c) 2012 LearnBoost <tj@learnboost.com>. The MIT License is in the NOTICE above.',
+  esrecurse:
+    'Copyright (C) 2014 Yusuke Suzuki <utatane.tea@gmail.com>. The text of BSD-2-Clause is in the NOTICE above.',
   'monaco-editor': `Contains:
 - the font Codicons, unchanged, by Microsoft and contributors (https://github.com/microsoft/vscode-codicons),
   under CC BY 4.0 (https://creativecommons.org/licenses/by/4.0/)
