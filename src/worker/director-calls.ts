@@ -41,6 +41,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   files: true,
   homeFiles: true,
   readFile: true,
+  exceptionIn: true,
   diff: true,
   schema: true,
   yamlProblems: true,

@@ -5,6 +5,7 @@ import { queryDiagram } from '../views/diagrams/query.ts';
 import {
   releaseAt,
   completeAt,
+  exceptionAt,
   filesAt,
   homeFilesOf,
   readFileAt,
@@ -49,6 +50,7 @@ export class DirectorQueries {
   readonly files = this.afterSeek(filesAt);
   readonly homeFiles = this.afterSeek(homeFilesOf);
   readonly readFile = this.afterSeek(readFileAt);
+  readonly exceptionIn = this.afterSeek(exceptionAt);
 
   async preview(at: number): Promise<ClusterPreview | undefined> {
     const views = this.runner.keptViewsAt(at);

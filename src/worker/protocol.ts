@@ -5,6 +5,7 @@
 import type { PictureRequest, PictureView } from '../views/pictures/picture-view.ts';
 import type { IncidentReport } from '../views/incident/report.ts';
 import type { HelpMessage, HelpRequest } from '../views/help/message.ts';
+import type { ProgramException } from '../views/observer/program-exceptions.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
 import type { HomeFile } from '../lib/file-import.ts';
 import type { Completion } from '../lib/terminal/tab-completion.ts';
@@ -298,6 +299,8 @@ export interface Director {
   files(): Promise<readonly string[]>;
   homeFiles(): Promise<readonly HomeFile[]>;
   readFile(path: string): Promise<string | undefined>;
+  /** The last exception of the program in a file, with its line in this text. */
+  exceptionIn(path: string, text: string): Promise<ProgramException | undefined>;
   diff(manifest: string): Promise<DiffView>;
   /** The editor's JSON Schema for the cluster's release. Undefined if that is `knownRelease`. */
   schema(knownRelease?: string): Promise<EditorSchema | undefined>;

@@ -18,6 +18,7 @@ const firstSources = sourcesOf(firstScripts);
 
 it.each([
   ['the editor', /\/node_modules\/monaco-/],
+  ['the parser of JavaScript', /\/node_modules\/(acorn|eslint-scope)\//],
   // The page shares a few constants and small functions with the other folders.
   [
     'the simulation',

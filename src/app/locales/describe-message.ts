@@ -40,13 +40,26 @@ function describeProblemItself(
   texts: HelpTexts,
   step: Step | undefined,
 ): readonly Block[] {
-  if (message.is === 'note') return step?.hints[message.note] ?? [];
+  if (message.is === 'note')
+    return fillException(step?.hints[message.note] ?? [], message.exception);
   const sentences =
     message.is === 'goal' ? describeGoal(message, texts, step) : describeFact(message, texts);
   const all = [...sentences, message.action?.do === 'wait' ? texts.wait : '']
     .filter(({ length }) => length > 0)
     .flatMap((each) => [texts.findings.gap, ...(typeof each === 'string' ? toSpans(each) : each)]);
   return [{ text: all.slice(1) }];
+}
+
+/** Quotes the exception in a hint. Without one, the paragraph that would quote it is left out. */
+function fillException(blocks: readonly Block[], exception: string | undefined): Block[] {
+  const isGap = (span: Span): boolean =>
+    typeof span !== 'string' && 'code' in span && span.code === '{exception}';
+  return blocks.flatMap((block): Block | Block[] => {
+    if (!('text' in block) || !block.text.some(isGap)) return block;
+    if (exception === undefined) return [];
+    const quote = { code: exception.slice(0, MAX_ERROR) };
+    return { text: block.text.map((span) => (isGap(span) ? quote : span)) };
+  });
 }
 
 function describeFact(

@@ -23,7 +23,9 @@ import {
   filesAt,
   homeFilesOf,
   readFileAt,
+  exceptionAt,
 } from '../../views/queries/console-queries.ts';
+import type { ProgramException } from '../../views/observer/program-exceptions.ts';
 import { diffOf } from '../../worker/manifest-diff.ts';
 import { Breakpoints } from '../../worker/playback/breakpoints.ts';
 import { SentViews } from '../../worker/playback/sent-views.ts';
@@ -264,6 +266,10 @@ export class LiveDirector implements Director {
 
   async homeFiles(): Promise<readonly HomeFile[]> {
     return homeFilesOf(this.live.world.engine);
+  }
+
+  async exceptionIn(path: string, text: string): Promise<ProgramException | undefined> {
+    return exceptionAt(this.live.world.engine, path, text);
   }
 
   async readFile(path: string): Promise<string | undefined> {

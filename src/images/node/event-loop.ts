@@ -13,6 +13,7 @@ import { HostCallError, type HostCalls, type NodeHost, numberArgument } from './
 import { machineCalls } from './calls/index.ts';
 import { HaltError } from './engine/instance.ts';
 import { earlierStackBytes, maxSteps, Sandbox, stackBytes } from './engine/sandbox.ts';
+import { ExceptionReporter } from './exception-reporter.ts';
 import { ProgramClock } from './program-clock.ts';
 import { ProgramMemory, runtimeBytes } from './program-memory.ts';
 
@@ -39,6 +40,7 @@ const leakBytes = 8 * 2 ** 20;
 
 export class EventLoop implements NodeHost {
   readonly process: Process;
+  readonly exceptions: ExceptionReporter;
   private readonly events = new Inbox<ProgramEvent>();
   private readonly tasks: TaskGroup;
   private readonly clock: ProgramClock;
@@ -55,6 +57,7 @@ export class EventLoop implements NodeHost {
 
   constructor(process: Process) {
     this.process = process;
+    this.exceptions = new ExceptionReporter(process);
     this.tasks = new TaskGroup(process);
     this.clock = new ProgramClock(process.site);
     this.memory = new ProgramMemory(process);

@@ -108,7 +108,11 @@ function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
   };
 }
 
-const failureNames = { actual: '', want: '' };
+/** The names that exist only in one kind of section. */
+const sectionNames: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  fail: { actual: '', want: '' },
+  hint: { exception: '' },
+};
 
 function readWords(
   read: ReadFile,
@@ -124,8 +128,8 @@ function readWords(
   const { names } = source.lesson;
   let known: Readonly<Record<string, string>> = names;
   for (const [i, line] of text.split('\n').entries()) {
-    // `{actual}` and `{want}` are available only in `### fail` sections.
-    if (/^#/.test(line)) known = /^###\s+fail\s/.test(line) ? { ...names, ...failureNames } : names;
+    if (/^#/.test(line))
+      known = { ...names, ...sectionNames[/^###\s+(fail|hint)\s/.exec(line)?.[1] ?? ''] };
     checkNames(line, { file, line: i + 1 }, known, problems);
   }
   return words;

@@ -115,8 +115,13 @@ export type HelpFact =
       readonly isNeeded: boolean;
     }
   | { readonly is: 'unapplied'; readonly path: string }
-  /** A hint with `when`. */
-  | { readonly is: 'note'; readonly note: string; readonly isRestartOptional?: boolean }
+  /** A hint with `when`. Its text may quote the `exception`. */
+  | {
+      readonly is: 'note';
+      readonly note: string;
+      readonly exception?: string;
+      readonly isRestartOptional?: boolean;
+    }
   | { readonly is: 'diagnosis'; readonly diagnosis: Diagnosis }
   /** With `needsRepeat`, the learner must enter the failed line again after the action. */
   | {

@@ -7,7 +7,7 @@ import type { Situation } from './situation.ts';
 
 /** Offers a restart once a goal is lost, or a note without a button has outlasted a correction. */
 function messageOf(
-  { goals, actions, request }: Situation,
+  { goals, actions, request, exception }: Situation,
   note: NoteState | undefined,
 ): HelpMessage | undefined {
   if (note === undefined) return undefined;
@@ -25,6 +25,7 @@ function messageOf(
     id: `note/${id}`,
     note: id,
     action,
+    ...(exception && { exception: `${exception.name}:${exception.line}: ${exception.error}` }),
     ...(isRestartOptional && { isRestartOptional }),
   };
 }

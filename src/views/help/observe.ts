@@ -58,6 +58,7 @@ export async function observeSituation(
     goals,
     advancedAt: step?.advancedAt ?? 0,
     notes: step && goals.length > 0 ? step.automaticHints.states : [],
+    exception: world.observer.exceptions.latestSince(step?.begunAt ?? Infinity),
     causes: needsCauses ? await diagnose(world) : [],
     view: lesson?.view ?? { names: {} },
   };

@@ -6,6 +6,7 @@ import type { GoalView, LessonView } from '../../lesson/lesson.ts';
 import type { NoteState } from '../../lesson/progress/hints/automatic-hints.ts';
 import type { CommandExplanation } from '../command-help/explanation.ts';
 import type { AddressDiagnosis, ChainLink, RootCause } from '../diagnosis/diagnosis.ts';
+import type { ProgramException } from '../observer/program-exceptions.ts';
 import type { UserAction } from '../observer/user-actions.ts';
 import type { CommandPlace, HelpActivity, HelpRequest } from './message.ts';
 import type { Disclosure } from './spoilers.ts';
@@ -34,6 +35,8 @@ export interface Situation {
   /** When a goal was last met. */
   readonly advancedAt: Ms;
   readonly notes: readonly NoteState[];
+  /** The last exception of the learner's programs in this step. */
+  readonly exception?: ProgramException | undefined;
   /** The causes of all problems in the cluster, including those that no goal is about. */
   readonly causes: readonly RootCause[];
   readonly view: Pick<LessonView, 'step' | 'names' | 'deleted'>;

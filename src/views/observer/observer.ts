@@ -9,6 +9,10 @@ import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type {
+  ProgramExceptionReport,
+  ProgramSourceReport,
+} from '../../lib/formats/node-exception.ts';
 import type { CountPeriod } from '../../lib/traffic/visitors.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import type { HistoryRecord } from '../../trace/records.ts';
@@ -33,6 +37,7 @@ import { NotSimulatedSettings } from './not-simulated.ts';
 import { ObjectViews } from './object-views.ts';
 import { OpenFiles } from './open-files.ts';
 import { podView } from './pod-view.ts';
+import { ProgramExceptions } from './program-exceptions.ts';
 import { RuntimeObserver } from './runtime.ts';
 import { keyIn } from './service-slices.ts';
 import { Narrator } from './narrator.ts';
@@ -65,6 +70,8 @@ type ObservedRecord =
       readonly table: DecisionTable;
     }
   | ScreenRecord
+  | ProgramSourceReport
+  | ProgramExceptionReport
   | MissingFileRecord
   | {
       readonly type: 'terminal' | 'console-note' | 'editing' | 'panic' | 'flight' | 'visit' | 'hop';
@@ -105,6 +112,7 @@ export class Observer {
   private readonly ticks = new TickLog();
   readonly actions = new UserActions();
   readonly terminals = new Terminals();
+  readonly exceptions = new ProgramExceptions();
   private readonly visitorLog = new VisitorLog(this.cluster);
   readonly traffic = new TrafficObserver(this.visitorLog.streams);
   /** The latest requests for missing files since the last update. */
@@ -253,6 +261,10 @@ export class Observer {
         return this.terminals.print(fields, entry.at);
       case 'console-note':
         return this.terminals.note(entry);
+      case 'program-source':
+        return this.exceptions.addSource(record);
+      case 'program-exception':
+        return this.exceptions.addException(entry.at, record);
       case 'screen':
         return this.terminals.take(record);
       case 'prompt':

@@ -6,6 +6,7 @@ import { readHomeFiles } from '../../world/inputs/home-files.ts';
 import { machineOfTerminal, namesObjects } from './complete.ts';
 import { observerOfContext } from './current-context.ts';
 import type { ObservedWorld } from '../observed-world.ts';
+import type { ProgramException } from '../observer/program-exceptions.ts';
 import type { Completion } from '../../lib/terminal/tab-completion.ts';
 import { latestRelease } from '../../lib/kubernetes/releases.ts';
 import { serverReleaseOf } from './server-release.ts';
@@ -54,6 +55,12 @@ export function homeFilesOf(world: Pick<ObservedWorld, 'machines'> | undefined):
 export function readFileAt(world: ObservedWorld | undefined, path: string): string | undefined {
   return laptop(world)?.files.read(path.startsWith('/') ? path : `/home/learner/${path}`);
 }
+
+export const exceptionAt = (
+  world: ObservedWorld | undefined,
+  path: string,
+  text: string,
+): ProgramException | undefined => world?.observer.exceptions.inFile(path, text);
 
 function laptop(world: Pick<ObservedWorld, 'machines'> | undefined) {
   const machines = [...(world?.machines.values() ?? [])];

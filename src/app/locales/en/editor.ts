@@ -47,6 +47,7 @@ export const messages = {
   openingEditor: 'Opening the editor…',
   fix: 'Fix',
   line: (number: number) => `Line ${number}:`,
+  lastException: (line: number) => `Last exception, line ${line}:`,
   newFileName: 'File name',
   fileChanged:
     'The file on the laptop changed while you were editing. Commands use that file until you press Save.',

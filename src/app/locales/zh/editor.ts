@@ -47,6 +47,7 @@ export const messages: typeof english = {
   openingEditor: '正在打开编辑器……',
   fix: '修正',
   line: (number) => `第 ${number} 行：`,
+  lastException: (line) => `最近一次异常，第 ${line} 行：`,
   newFileName: '文件名',
   fileChanged: '在你编辑期间，笔记本电脑上的这个文件变了。点“保存”之前，命令用的都是那个版本。',
   loadFile: '载入',

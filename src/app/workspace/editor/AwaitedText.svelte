@@ -9,6 +9,7 @@
   import type { AwaitedFile } from './awaited-file.svelte.ts';
   import { type Format, mayBePatch, isYaml, otherFormatOf, yamlFormatOf } from './format.ts';
   import type { AttachKeyMode, Key, KeyMode } from './key-mode.ts';
+  import LastException from './LastException.svelte';
   import { loadMonaco } from './load-monaco.ts';
   import { messages } from './messages.ts';
   import type { Diagnostic, ManifestEditor } from './monaco.ts';
@@ -65,9 +66,15 @@
   const problems = new EditorProblems(() => {
     const { text, file } = awaited;
     const path = file.path.replace(/^\/home\/[^/]+\//, '');
-    if (!isHelping || !isYaml(format) || !text || guide.current.hidesProblemsIn?.(path, text))
+    if (
+      !isHelping ||
+      format === 'plaintext' ||
+      !text ||
+      guide.current.hidesProblemsIn?.(path, text)
+    )
       return undefined;
-    return { key: path, text, mayBePatch: mayBePatch(path, fileNames) };
+    const scriptPath = isYaml(format) ? undefined : path;
+    return { key: path, text, mayBePatch: mayBePatch(path, fileNames), scriptPath };
   });
   const slip = $derived(isHelping ? problems.diagnostics[0] : diagnostic);
 
@@ -205,6 +212,9 @@
   </div>
   <div class="bar" bind:this={status}></div>
 </div>
+{#if editor && format === 'javascript' && isHelping && awaited.text}
+  <LastException {editor} path={awaited.file.path} text={awaited.text} />
+{/if}
 {#if slip && !guide.current.hasPlainVim}
   <Problem
     {slip}

@@ -18,6 +18,7 @@
   import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
   import { type Format, mayBePatch, isYaml, otherFormatOf, yamlFormatOf } from './format.ts';
+  import LastException from './LastException.svelte';
   import { loadMonaco } from './load-monaco.ts';
   import type { ManifestEditor, Diagnostic } from './monaco.ts';
   import { EditorProblems } from './problems.svelte.ts';
@@ -101,10 +102,11 @@
     return found === 'manifest' && !isHelping ? 'yaml' : found;
   });
   const problems = new EditorProblems(() => {
-    if (!isHelping || !isReady || !isYaml(format) || text === undefined) return undefined;
+    if (!isHelping || !isReady || format === 'plaintext' || text === undefined) return undefined;
     const { path } = files;
     if (answer?.isError !== true && guide.current.hidesProblemsIn?.(path, text)) return undefined;
-    return { key, text, mayBePatch: mayBePatch(path, files.names) };
+    const scriptPath = isYaml(format) ? undefined : path;
+    return { key, text, mayBePatch: mayBePatch(path, files.names), scriptPath };
   });
 
   onMount(() => {
@@ -431,6 +433,9 @@
       <p class="empty" aria-hidden="true">{messages.current.emptyFile}</p>
     {/if}
   </div>
+  {#if editor && format === 'javascript' && isHelping && isVisible && text !== undefined}
+    <LastException {editor} path={files.path} {text} />
+  {/if}
   <Status
     {files}
     answer={isConsoleVisible && !answer?.isOnlyHere ? undefined : answer}

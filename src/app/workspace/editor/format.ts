@@ -3,7 +3,6 @@
 /** Only a `manifest` gets completions from the schema of the built-in kinds. */
 export type Format = 'manifest' | 'yaml' | 'javascript' | 'plaintext';
 
-/** Whether a format is YAML. The others are not checked. */
 export const isYaml = (format: Format): boolean => format === 'manifest' || format === 'yaml';
 
 /** Returns the format of a file that is not YAML. */

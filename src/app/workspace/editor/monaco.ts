@@ -77,10 +77,12 @@ const schemaSettings = (schema: unknown) => [
   },
 ];
 
-/** An error in a manifest, with its position. */
+/** An error in a file, with its position. */
 export interface Diagnostic {
   readonly line: number;
   readonly column: number;
+  /** Without it, the error reaches to the end of the line. */
+  readonly length?: number | undefined;
   readonly message: string;
 }
 
@@ -96,6 +98,10 @@ export interface ManifestEditor {
   colourLabels(): void;
   /** Marks a line and keeps it in view, until the text changes. */
   showError(line: number): void;
+  /** Marks the line of an exception. The mark moves with its line. */
+  markException(line: number | undefined): void;
+  /** Scrolls to that line, unless the user is typing. */
+  revealException(): void;
   focus(): void;
   /** Takes the selection, the scroll position and the focus of a text field with the same text. */
   takeOver(field: HTMLTextAreaElement): void;
@@ -186,11 +192,12 @@ export function createManifestEditor(
   const options = { ...EDITOR_OPTIONS, ...(isPlain && PLAIN_OPTIONS) };
   const editor = monaco.editor.create(host, { ...options, ariaLabel: 'YAML', model: null });
   const error = editor.createDecorationsCollection();
+  const exception = editor.createDecorationsCollection();
   // A message that appears below the text must hide neither the line that is being typed, nor the error.
   editor.onDidLayoutChange(() => {
     const kept = editor.hasTextFocus()
       ? editor.getPosition()
-      : error.getRange(0)?.getStartPosition();
+      : (error.getRange(0) ?? exception.getRange(0))?.getStartPosition();
     if (kept) editor.revealPosition(kept, monaco.editor.ScrollType.Immediate);
   });
   let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
@@ -273,6 +280,15 @@ export function createManifestEditor(
         monaco.editor.ScrollType.Immediate,
       );
     },
+    markException(line) {
+      const options = { isWholeLine: true, className: 'error-line exception-line' };
+      exception.set(line ? [{ range: new monaco.Range(line, 1, line, 1), options }] : []);
+    },
+    revealException() {
+      const range = exception.getRange(0);
+      if (range && !editor.hasTextFocus())
+        editor.revealRangeInCenterIfOutsideViewport(range, monaco.editor.ScrollType.Immediate);
+    },
     focus: () => editor.focus(),
     takeOver: (field) => takeOver(editor, field),
     scrollToTerms(terms) {
@@ -294,11 +310,11 @@ export function createManifestEditor(
       if (model === null) return;
       const markers = (diagnostics ?? [])
         .filter(({ line }) => line <= model.getLineCount())
-        .map(({ line, column, message }) => ({
+        .map(({ line, column, length, message }) => ({
           startLineNumber: line,
           startColumn: column,
           endLineNumber: line,
-          endColumn: model.getLineMaxColumn(line),
+          endColumn: length ? column + length : model.getLineMaxColumn(line),
           severity: monaco.MarkerSeverity.Error,
           message,
         }));
@@ -373,6 +389,8 @@ function restyle(host: HTMLElement): void {
     rules: [
       { token: 'type', foreground: bare('accent') },
       { token: 'string', foreground: bare('ink') },
+      // In YAML, nearly every value is a string. In a program, strings must differ from names.
+      { token: 'string.js', foreground: bare('warning') },
       { token: 'number', foreground: bare('running') },
       { token: 'keyword', foreground: bare('running') },
       { token: 'comment', foreground: bare('quiet') },

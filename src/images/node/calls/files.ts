@@ -87,9 +87,11 @@ function readingCalls(host: NodeHost): HostCalls {
       return { ...common, mode: common.mode | mode, uid, gid, size };
     },
     readFile(path) {
-      const entry = entryAt(host, readable(path));
+      const at = readable(path);
+      const entry = entryAt(host, at);
       const text = entry.type === 'file' ? entry.text : fail('EISDIR');
       host.spend(text.length);
+      host.exceptions.noteRead(at, text);
       return text;
     },
     readDirectory: (path) => listDirectory(host, readable(path)),

@@ -1,9 +1,11 @@
 /** The contract between the event loop and the calls that src/node-api makes. */
 import type { Process } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import type { ExceptionReporter } from '../exception-reporter.ts';
 
 export interface NodeHost {
   readonly process: Process;
+  readonly exceptions: ExceptionReporter;
   /** Queues an event for the program. The arguments become JSON. */
   emit(name: string, ...args: readonly unknown[]): void;
   /** Runs an effect, such as sending, once the code before it has had its CPU time. */

@@ -28,7 +28,11 @@ function streamCalls(host: NodeHost): HostCalls {
   return {
     write(descriptor, data) {
       const text = stringArgument(data);
-      host.defer(() => (descriptor === 2 ? process.writeError(text) : process.print(text)));
+      host.defer(() => {
+        host.exceptions.notePrinted(text);
+        if (descriptor === 2) process.writeError(text);
+        else process.print(text);
+      });
     },
     readInput() {
       if (!isReading) host.start(readInput());

@@ -3,6 +3,7 @@ import { restartPolicyOf, restartsAfter } from '../../../api/kinds/pod/queries.t
 import type { ContainerStateTerminated } from '../../../api/types.gen.ts';
 import { normalizeReference } from '../../../host/runtime/reference.ts';
 import { objectCacheTtlMs } from '../../../k8s/kubelet/object-reader.ts';
+import { exceptionIn } from '../../../lib/formats/node-exception.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';
 import { allServices, nameOf } from '../objects.ts';
@@ -22,7 +23,6 @@ import {
 import type { ContainerRun } from './runtime-reader.ts';
 import { explainOomKill } from './resources.ts';
 import { limitFinding } from './limits.ts';
-import { exceptionIn } from './exception.ts';
 
 export const errorWords =
   /error|fatal|emerg|panic|fail|denied|not found|no such|invalid|unknown|cannot|can't|must |refused/i;
