@@ -3,7 +3,15 @@ kubectl create configmap site-controller \
   --from-file=controller.mjs --from-file=api.mjs \
   --dry-run=client -o yaml | kubectl apply -f -
 app=deployment/site-controller
+pods="pods -l app=site-controller"
+old=$(kubectl get $pods -o name)
 kubectl rollout restart $app
-kubectl rollout status $app --timeout=20s | tail -1
+[ -z "$old" ] || kubectl wait --for=delete $old >/dev/null
+# Waits until the new Pod is ready, or has crashed.
+for second in $(seq 20); do
+  kubectl rollout status $app --timeout=1s 2>&1 |
+    grep successfully && break
+  kubectl get $pods 2>&1 | grep -E 'Error|BackOff' && break
+done
 sleep 2
 kubectl logs $app --tail=20
