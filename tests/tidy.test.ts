@@ -296,6 +296,8 @@ describe('references to files', () => {
 it('the simulation uses no wall clock, unseeded randomness, promises or locale', () => {
   const found = sources
     .filter((file) => simulation.includes(segment(file, 0)))
+    // The catalogue has only texts, and one quotes code for a learner's program.
+    .filter((file) => file !== 'lib/notes/catalogue.ts')
     .flatMap((file) =>
       nondeterministic
         .filter(([pattern]) => pattern.test(textOf(file)))

@@ -24,7 +24,7 @@ export type ProgramExceptionReport = LoggedException & {
 
 /** Matches a stack frame, or the position that is printed above a syntax error. */
 const position =
-  /^(?:\s+at (?:.* \(|async )?)?(?:file:\/\/)?(\/[^:]+|\[eval\]):(\d+)(?::\d+)?\)?(?: \{)?$/;
+  /^(?:\s+at (?:.* \(|\w+ )?)?(?:file:\/\/)?(\/[^:]+|\[eval\]):(\d+)(?::\d+)?\)?(?: \{)?$/;
 
 /** Removes the hidden directory to which the files of a ConfigMap's volume link. */
 export const withoutVersionDirectory = (path: string): string =>
