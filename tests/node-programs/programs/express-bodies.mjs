@@ -4,6 +4,7 @@ const app = express();
 app.set('env', 'production');
 app.use(json({ limit: '1kb' }), express.urlencoded({ extended: true }), express.text());
 app.use(Router().post('/', (request, response) => response.status(201).json([request.body])));
+// oxlint-disable-next-line no-async-endpoint-handlers -- express 5 must handle the rejection
 app.post('/rejected', async (request, response, next) => {
   const error = new Error('no database');
   // Only express 4 has `del`. It does not handle a rejected promise.
