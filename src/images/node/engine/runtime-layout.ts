@@ -15,7 +15,8 @@ const markFunctionOffset = 12;
 
 /**
  * The ids of the classes that refer to the variables of a running or waiting function. The collector of QuickJS-ng 0.12
- * can free such a variable while it is in use, so it must not look into them.
+ * can free such a variable while it is in use, so it must not look into them. Upstream knows the case of `arguments`
+ * as issue 1400 of github.com/quickjs-ng/quickjs, and a similar one of waiting functions as 1570. Check both at an update.
  *
  * Simplified (Node.js): A function that waits forever may keep its variables in memory.
  */
