@@ -21,7 +21,8 @@ export function journalFilter(
   const byOption: Readonly<Record<string, (value: string) => Filter>> = {
     b: (value) => bootFilter(machine, bootTimes, value),
     g: patternFilter,
-    k: () => () => false,
+    k: () => (entry) =>
+      entry.source === 'kernel' && (words.has('b') || entry.bootTime === bootTimes.at(-1)),
     p: priorityFilter,
     S: (value) => {
       const since = parseTimestamp(value, clock);

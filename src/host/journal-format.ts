@@ -2,6 +2,7 @@
 import { formatMicroTime } from '../kernel/calendar.ts';
 import { fnv1a } from '../kernel/fnv.ts';
 import { hexIdFrom } from './machine-id.ts';
+import type { KernelLine } from './kernel-log.ts';
 import type { Machine } from './machine.ts';
 import type { JournalLine } from './service.ts';
 import { journalTime, statusTime } from './systemd-text.ts';
@@ -12,9 +13,22 @@ export interface JournalEntry extends JournalLine {
   readonly bootTime: number;
 }
 
+/** Returns a line of the kernel as the journal has it. */
+export const fromKernel = ({ time, priority, text }: KernelLine): JournalLine => ({
+  time,
+  source: 'kernel',
+  pid: 0,
+  priority,
+  text,
+});
+
+/** Returns a line's sender as `kubelet[812]`, or `kernel`. */
+export const formatSender = (source: string | undefined, pid: number): string =>
+  source === 'kernel' ? source : `${source}[${pid}]`;
+
 /** Formats a journal line as journalctl does by default. */
 export const journalText = ({ name }: Machine, { time, source, pid, text }: JournalLine): string =>
-  `${journalTime(time)} ${name} ${source}[${pid}]: ${text}`;
+  `${journalTime(time)} ${name} ${formatSender(source, pid)}: ${text}`;
 
 export const bootIdOf = ({ name }: Machine, bootTime: number): string =>
   hexIdFrom(`${name} ${bootTime}`);
@@ -23,7 +37,8 @@ export const bootIdOf = ({ name }: Machine, bootTime: number): string =>
  * Returns the syslog priority of an entry. A service's own output is always `info`, whatever it
  * says, so `-p err` does not show the kubelet's errors.
  */
-export function priorityOf({ source, text }: JournalLine): number {
+export function priorityOf({ source, text, priority }: JournalLine): number {
+  if (priority !== undefined) return priority;
   if (source !== 'systemd' && !source.startsWith('(')) return 6;
   if (/^Failed to start|: (Failed to load|Failed at step|Unable to locate)/.test(text)) return 3;
   if (
@@ -44,9 +59,13 @@ export function fieldsOf(machine: Machine, entry: JournalEntry): Readonly<Record
     _HOSTNAME: machine.name,
     PRIORITY: String(priorityOf(entry)),
     SYSLOG_IDENTIFIER: source,
-    _PID: String(pid),
-    _COMM: source.slice(0, 15),
-    _SYSTEMD_UNIT: pid === 1 ? 'init.scope' : unit,
+    ...(source === 'kernel'
+      ? { _TRANSPORT: 'kernel' }
+      : {
+          _PID: String(pid),
+          _COMM: source.slice(0, 15),
+          _SYSTEMD_UNIT: pid === 1 ? 'init.scope' : unit,
+        }),
     ...(pid === 1 ? { UNIT: unit } : {}),
     MESSAGE: text,
   };
@@ -84,7 +103,7 @@ export function formatEntry(
     'short-unix': (time / 1000).toFixed(6),
     'with-unit': statusTime(time),
   };
-  return `${stamps[format] ?? journalTime(time)} ${hasHostname ? `${machine.name} ` : ''}${sender}[${pid}]: ${text}`;
+  return `${stamps[format] ?? journalTime(time)} ${hasHostname ? `${machine.name} ` : ''}${formatSender(sender || source, pid)}: ${text}`;
 }
 
 /** Returns the text of systemd's message catalog for an entry, or the empty string. */

@@ -1,15 +1,17 @@
 /**
  * `journalctl` (systemd 255).
  *
- * Simplified (Linux): The journal has the last 1,000 lines of each service, and no messages of the
+ * Simplified (Linux): The journal has the last 1,000 lines of each service, and of the
  * kernel. `journalctl` never starts a pager.
  */
 import type { Coroutine } from '../kernel/index.ts';
 import type { OptionSpec, ParsedArgs } from '../lib/flags/getopt.ts';
 import { Inbox } from './inbox.ts';
 import { JournalArgumentError, journalFilter, parseSpan } from './journal-filter.ts';
-import { bootIdOf, explain, formatEntry, type JournalEntry } from './journal-format.ts';
+import { bootIdOf, explain, formatEntry, fromKernel, type JournalEntry } from './journal-format.ts';
+import type { Machine } from './machine.ts';
 import { hexIdFrom } from './machine-id.ts';
+import { showNote } from './not-simulated.ts';
 import { programWithOptions, refuseNotSimulated } from './options.ts';
 import type { Process } from './process.ts';
 import { select } from './program.ts';
@@ -72,23 +74,21 @@ export const journalctl = programWithOptions('journalctl', options, function* (p
   }
 });
 
-/** Returns the entries of all services in order, except for lines in `seen`, to which it adds them. */
+/** Returns the entries of the kernel and all services in order, except for lines in `seen`, to which it adds them. */
 function readEntries(
+  { kernelLog }: Machine,
   { services, bootTimes }: Systemd,
-  seen = new WeakSet<JournalLine>(),
+  seen = new WeakSet<object>(),
 ): JournalEntry[] {
   const entries: JournalEntry[] = [];
-  for (const { journal, fullName: unit } of services.values()) {
-    for (const line of journal) {
-      if (seen.has(line)) continue;
-      seen.add(line);
-      entries.push({
-        ...line,
-        unit,
-        bootTime: bootTimes.findLast((time) => time <= line.time) ?? 0,
-      });
-    }
-  }
+  const add = (original: object, line: JournalLine, unit: string): void => {
+    if (seen.has(original)) return;
+    seen.add(original);
+    entries.push({ ...line, unit, bootTime: bootTimes.findLast((time) => time <= line.time) ?? 0 });
+  };
+  for (const line of kernelLog.lines) add(line, fromKernel(line), '');
+  for (const { journal, fullName } of services.values())
+    for (const line of journal) add(line, line, fullName);
   return entries.sort((a, b) => a.time - b.time);
 }
 
@@ -122,7 +122,7 @@ function* show(process: Process, systemd: Systemd, words: ParsedArgs): Coroutine
   const mayRead = isJournalReader(process) || claimRootIfStrict(process);
   if (!mayRead && !has('q')) process.printError(permissionHint);
   const isWanted = mayRead ? filter : () => false;
-  const seen = new WeakSet<JournalLine>();
+  const seen = new WeakSet<object>();
   let lastBoot: number | undefined;
   const print = (entries: readonly JournalEntry[]) => {
     for (const entry of entries) {
@@ -133,8 +133,8 @@ function* show(process: Process, systemd: Systemd, words: ParsedArgs): Coroutine
       process.print(`${formatEntry(machine, entry, format, !has('no-hostname'))}\n${explanation}`);
     }
   };
-  const shown = limit(readEntries(systemd, seen).filter(isWanted), words);
-  if (has('k')) process.printError("kubarium: the kernel's messages are not simulated\n");
+  const shown = limit(readEntries(machine, systemd, seen).filter(isWanted), words);
+  if (has('k')) showNote(process, 'kernelLog');
   if (shown.length === 0 && hasNotices && !has('f')) process.print('-- No entries --\n');
   print(has('r') ? shown.toReversed() : shown);
   if (!has('f')) return Number(has('g') && shown.length === 0);
@@ -142,17 +142,19 @@ function* show(process: Process, systemd: Systemd, words: ParsedArgs): Coroutine
   const notify = () => {
     if (updates.size === 0) updates.push(true);
   };
-  systemd.followers.add(notify);
-  process.onExit(() => systemd.followers.delete(notify));
+  for (const { followers } of [systemd, machine.kernelLog]) {
+    followers.add(notify);
+    process.onExit(() => followers.delete(notify));
+  }
   for (;;) {
     yield* select([updates]);
-    print(readEntries(systemd, seen).filter(isWanted));
+    print(readEntries(machine, systemd, seen).filter(isWanted));
   }
 }
 
 function listBoots(process: Process, systemd: Systemd): number {
   const { bootTimes } = systemd;
-  const entries = readEntries(systemd);
+  const entries = readEntries(process.machine, systemd);
   process.print(`IDX ${'BOOT ID'.padEnd(32)} ${'FIRST ENTRY'.padEnd(27)} LAST ENTRY\n`);
   for (const [at, time] of bootTimes.entries()) {
     const last = entries.findLast(({ bootTime }) => bootTime === time)?.time ?? time;
@@ -194,12 +196,13 @@ function maintain(process: Process, systemd: Systemd, words: ParsedArgs): number
   if (words.has('rotate')) archivedAt.set(systemd, clock);
   if ((size ?? time ?? files) === undefined) return 0;
   const until = archivedAt.get(systemd);
-  const isTooOld = (readEntries(systemd)[0]?.time ?? clock) < clock - maxAgeMs;
+  const isTooOld = (readEntries(process.machine, systemd)[0]?.time ?? clock) < clock - maxAgeMs;
   const isDeleted =
     isRoot && until !== undefined && (maxMiB < 2 * fileMiB || files === '1' || isTooOld);
   if (isDeleted) {
     archivedAt.delete(systemd);
-    for (const { journal } of systemd.services.values())
+    const journals = [...systemd.services.values()].map(({ journal }) => journal);
+    for (const journal of [process.machine.kernelLog.lines, ...journals])
       journal.splice(0, journal.findLastIndex((line) => line.time <= until) + 1);
   }
   const folder = `/var/log/journal/${process.files.read('/etc/machine-id')?.trim() ?? hexIdFrom(process.machine.name)}`;

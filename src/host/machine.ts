@@ -13,6 +13,7 @@ import { currentRevision } from '../lib/corrections.ts';
 import { CommandTracer, reportChange } from './command-tracer.ts';
 import { UsersFiles } from './users-files.ts';
 import { WorkBudget } from './work-budget.ts';
+import { KernelLog } from './kernel-log.ts';
 import { homeOf } from './home.ts';
 
 /** A machine's name, addresses and hardware. */
@@ -57,6 +58,7 @@ export class Machine {
   readonly calls: CallTracer;
   readonly commands: CommandTracer;
   readonly budget = new WorkBudget();
+  readonly kernelLog: KernelLog;
   readonly processes = new Map<number, Process>();
   /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();
@@ -101,6 +103,7 @@ export class Machine {
     this.hardware = description;
     this.calls = new CallTracer(site, description.cluster);
     this.commands = new CommandTracer(site);
+    this.kernelLog = new KernelLog(site);
     this.description = description;
     this.files = new MachineFiles(description.disk, () => site.clock);
     this.files.use = description.role === 'workstation' ? 'laptop' : 'machine';
@@ -165,6 +168,7 @@ export class Machine {
     this.isOn = true;
     this.bootedAt = this.site.now;
     this.lastPid = 0;
+    this.kernelLog.clearBuffer();
     this.site.trace({ type: 'power', machine: this.name, isOn: true });
     for (const boot of this.boots) boot(this);
   }

@@ -141,6 +141,9 @@ diff: status=2 busybox=L letters=BCDEFINSTUWXZabcdeilnpqrstuvwxy GTYPE-group-for
   unidirectional-new-file unified version width
 dig: letters=46bcfhkmpqrtuvxy
 dirname: busybox= letters=z version zero
+dmesg: busybox= letters=CDEFHJLPSTVWcdefhklnprstuwx buffer-size clear color console-level console-off
+  console-on ctime decode facility file follow follow-new force-prefix human json kernel level noescape
+  nopager notime raw read-clear reltime show-delta since syslog time-format until userspace version
 dnf,yum,yum-config-manager: status=2 letters=46CRbcdehqvxy add-repo advisories advisory all
   allowerasing assumeno assumeyes autoremove available best bugfix bz bzs cacheonly changelogs color
   comment config cve cves debuglevel debugsolver destdir disable disabled disableexcludepkgs

@@ -9,8 +9,11 @@ export interface JournalLine {
   /** ms since 1970. */
   readonly time: number;
   readonly source: string;
+  /** Zero for the kernel. */
   readonly pid: number;
   readonly text: string;
+  /** The level of syslog, if the sender has given one. */
+  readonly priority?: number;
 }
 
 export type ActiveState = 'inactive' | 'active' | 'activating' | 'deactivating' | 'failed';

@@ -10,7 +10,9 @@ import { standInLacksNote } from './runtime/stand-in/image-files.ts';
 /** A path that ends with a slash stands for a directory and everything in it. */
 const ofEveryLinux = `/etc/shadow /etc/mtab /dev/pts/ /dev/tty /proc/net/ /proc/sys/kernel/ /proc/sys/vm/
   /proc/sys/fs/ /proc/mounts /proc/filesystems /proc/stat /proc/diskstats /proc/partitions /proc/interrupts
-  /proc/vmstat /proc/cgroups /proc/cmdline /proc/pressure/ /sys/devices/ /sys/block/ /sys/kernel/ /sys/class/`;
+  /proc/vmstat /proc/cgroups /proc/cmdline /proc/pressure/ /sys/devices/ /sys/block/ /sys/kernel/ /sys/class/
+  /sys/fs/cgroup/cgroup.procs /sys/fs/cgroup/cpu.pressure /sys/fs/cgroup/io.stat /sys/fs/cgroup/memory.pressure
+  /sys/fs/cgroup/memory.swap.events /sys/fs/cgroup/pids.current /sys/fs/cgroup/pids.max`;
 
 const ofDistributions = `/etc/profile /etc/profile.d/ /etc/shells /etc/issue /etc/motd /etc/nsswitch.conf
   /usr/share/bash-completion/ /usr/share/ca-certificates/ /usr/share/doc/ /usr/share/keyrings/ /usr/share/man/`;
@@ -25,12 +27,13 @@ const ofServers = `${devices} /boot/ /dev/disk/ /etc/environment /etc/services /
   /etc/cron.daily/ /etc/login.defs /etc/logrotate.conf /etc/logrotate.d/ /etc/pam.d/ /etc/rsyslog.conf
   /etc/security/ /etc/skel/ /etc/ssh/ /etc/ssl/ /etc/sysctl.conf /etc/systemd/journald.conf /etc/udev/
   /etc/systemd/system.conf /etc/modprobe.d/ /lib/modules/ /usr/lib/modules/ /var/log/journal/ /var/log/wtmp
-  /var/log/lastlog /etc/machine-id /dev/log`;
+  /var/log/lastlog /etc/machine-id /dev/log /sys/fs/cgroup/system.slice/
+  /sys/fs/cgroup/kubepods.slice/`;
 
 const ofUbuntuServers = `/etc/apparmor.d/ /etc/apt/sources.list /etc/apt/sources.list.d/ubuntu.sources /etc/apt/apt.conf.d/
   /etc/bash.bashrc /etc/cloud/ /etc/hosts.allow /etc/hosts.deny /etc/modules /etc/netplan/
   /etc/systemd/resolved.conf /run/systemd/resolve/ /var/lib/dpkg/ /var/log/apt/ /var/log/cloud-init.log
-  /var/log/dmesg /var/log/dpkg.log /var/log/kern.log`;
+  /var/log/dmesg /var/log/dpkg.log`;
 
 const ofRedHatServers = `/etc/bashrc /etc/chrony.conf /etc/NetworkManager/ /etc/pki/tls/ /etc/pki/ca-trust/ /var/log/audit/
   /var/log/cron /var/log/dnf.log`;
@@ -68,9 +71,7 @@ function isProcessFile({ files }: FileViewer, path: string): boolean {
 
 /** Whether a path names the kernel's log in a node's mounted /var/log. */
 function isServerLog({ files }: FileViewer, path: string): boolean {
-  return (
-    /\/(kern\.log|dmesg)$/.test(path) && files.stat(normalizePath('../syslog', path)) !== undefined
-  );
+  return path.endsWith('/dmesg') && files.stat(normalizePath('../syslog', path)) !== undefined;
 }
 
 /** Returns the missing file or directory of the real image that a path names, or lies in. */

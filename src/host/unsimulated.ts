@@ -8,7 +8,7 @@ import { formatNote } from '../lib/notes/format.ts';
 
 /** The busybox applets in Docker's image and in Alpine. */
 const applets = `addgroup adduser arping base32 blkid blockdev brctl bunzip2 bzcat bzip2 cal chattr chpasswd cpio crond crontab
-  cryptpw dc delgroup deluser dmesg dnsdomainname dos2unix factor fdisk findfs flock fsck fuser getopt getty
+  cryptpw dc delgroup deluser dnsdomainname dos2unix factor fdisk findfs flock fsck fuser getopt getty
   groups halt hd hostid hwclock ifdown ifup insmod ionice iostat ipaddr ipcalc ipcs iplink ipneigh iproute
   iprule killall5 last link linux64 logger login logread losetup lsmod lsof lsusb lzcat lzma mdev mkfifo mknod
   mkpasswd mkswap modinfo modprobe mountpoint mpstat nmeter nologin ntpd passwd ping6 pivot_root pmap
@@ -17,7 +17,7 @@ const applets = `addgroup adduser arping base32 blkid blockdev brctl bunzip2 bzc
   uudecode uuencode who whois xzcat`;
 
 /** The essential programs of Debian and Ubuntu, which even their slim images have. */
-const essentials = `apt-cache apt-mark b2sum base32 basenc blkid chage chpasswd chrt csplit dash diff3 dir dircolors dmesg
+const essentials = `apt-cache apt-mark b2sum base32 basenc blkid chage chpasswd chrt csplit dash diff3 dir dircolors
   dpkg dpkg-deb dpkg-query factor findmnt flock fmt getconf getopt gpasswd groupadd groupdel groups hostid
   iconv ionice ipcs last ldconfig ldd link locale logger login logname lsblk lscpu mkfifo mknod
   mountpoint namei passwd pathchk perl pinky pr prlimit ptx renice runuser script sdiff service setpriv

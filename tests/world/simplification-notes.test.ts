@@ -130,6 +130,7 @@ const simplifications: readonly Row[] = [
   ['ulimit', 'ulimit -n 5'],
   ['bashSyntax', `kubectl exec shell -- sh -c '[[ a ]]'`],
   ['appArmorRules', profile('deny network')],
+  ['kernelLog', 'ssh worker-1 sudo dmesg'],
   ['nsenterProcesses', `ssh worker-1 'nsenter -t $(pgrep kube-proxy) -p ps'`],
   ['apiMetrics', 'kubectl get --raw /metrics | grep deprecated_apis'],
   ['githubProxy', `curl -sLO https://ghproxy.com/${metricsServer}`],

@@ -5,11 +5,11 @@ import type { Image } from './image.ts';
 
 /** The paths, by a program that identifies the system. The first that an image has counts. */
 const pathsBySystem: Readonly<Record<string, string>> = {
-  '/sbin/apk': `/usr/bin/ash /bin/fgrep /usr/sbin/killall5 /usr/sbin/chroot /sbin/arp /sbin/ifconfig
+  '/sbin/apk': `/usr/bin/ash /bin/dmesg /bin/fgrep /usr/sbin/killall5 /usr/sbin/chroot /sbin/arp /sbin/ifconfig
     /sbin/ip /sbin/route /sbin/sysctl`,
-  '/bin/ash': '/bin/fgrep /bin/killall5',
+  '/bin/ash': '/bin/dmesg /bin/fgrep /bin/killall5',
   '/usr/bin/apt': `/bin/dash /usr/bin/dash /bin/fgrep /usr/bin/fgrep /sbin/killall5 /usr/sbin/killall5
-    /usr/sbin/chroot`,
+    /usr/sbin/chroot /bin/dmesg /usr/bin/dmesg`,
   '/usr/bin/yum': '/bin/fgrep /usr/bin/fgrep /usr/sbin/chroot',
 };
 

@@ -18,6 +18,9 @@ interface MeasuredContainer {
 const pageBytes = 4096;
 const inPages = (bytes: number): number => bytes - (bytes % pageBytes);
 
+/** An OOM kill ends the whole container, and its next run has a new cgroup. So these stay at zero. */
+const memoryEvents = 'low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0';
+
 export class CgroupFiles extends Files {
   private readonly container: MeasuredContainer;
   private readonly cpus: number;
@@ -52,9 +55,18 @@ export class CgroupFiles extends Files {
       ['cpuset.cpus', formatCpuList(container.config.cpuSet ?? [])],
       ['cpuset.cpus.effective', formatCpuList(container.config.cpuSet ?? allCpus(this.cpus))],
       ['memory.current', inPages(workingSetBytes)],
+      ['memory.events', memoryEvents],
+      ['memory.events.local', memoryEvents],
+      ['memory.high', 'max'],
+      ['memory.low', 0],
       ['memory.max', limit ? inPages(limit) : 'max'],
+      ['memory.min', 0],
       ['memory.oom.group', 1],
-      ['memory.stat', `anon ${inPages(residentBytes)}\nfile ${fileBytes}\nshmem ${fileBytes}`],
+      ['memory.peak', inPages(container.memory.peakBytes)],
+      [
+        'memory.stat',
+        `anon ${inPages(residentBytes)}\nfile ${fileBytes}\nshmem ${fileBytes}\ninactive_file 0\nactive_file 0`,
+      ],
       ['memory.swap.current', inPages(swapBytes)],
       ['memory.swap.max', inPages(container.config.swapLimitBytes ?? 0)],
     ]);

@@ -27,6 +27,7 @@ import { startedWith } from '../../lib/corrections.ts';
 import type { Cgroup, ContainerCpu } from '../cgroup.ts';
 import { EarlierCpu } from './resources/earlier-cpu.ts';
 import { ContainerMemory } from './resources/memory.ts';
+import { logOomKill, type MemoryShortage } from './resources/oom-report.ts';
 import { SharedCpu } from './resources/shared-cpu.ts';
 import type { Note } from '../../lib/notes/format.ts';
 import { RequestQueue } from '../request-queue.ts';
@@ -234,8 +235,12 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     else this.port.memoryGrown(this, cause);
   }
 
-  /** Kills it for using more than its limit. */
-  killOutOfMemory(): void {
+  /** Kills it for lack of memory: by default, for using more than its own limit. */
+  killOutOfMemory(shortage?: MemoryShortage): void {
+    const { memoryLimitBytes: limitBytes } = this.config;
+    const { records } = this.port;
+    if (shortage !== undefined) logOomKill(this, shortage, records);
+    else if (limitBytes) logOomKill(this, { scope: 'container', limitBytes, cause: this }, records);
     this.end = this.endOf(137, 'OOMKilled');
     this.process?.end(137, 'SIGKILL');
   }

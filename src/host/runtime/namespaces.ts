@@ -23,6 +23,7 @@ export interface ContainerRecord {
   readonly sandbox: SandboxRecord;
   readonly identity: Identity;
   readonly process: Process | undefined;
+  readonly memory: { bytesOf(process: Process): number };
 }
 
 /** The part of the container runtime that tells where a process belongs. */
@@ -81,6 +82,12 @@ function placeOf({ container: id = '' }: Process, runtime: RuntimeRecords | unde
   const container = runtime?.containers.get(id);
   return { container, sandbox: container?.sandbox ?? runtime?.sandboxes.get(id) };
 }
+
+/** Returns a process's name as the kernel knows it. */
+export const commandOf = ({ args, program, container }: Process): string =>
+  (container === undefined ? program.name : (args[0] ?? program.name))
+    .replace(/^.*\//, '')
+    .slice(0, 15);
 
 /** The number of user and group IDs in a Pod's user namespace. */
 export const idsPerPod = 65_536;

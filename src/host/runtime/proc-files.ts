@@ -15,6 +15,7 @@ import { capabilityLines } from './capabilities.ts';
 import { mountsOf } from './mounts.ts';
 import {
   cgroupPathOf,
+  commandOf,
   namespacesOf,
   type NamespaceType,
   namespaceTypes,
@@ -23,6 +24,7 @@ import {
   firstHostIdOf,
   idsPerPod,
 } from './namespaces.ts';
+import { oomAdjustmentOf, oomScoreOf } from './resources/oom-report.ts';
 import type { SecurityConfig } from './config.ts';
 
 const directory: FileEntry = { type: 'directory', mode: 0o555 };
@@ -40,6 +42,8 @@ const names = [
   'gid_map',
   'mounts',
   'ns',
+  'oom_score',
+  'oom_score_adj',
   'status',
   'uid_map',
 ];
@@ -136,6 +140,10 @@ export class ProcessDirectories extends Files {
         return mountsOf(process, this.runtime)
           .map(({ device, at, type, options }) => `${device} ${at} ${type} ${options} 0 0\n`)
           .join('');
+      case 'oom_score':
+        return `${oomScoreOf(process, this.runtime)}\n`;
+      case 'oom_score_adj':
+        return `${oomAdjustmentOf(process, this.runtime)}\n`;
       case 'status':
         return this.statusOf(process) + capabilityLines(security, process.identity.uid === 0);
       default:
@@ -220,11 +228,6 @@ export class ProcFiles extends ProcessDirectories {
     return this.machine.files;
   }
 }
-
-const commandOf = ({ args, program, container }: Process): string =>
-  (container === undefined ? program.name : (args[0] ?? program.name))
-    .replace(/^.*\//, '')
-    .slice(0, 15);
 
 /** Formats an ID map: the first ID inside the namespace, the first outside, and their number. */
 function idMapLine(firstHostId: number): string {

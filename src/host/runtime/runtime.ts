@@ -385,16 +385,25 @@ export class ContainerRuntime {
     return this.recordsOf(uid).containers.filter(({ sandbox }) => sandbox.id === sandboxId);
   }
 
-  private readonly memoryGrown: ContainerPort['memoryGrown'] = ({ config, sandbox }, cause) => {
+  private readonly memoryGrown: ContainerPort['memoryGrown'] = (grown, cause) => {
+    const { config, sandbox } = grown;
     const isCorrected = startedWith(this.machine, 'resourceModel');
     if (cause === 'start' && !isCorrected) return;
-    const enforce = (containers: readonly Container[], limitBytes: number): void =>
-      freeMemory(containers, limitBytes, isCorrected ? tmpfsBytes(containers) : 0);
+    const enforce = (
+      containers: readonly Container[],
+      scope: 'pod' | 'machine',
+      limitBytes: number,
+    ): void =>
+      freeMemory(
+        containers,
+        { scope, limitBytes, cause: grown },
+        isCorrected ? tmpfsBytes(containers) : 0,
+      );
     if (config.podMemoryLimitBytes !== undefined)
-      enforce(this.containersOf(sandbox.id), config.podMemoryLimitBytes);
+      enforce(this.containersOf(sandbox.id), 'pod', config.podMemoryLimitBytes);
     // A node fills slowly with new containers, so the kubelet evicts before the kernel kills.
     if (cause === 'start') return;
-    enforce([...this.containers.values()], this.machine.description.memoryBytes);
+    enforce([...this.containers.values()], 'machine', this.machine.description.memoryBytes);
     for (const listener of this.memoryListeners) listener();
   };
 

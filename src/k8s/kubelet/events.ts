@@ -115,6 +115,8 @@ export const events = {
   node: (reason: string, node: string) => normal(reason, `Node ${node} status is now: ${reason}`),
   allocatable: () =>
     normal('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods'),
+  systemOom: (name: string, pid: string) =>
+    warning('SystemOOM', `System OOM encountered, victim process: ${name}, pid: ${pid}`),
   rebooted: (node: string, bootId: string) =>
     warning('Rebooted', `Node ${node} has been rebooted, boot id: ${bootId}`),
 } as const;

@@ -44,6 +44,7 @@ import { type PendingResize, resizeProblem, memoryUsageProblem } from './resize.
 import { type Eviction, PodWorker } from './pod-worker.ts';
 import { reportPodSettings } from './pod-settings.ts';
 import { type ProbeFailure, ProbeManager } from './prober.ts';
+import { watchSystemOoms } from './oom-watcher.ts';
 import { KubeletServer } from './server.ts';
 import { RuntimeHealth } from './runtime-health.ts';
 import { ServiceEnvironment } from './service-environment.ts';
@@ -136,6 +137,7 @@ export class Kubelet {
     );
     if (!new KubeletServer(this, this.client).start()) return;
     this.evictions.start(this.disk.files);
+    watchSystemOoms(this.process, (draft) => this.recordNodeEvent(draft));
     this.run(stopPodsWithoutCgroup(runtime, config.cgroupDriver, this.timers), () => undefined);
     const { staticPodUrl: url } = config;
     if (config.staticPodPath !== undefined || url !== undefined) {

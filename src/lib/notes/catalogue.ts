@@ -79,6 +79,8 @@ export const simplificationNotes = {
     'every GitHub proxy works here. Many of the real ones have closed, so check yours before you rely on it.',
   bashSyntax:
     'sh accepts {syntax} here. In the real image, sh is dash, which does not. Run the script with bash.',
+  kernelLog:
+    "the kernel's log has only OOM kills here. A real one also has the messages of the boot and of drivers.",
   nsenterProcesses:
     "after nsenter -p, ps shows the target's processes here. On Linux you also need -m, because ps reads /proc.",
   hardLink:

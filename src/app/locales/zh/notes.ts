@@ -70,6 +70,7 @@ export const messages: typeof english = {
     githubProxy: '在这里，所有 GitHub 代理都可用。现实中许多代理已经关闭，使用前请先确认。',
     bashSyntax:
       '这里的 sh 支持 {syntax}；真实镜像中的 sh 是 dash，不支持这种写法。请用 bash 运行脚本。',
+    kernelLog: '这里的内核日志只记录 OOM 终止进程的信息；真实的日志还有启动过程和驱动程序的消息。',
     nsenterProcesses:
       '在这里，nsenter -p 之后 ps 就会显示目标的进程。真实的 Linux 上还需要 -m，因为 ps 读取的是 /proc。',
     hardLink: '在这里，不带 -s 的 ln 创建的是副本而不是硬链接，修改其中一个文件不会影响另一个。',

@@ -29,6 +29,7 @@ export class ContainerMemory {
   /** The memory of its processes, without the part in swap. */
   residentBytes = 0;
   swapBytes = 0;
+  private highestBytes = 0;
   private readonly container: ResourceConsumer;
   private readonly grown: () => void;
   private readonly isCorrected: boolean;
@@ -56,6 +57,19 @@ export class ContainerMemory {
     for (const [{ files, from }, bytes] of this.written)
       sum += Math.min(bytes, files.writtenBytes(from));
     return sum;
+  }
+
+  /** The highest usage so far. Files in memory count as of the last allocation. */
+  get peakBytes(): number {
+    return Math.max(this.highestBytes, this.workingSetBytes);
+  }
+
+  /** Returns a process's memory. The first process has all that no other owner has allocated. */
+  bytesOf(owner: ResourceOwner): number {
+    if (owner !== this.container.process) return this.allocations.get(owner) ?? 0;
+    let bytes = this.residentBytes;
+    for (const [other, own] of this.allocations) if (other !== owner) bytes -= own;
+    return Math.max(0, bytes);
   }
 
   /** A limit of zero is no limit. */
@@ -123,5 +137,6 @@ export class ContainerMemory {
     for (const own of allocations.values()) bytes += own;
     this.swapBytes = bytes > limitBytes ? Math.min(swapLimitBytes, bytes - limitBytes) : 0;
     this.residentBytes = bytes - this.swapBytes;
+    this.highestBytes = this.peakBytes;
   }
 }

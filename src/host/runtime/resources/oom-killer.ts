@@ -1,5 +1,6 @@
 /** Enforces the memory of a Pod or a machine. A container enforces its own limit. */
 import type { Container } from '../container.ts';
+import type { MemoryShortage } from './oom-report.ts';
 
 type AnyContainer = Pick<Container, 'config' | 'memory' | 'process' | 'killOutOfMemory'>;
 
@@ -40,9 +41,10 @@ export const sandboxMemoryProblem = (limitBytes = Infinity): string | undefined 
  */
 export function freeMemory(
   containers: readonly AnyContainer[],
-  limitBytes: number,
+  shortage: MemoryShortage,
   fileBytes: number,
 ): void {
+  const { limitBytes } = shortage;
   const running = containers.filter(({ process }) => process?.isRunning);
   let used = running.reduce((sum, { memory }) => sum + memory.residentBytes, fileBytes);
   if (used <= limitBytes) return;
@@ -51,6 +53,6 @@ export function freeMemory(
   for (const container of running.toSorted((a, b) => badness(b) - badness(a))) {
     if (used <= limitBytes) return;
     used -= container.memory.residentBytes;
-    container.killOutOfMemory();
+    container.killOutOfMemory(shortage);
   }
 }

@@ -351,7 +351,12 @@ export class Engine {
     const port = {
       machine,
       records: { containers: running, sandboxes: new Map() },
-      memoryGrown: () => freeMemory([...running.values()], machine.description.memoryBytes, 0),
+      memoryGrown: (cause: Container<ContainerSandbox>) =>
+        freeMemory(
+          [...running.values()],
+          { scope: 'machine', limitBytes: machine.description.memoryBytes, cause },
+          0,
+        ),
       standalone: { root, tty, isBuildStep: spec.isBuildStep === true },
       changed: (run: Container<ContainerSandbox>) => {
         if (run.state === 'running') return this.handleStart(container);

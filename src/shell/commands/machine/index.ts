@@ -4,6 +4,7 @@ import { loadListedModules, setListedParameters } from '../../../host/kernel-fac
 import { appArmorCommands } from './apparmor.ts';
 import { grubby, updateGrub } from './boot-loader.ts';
 import { updateCaCertificates } from './ca-certificates.ts';
+import { dmesg } from './dmesg.ts';
 import { firewallCmd } from './firewall-cmd.ts';
 import { firewalld } from './firewalld.ts';
 import { identityCommands } from './identity.ts';
@@ -17,6 +18,7 @@ import { command } from '../../command.ts';
 
 export const machineCommands: readonly Program[] = [
   ...swapCommands,
+  dmesg,
   sysctl,
   ...moduleCommands,
   ...identityCommands,

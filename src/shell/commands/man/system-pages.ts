@@ -38,6 +38,7 @@ curl [OPTION]... URL :: send an HTTP request
   -o FILE              save the response
 df [-h] [PATH]... :: show free disk space
 dig [@SERVER] NAME [TYPE] [+short] :: query DNS
+dmesg [-T] [-w] :: show the kernel's messages, such as OOM kills
 dnf,microdnf,yum [-y] install|remove|list [PACKAGE]... :: manage Rocky Linux's packages
 docker,podman COMMAND :: build images and run containers
 dockerd :: the service of Docker Engine; it reads /etc/docker/daemon.json
