@@ -7,6 +7,7 @@ import {
   describeLeftOut,
   describeSkippedLinks,
   describeWindowsScripts,
+  doubtfulNamesAdvice,
   fitsImport,
   type HomeFile,
   ImportError,
@@ -54,6 +55,7 @@ export function importFiles(
     for (const group of leftOut) report(`not copied: ${describeLeftOut(group)}`);
     if (budget.skippedLinks > 0) report(`not copied: ${describeSkippedLinks(budget.skippedLinks)}`);
     if (budget.skipped.size > 0) report(`not copied: ${[...budget.skipped].join(', ')}`);
+    if (budget.hasDoubtfulNames) report(doubtfulNamesAdvice);
     const scripts = windowsScriptsOf(files);
     if (scripts.length > 0) report(describeWindowsScripts(scripts.join(', ')));
     return files;

@@ -1,9 +1,10 @@
-import { strToU8, type Zippable, zipSync } from 'fflate';
+import { crc32 } from 'node:zlib';
+import { strToU8, type ZipOptions, type Zippable, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { checkImport, type ImportError } from '../file-import.ts';
 import { ListingBudget, readHomeFile, type Reading } from './listing.ts';
 import { selectFiles } from './select-files.ts';
-import { listZipAsFolder, writeZip } from './zip.ts';
+import { listZip, listZipAsFolder, writeZip } from './zip.ts';
 
 const zipOf = (files: Record<string, string>) =>
   zipSync(
@@ -62,12 +63,68 @@ test.each([
   ['backslashes', zipOf({ 'shop\\k8s\\a.yaml': '1' }), ['shop/k8s/a.yaml']],
   [
     "macOS's extra files",
-    zipOf({ 'shop/a': '1', 'shop/.DS_Store': '', '__MACOSX/shop/._a': '' }),
+    zipOf({ 'shop/a': '1', 'shop/.DS_Store': '', 'shop/._a': '', '__MACOSX/shop/._a': '' }),
     ['shop/a'],
   ],
   ['a GBK name', patched(zipOf({ 'xxxx/a': '1' }), 46, [0xd6, 0xd0, 0xce, 0xc4]), ['中文/a']],
 ])('reads a zip with %s', (_, zip, paths) => {
   expect(read(zip).map(({ path }) => path)).toEqual(paths);
+});
+
+/** Returns a zip whose names are these bytes, in hexadecimal, followed by `.y`. It has no UTF-8 flag. */
+function zipWithNames(names: string, options: ZipOptions = {}) {
+  const all = names.split(' ').map((hex) => Buffer.from(hex, 'hex'));
+  const placeholder = (at: number) => `${'QWXZ'[at]!.repeat(all[at]!.length)}.y`;
+  const files = Object.fromEntries(all.map((_, at) => [placeholder(at), new Uint8Array()]));
+  const zip = Buffer.from(zipSync(files, options));
+  for (const [at, name] of all.entries()) zip.set(name, zip.lastIndexOf(placeholder(at)));
+  return zip;
+}
+
+function namesIn(source: Uint8Array, prefersChinese = false): string {
+  const budget = new ListingBudget();
+  const files = finish(listZip({ name: 'a', size: source.length, source, prefersChinese }, budget));
+  return (
+    files.map(({ path }) => path.slice(0, -2)).join(' ') + (budget.hasDoubtfulNames ? '?' : '')
+  );
+}
+
+const utf8 = (text: string) => Buffer.from(text).toString('hex');
+
+test.each([
+  ['GBK, of which two are valid UTF-8', 'd1a7cfb0 c4bfc2bc cab5d1e9', '学习 目录 实验'],
+  ['GBK, and all valid UTF-8', 'd1a7cfb0 cfb5cdb3 6b3873c4bfc2bc', '学习 系统 k8s目录'],
+  ['GBK, with a backslash as a second byte', 'b2bfcaf0d55c', '部署誠'],
+  ['UTF-8, and valid GBK', utf8('部署'), '部署'],
+  ['UTF-8 with an accent, and valid GBK', utf8('café'), 'café'],
+  ['code page 437', '9a62756e67 63616682', 'Übung café'],
+  ['code page 850', 'b572626f6c 6ec66f', 'Árbol não'],
+  ['code page 866, which is not supported', 'afe0a8', '»α¿?'],
+])('reads names in %s, in both languages', (_, bytes, names) => {
+  for (const prefersChinese of [false, true])
+    expect(namesIn(zipWithNames(bytes), prefersChinese)).toBe(names);
+});
+
+test('the system and the language decide for names that are words in two encodings', () => {
+  const bytes = utf8('еда');
+  expect([
+    namesIn(zipWithNames(bytes)),
+    namesIn(zipWithNames(bytes), true),
+    namesIn(zipWithNames(bytes, { os: 3 }), true),
+  ]).toEqual(['еда', '械写邪', 'еда']);
+});
+
+test('a name that is marked as UTF-8 is not guessed', () => {
+  expect(namesIn(zipOf({ 'ѧϰ.y': '' }), true)).toBe('ѧϰ');
+});
+
+test('a Unicode path counts only while it belongs to the name', () => {
+  const withPath = (original: string) => {
+    const field = Buffer.from('\u0001....при.y');
+    field.writeUInt32LE(crc32(Buffer.from(`${original}2e79`, 'hex')), 1);
+    return namesIn(zipWithNames('616263', { extra: { 0x7075: field } }));
+  };
+  expect([withPath('616263'), withPath('afe0a8')]).toEqual(['при', 'abc']);
 });
 
 test.each([

@@ -13,11 +13,15 @@ import {
 } from '../file-import.ts';
 import { followLinks } from './links.ts';
 import { type ListedFile, type ListingBudget, type Reading, topFolderOf } from './listing.ts';
+import { decodeNames } from './zip-names.ts';
 
 const endSignature = 0x06054b50;
 const entrySignature = 0x02014b50;
 const [stored, deflated] = [0, 8];
-const unixHost = 3;
+const [unixHost, macHost] = [3, 19];
+const utf8Flag = 0x800;
+/** Info-ZIP's extra field with a name in UTF-8. */
+const unicodePathField = 0x7075;
 const [endBytes, localHeaderBytes, maxCommentBytes] = [22, 30, 0xffff];
 const maxDirectoryBytes = 16 * 2 ** 20;
 /** So many compressed bytes inflate to about 4 MB at most. */
@@ -28,10 +32,14 @@ interface Zip<Source> {
   readonly name: string;
   readonly size: number;
   readonly source: Source;
+  /** Whether the user reads Chinese. It decides if the names are valid in several encodings. */
+  readonly prefersChinese?: boolean;
 }
 
 interface ZipEntry {
-  readonly path: string;
+  /** The name, or its bytes if the zip does not say which encoding they have. */
+  readonly name: string | Uint8Array;
+  readonly isFromUnix: boolean;
   readonly isEncrypted: boolean;
   readonly method: number;
   readonly crc: number;
@@ -58,7 +66,7 @@ export function* listZip<Source>(
   zip: Zip<Source>,
   budget: ListingBudget,
 ): Reading<Source, ListedFile<Source>[]> {
-  const all = yield* withZipErrors(zip, readDirectory(zip));
+  const all = withPaths(zip, yield* withZipErrors(zip, readDirectory(zip)), budget);
   const entries = all.filter(({ path }) => path !== '' && budget.admit(path));
   const parents = new Set(
     entries.map(({ path }) => path.slice(0, path.lastIndexOf('/', path.length - 2) + 1)),
@@ -75,9 +83,30 @@ export function* listZip<Source>(
     const isExecutable = !path.endsWith('/') && (mode & 0o100) !== 0;
     if ((mode & 0o170000) !== 0o120000) files.push({ path, size, isExecutable, read });
     else if (size > maxPathLength || ++linkCount > maxImportFiles) budget.skippedLinks++;
-    else links.set(path, decodeName(yield* read()));
+    else
+      links.set(
+        path,
+        decodeNames([yield* read()], { isFromUnix: true, prefersChinese: false }).names.join(''),
+      );
   }
   return followLinks(files, links, budget);
+}
+
+function withPaths<Source>(
+  { prefersChinese = false }: Zip<Source>,
+  entries: readonly ZipEntry[],
+  budget: ListingBudget,
+): (ZipEntry & { readonly path: string })[] {
+  const { names, isDoubtful } = decodeNames(
+    entries.flatMap(({ name }) => (typeof name === 'string' ? [] : [name])),
+    { isFromUnix: entries.every(({ isFromUnix }) => isFromUnix), prefersChinese },
+  );
+  budget.hasDoubtfulNames ||= isDoubtful;
+  let next = 0;
+  return entries.map((entry) => ({
+    ...entry,
+    path: cleanPath(typeof entry.name === 'string' ? entry.name : (names[next++] ?? '')),
+  }));
 }
 
 function* withZipErrors<Source, Result>(
@@ -123,8 +152,12 @@ function parseDirectory(name: string, directory: Uint8Array, count: number): Zip
     if (long(at) !== entrySignature) throw new RangeError('no entry');
     if ([20, 24, 42].some((field) => long(at + field) === 0xffffffff))
       throw new ImportError({ type: 'unsupported-zip', path: name });
+    const extraAt = at + 46 + short(at + 28);
+    const bytes = directory.subarray(at + 46, extraAt);
+    const extra = directory.subarray(extraAt, extraAt + short(at + 30));
     entries.push({
-      path: cleanPath(decodeName(directory.subarray(at + 46, at + 46 + short(at + 28)))),
+      name: statedName(bytes, short(at + 8), extra) ?? bytes,
+      isFromUnix: [unixHost, macHost].includes(view.getUint8(at + 5)),
       isEncrypted: (short(at + 8) & 1) !== 0,
       method: short(at + 10),
       crc: long(at + 16),
@@ -138,16 +171,26 @@ function parseDirectory(name: string, directory: Uint8Array, count: number): Zip
   return entries;
 }
 
-/** Many programs write UTF-8 names without saying so. Windows writes its own code page: GBK in China. */
-function decodeName(bytes: Uint8Array): string {
-  for (const encoding of ['utf-8', 'gbk']) {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    } catch {
-      // Try the next encoding.
-    }
+/** Returns an entry's name if the zip has it in UTF-8, and says so. */
+function statedName(name: Uint8Array, flags: number, extra: Uint8Array): string | undefined {
+  if ((flags & utf8Flag) !== 0) {
+    const text = new TextDecoder().decode(name);
+    // Some programs set the flag for every name.
+    if (!text.includes('\ufffd')) return text;
   }
-  return new TextDecoder('windows-1252').decode(bytes);
+  const view = viewOf(extra);
+  for (let at = 0; at + 9 <= extra.length; at += 4 + view.getUint16(at + 2, true)) {
+    // The checksum differs if a program that does not know the field has renamed the file.
+    if (
+      view.getUint16(at, true) === unicodePathField &&
+      view.getUint32(at + 5, true) === crcOf(name)
+    )
+      return (
+        new TextDecoder().decode(extra.subarray(at + 9, at + 4 + view.getUint16(at + 2, true))) ||
+        undefined
+      );
+  }
+  return undefined;
 }
 
 /** Windows PowerShell 5 writes backslashes. */

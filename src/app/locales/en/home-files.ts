@@ -6,6 +6,7 @@ import {
   describeLeftOut,
   describeSkippedLinks,
   describeWindowsScripts,
+  doubtfulNamesAdvice,
   type ImportProblem,
   importLimitText,
   replacedFolder,
@@ -20,6 +21,7 @@ export const messages = {
   skipped: (parts: readonly string[]): string => ` Left out: ${parts.join('; ')}.`,
   leftOut: describeLeftOut,
   skippedLinks: describeSkippedLinks,
+  doubtfulNames: ` ${doubtfulNamesAdvice}.`,
   windowsScripts: (names: string): string => ` ${describeWindowsScripts(names)}.`,
   refused: (problem: ImportProblem): string =>
     `Nothing was copied: ${describeImportProblem(problem)}.`,

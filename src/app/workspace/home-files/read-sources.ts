@@ -8,6 +8,7 @@ import {
   type Reading,
 } from '../../../lib/import/listing.ts';
 import { listZipAsFolder } from '../../../lib/import/zip.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 
 /** A dropped folder is an entry. The files of a chosen folder come one by one, each with its path. */
 export type Source = File | FileSystemEntry;
@@ -75,8 +76,9 @@ async function listFile(
     budget.skipped.add(path);
     return [];
   }
+  const zip = { name: path, size: file.size, source: file, prefersChinese: i18n.language === 'zh' };
   return /^[^/]*\.zip$/i.test(path)
-    ? runReading(listZipAsFolder({ name: path, size: file.size, source: file }, budget))
+    ? runReading(listZipAsFolder(zip, budget))
     : [plainFile(path, file.size, file)];
 }
 

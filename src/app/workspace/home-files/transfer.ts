@@ -61,8 +61,9 @@ async function copy(
       words.copied(count, placesOf(files)) +
       (replaced.length > 0 ? words.replaced(replaced.length) : '') +
       (skipped.length > 0 ? words.skipped(skipped) : '') +
+      (budget.hasDoubtfulNames ? words.doubtfulNames : '') +
       (scripts.length > 0 ? words.windowsScripts(shortList(scripts)) : ''),
-    kind: scripts.length > 0 ? 'bad' : 'good',
+    kind: scripts.length > 0 || budget.hasDoubtfulNames ? 'bad' : 'good',
     ...(leftOut.length > 0 &&
       chapters.length > 1 && { offer: { text: words.addChapters, run: choose } }),
   });
