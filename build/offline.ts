@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
 
@@ -10,7 +10,10 @@ export function offline(source: string): Plugin {
     apply: 'build',
     writeBundle({ dir }) {
       const { name, config } = this.environment;
-      if (name === 'client' && dir) addServiceWorker(dir, join(config.root, source));
+      if (name !== 'client' || !dir) return;
+      addServiceWorker(dir, join(config.root, source));
+      // Apps that were installed from 1.1.0 or earlier know this address. The offline copy does not.
+      copyFileSync(join(config.publicDir, 'manifest.json'), join(dir, 'manifest.webmanifest'));
     },
   };
 }

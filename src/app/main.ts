@@ -21,6 +21,7 @@ import { watchProblems } from './storage/problems.ts';
 import { world } from './state/world.svelte.ts';
 import { watchPresses } from './ui/press-feedback.ts';
 import { showNotice } from './ui/notices.svelte.ts';
+import { makeOfflineCopy } from './updates/offline-copy.ts';
 
 addEventListener('vite:preloadError', () => showNotice(missingFileNotice()));
 watchPageErrors(world);
@@ -83,7 +84,8 @@ void canLoadFonts.then(() => import('./ui/fonts.css'));
  */
 function cacheWhenQuiet(checks = 20, seen = -1): void {
   const { version } = world;
-  if (version === seen || checks === 0) void worker?.register('./sw.js');
+  if (worker === undefined) return;
+  if (version === seen || checks === 0) void makeOfflineCopy(worker);
   else setTimeout(cacheWhenQuiet, 3_000, checks - 1, version);
 }
 void lifecycle.started.then(() => setTimeout(cacheWhenQuiet, 3_000));

@@ -10,9 +10,13 @@
  */
 const BUILD = __BUILD__;
 const PAGE = './';
-/** The manual is optional: a host that lacks or changes its files must not stop a release. */
+/** The page works without these files, so a host that lacks or changes them must not stop a release. */
 const MANUAL = Object.keys(BUILD.hashes).filter((file) => file.startsWith('manual/'));
-const FILES = [...Object.keys(BUILD.hashes).filter((file) => !MANUAL.includes(file)), PAGE];
+const EXTRAS = Object.keys(BUILD.hashes).filter((file) =>
+  /^(manifest\.json|favicon\.svg|licences\.txt|assets\/.*\.(woff2?|ttf))$/.test(file),
+);
+const OPTIONAL = [...MANUAL, ...EXTRAS];
+const FILES = [...Object.keys(BUILD.hashes).filter((file) => !OPTIONAL.includes(file)), PAGE];
 const FOLDER = new URL(PAGE, location).href;
 // Copies of the site in other folders of this host use the same cache storage.
 const CACHE = `kubarium-${BUILD.id} ${FOLDER}`;
@@ -97,10 +101,11 @@ async function fillCache() {
   await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, storeAssets));
   for (const [index, file] of unhashed.entries()) await cache.put(file, responses[index]);
   await cache.put(COMPLETE, new Response());
-  await storeManual(
-    cache,
-    MANUAL.filter((file) => !cached.has(FOLDER + file)),
+  const isLacking = (file) => !cached.has(FOLDER + file);
+  await Promise.allSettled(
+    EXTRAS.filter(isLacking).map(async (file) => cache.put(file, await download(file))),
   );
+  await storeManual(cache, MANUAL.filter(isLacking));
 }
 
 /**
@@ -188,13 +193,13 @@ async function serve(file, request) {
 }
 
 /**
- * Returns a file of the manual, also for a folder's address, and for one from which a host removed `.html`.
+ * Returns an optional file, also for a folder's address, and for one from which a host removed `.html`.
  * @type {(path: string, request: Request) => Promise<Response> | undefined}
  */
-function serveManual(path, request) {
+function serveOptional(path, request) {
   if (MANUAL.includes(`${path}/index.html`))
     return fetch(request).catch(() => Response.redirect(`${FOLDER}${path}/`));
-  const file = [path, `${path}.html`, `${path}index.html`].find((each) => MANUAL.includes(each));
+  const file = [path, `${path}.html`, `${path}index.html`].find((each) => OPTIONAL.includes(each));
   if (file === undefined) return undefined;
   return keepVerified(file, readCache(file, CACHE)).then((cached) => cached ?? fetch(request));
 }
@@ -210,8 +215,8 @@ self.addEventListener('fetch', (event) => {
   const { request, resultingClientId } = event;
   if (request.method !== 'GET' || !request.url.startsWith(FOLDER)) return;
   const path = request.url.slice(FOLDER.length).replace(/[?#].*/, '');
-  const manual = serveManual(path, request);
-  if (manual) return event.respondWith(manual);
+  const optional = serveOptional(path, request);
+  if (optional) return event.respondWith(optional);
   const file = path === '' || path === 'index.html' ? PAGE : path;
   // Other files in the folder are lesson pages or a teacher's own.
   if (!isAsset(file) && !FILES.includes(file)) return;

@@ -12,6 +12,8 @@ import {
   test,
 } from './static-host.ts';
 
+const extras = ['manifest.json', 'favicon.svg', 'licences.txt', 'assets/font.woff2'];
+
 /** Builds a release whose page, unhashed script and hashed script each show its name. */
 function build(name: string, folder = test.info().outputPath(name)): string {
   const script = `document.body.append(' ${name}');`;
@@ -21,6 +23,7 @@ function build(name: string, folder = test.info().outputPath(name)): string {
     [`assets/${name}.js`]: script,
     [`assets/lazy-${name}.js`]: name,
     'assets/shared.js': 'shared',
+    ...Object.fromEntries(extras.map((file) => [file, name])),
     'manual/index.html': `<body>home ${name}</body>`,
     'manual/using.html': `<body>using ${name}</body>`,
   };
@@ -141,6 +144,24 @@ test("the manual allows added tags and redirects, and a teacher's page in it sto
     await page.goto(address);
     await expect(page.locator('body')).toHaveText('using two');
   }
+});
+
+test('files that the page does not need stop no update, and are stored once the host has them', async ({
+  page,
+  host,
+}) => {
+  host.folder = build('two');
+  for (const file of extras) host.answers.set(file, { status: 404 });
+  await expectInstall(page);
+  await expectOffline(page, host, 'two');
+  host.answers.clear();
+  await expect(async () => {
+    host.isUnreachable = false;
+    await page.reload();
+    await page.waitForTimeout(500);
+    host.isUnreachable = true;
+    for (const file of extras) expect(await fetchText(page, file)).toBe('two');
+  }).toPass({ timeout: 60_000 });
 });
 
 test('an update reuses unchanged files, and can be rolled back', async ({ page, host }) => {

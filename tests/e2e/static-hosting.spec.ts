@@ -1,5 +1,5 @@
 /** The built page on a static web server: offline use, a newer release, and files that do not load. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import {
   advanceUntil,
@@ -30,6 +30,15 @@ test.describe('hosted in a subfolder of a static web server', () => {
     expect(errors).toEqual([]);
   });
 
+  test('the learner is told if the offline copy fails', async ({ page, host }) => {
+    const needed = readdirSync('dist/assets').find((file) => file.endsWith('.wasm'));
+    host.answers.set(`assets/${needed}`, { status: 404 });
+    await openHeld(page);
+    await expect(page.locator('.notice')).toContainText('could not be stored for offline use', {
+      timeout: 200_000,
+    });
+  });
+
   test("the page works offline, a teacher's files stay visible, and a new lesson loads the newer release", async ({
     page,
     context,
@@ -41,7 +50,8 @@ test.describe('hosted in a subfolder of a static web server', () => {
     nameBugAddress('first@example.org');
     await openHeld(page);
     await waitForServiceWorker(page);
-    expect(readFileSync('dist/sw.js', 'utf8')).not.toMatch(/\.(map|br|gz)"/);
+    expect(readFileSync('dist/sw.js', 'utf8')).not.toMatch(/\.(map|br|gz|webmanifest)"/);
+    expect(readFileSync('dist/manifest.webmanifest')).toEqual(readFileSync('dist/manifest.json'));
 
     await test.step('the page works offline after the first visit', async () => {
       // Only the service worker may answer, and not the HTTP cache.

@@ -335,6 +335,8 @@ export const messages = {
   download: 'Download',
   dismiss: 'Dismiss',
   downloadingRelease: 'Downloading a newer version of Kubarium…',
+  noOfflineCopy:
+    'Kubarium could not be stored for offline use, so it needs a connection. It tries again at your next visit.',
   releaseReady: 'A new version of Kubarium is ready. Reloading keeps your work.',
   notReloaded:
     'The page was not reloaded, because this browser could not save your work. Export your progress, and then reload the page to get the new version.',

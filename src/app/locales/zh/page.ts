@@ -336,6 +336,7 @@ export const messages: PageMessages = {
   download: '下载',
   dismiss: '知道了',
   downloadingRelease: '正在下载新版 Kubarium…',
+  noOfflineCopy: '未能保存 Kubarium 的离线副本，因此需要联网使用。下次访问时会再试一次。',
   releaseReady: '新版 Kubarium 已就绪。重新加载不会丢失进度。',
   notReloaded: '浏览器无法保存你的操作，因此没有重新加载页面。请先导出进度，再重新加载以使用新版。',
   openInNewWindow: '在新窗口中打开',
