@@ -8,7 +8,6 @@ import {
   type Reading,
 } from '../../../lib/import/listing.ts';
 import { listZipAsFolder } from '../../../lib/import/zip.ts';
-import { i18n } from '../../locales/i18n.svelte.ts';
 
 /** A dropped folder is an entry. The files of a chosen folder come one by one, each with its path. */
 export type Source = File | FileSystemEntry;
@@ -76,7 +75,12 @@ async function listFile(
     budget.skipped.add(path);
     return [];
   }
-  const zip = { name: path, size: file.size, source: file, prefersChinese: i18n.language === 'zh' };
+  const zip = {
+    name: path,
+    size: file.size,
+    source: file,
+    prefersChinese: document.documentElement.lang.startsWith('zh'),
+  };
   return /^[^/]*\.zip$/i.test(path)
     ? runReading(listZipAsFolder(zip, budget))
     : [plainFile(path, file.size, file)];
