@@ -1,4 +1,4 @@
-/** A session in which a Node.js program recurses without end in each way that QuickJS can. */
+/** A session in which a Node.js program recurses without end in each way that QuickJS can, and so do three commands. */
 import './jsc-globals.ts';
 import { ConsoleLog } from '../../src/cli/console-log.ts';
 import { replay } from '../../src/session/replay.ts';
@@ -46,15 +46,22 @@ const server = app.listen(3000, async () => {
 });
 `;
 
+const commands = `
+bash -c 'f() { if true; then f; fi; }; f'
+jq -n 'def f: 1 + f; f'
+awk 'function f() { return 1 + f() } BEGIN { f() }'
+`;
+
 // The frames change their size when the browser compiles the engine, so the program runs twice.
 const line =
-  'node deep.mjs; for v in 4 5; do npm i express@$v; node server.js; done; node deep.mjs; echo done';
+  'node deep.mjs; for v in 4 5; do npm i express@$v; node server.js; done; node deep.mjs; bash deep.sh';
 
 /** Returns the console's text and the history's hash. */
 export function play(): string {
   const inputs = [
     { at: 121_000, input: { type: 'file', path: 'deep.mjs', text: recursions } },
     { at: 121_001, input: { type: 'file', path: 'server.js', text: server } },
+    { at: 121_002, input: { type: 'file', path: 'deep.sh', text: commands } },
     { at: 122_000, input: { type: 'line', terminal: 'console', text: line } },
   ] as const;
   const log = new ConsoleLog();

@@ -26,12 +26,12 @@ const outputOf = async (program: string, ...options: string[]): Promise<string> 
 
 it('every recursion throws, and a server with 20 layers still responds', () => {
   expect(expected.match(/throws at depth \d+ \w+/g)).toHaveLength(38);
+  expect(expected.match(/nesting/g)).toHaveLength(3);
   expect(expected.match(/\{"layers":20\}/g)).toHaveLength(2);
 });
 
-// V8's frames are a third as large as the largest ones of JavaScriptCore.
-it('V8 gives the same history with a stack of 160 kB', async () => {
-  expect(await outputOf(process.execPath, '--stack-size=160')).toBe(expected);
+it('V8 gives the same history with a stack of 384 kB', async () => {
+  expect(await outputOf(process.execPath, '--stack-size=384')).toBe(expected);
 }, 120_000);
 
 it.runIf(jsc).each([

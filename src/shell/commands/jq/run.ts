@@ -28,7 +28,7 @@ import {
 /** The step limit for one output. A program that exceeds it is treated as an endless loop. */
 const maxSteps = 4_000_000;
 /** The depth of running filters, through all function calls. */
-const maxFilterDepth = 400;
+const maxFilterDepth = 250;
 
 const builtins = { ...streamBuiltins, ...collectionBuiltins, ...regexBuiltins };
 
