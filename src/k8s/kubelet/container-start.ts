@@ -23,6 +23,7 @@ import { ContainerConfigError, makeEnvironmentVariables } from './environment.ts
 import { events, podText } from './events.ts';
 import { runHook } from './hooks.ts';
 import { pullImageVolumes } from './image-volumes.ts';
+import { capacityOf } from './node-resources.ts';
 import { PodView } from './pod-actions.ts';
 import { isStandIn, standInConfig } from './stand-ins.ts';
 import type { StartFailure } from './status.ts';
@@ -169,8 +170,7 @@ function* configure(
       secretNames,
     );
     const volumes = new Map([...(work.volumes ?? []), ...work.imageVolumes]);
-    const { memoryBytes } = kubelet.machine.description;
-    const oomScoreAdjust = oomScoreOf(pod, spec, memoryBytes);
+    const oomScoreAdjust = oomScoreOf(pod, spec, capacityOf(kubelet.machine).memory);
     const config = {
       ...containerConfig(
         withSeccompDefault(pod, kubelet.config),
