@@ -6,7 +6,7 @@ const flood = `kubectl run flood --image=busybox -- sh -c 'while true; do date; 
 const goBack = (page: Page) => page.getByRole('button', { name: 'Go back to before it started' });
 
 async function expectOnlyEarlierWork(page: Page): Promise<void> {
-  await expect(page.getByText(`Undone: ${flood}`)).toBeVisible();
+  await expect(goBack(page)).toHaveCount(0);
   await waitForPrompt(page);
   await run(page, 'echo "found $(kubectl get pods,secrets -o name)."');
   await expect.poll(() => consoleText(page)).toContain('found secret/earlier.');
@@ -20,6 +20,7 @@ test('a flood is named, and the page goes back to before its command', async ({ 
   await run(page, 'kubectl get pods');
   await expect(page.getByText('pod/flood is too much work')).toBeVisible({ timeout: 60_000 });
   await goBack(page).click();
+  await expect(page.getByText(`Undone: ${flood}`)).toBeVisible();
   await expectOnlyEarlierWork(page);
 });
 

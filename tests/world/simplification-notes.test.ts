@@ -83,7 +83,7 @@ const simplifications: readonly Row[] = [
   ],
   [
     'nodeBodyLimit',
-    `timeout 15 node -e 'http.createServer((_, r) => { let n = 18; (function more() { r.write("a".repeat(1e6)); if (--n) setTimeout(more, 300) })() }).listen(8091)' & sleep 1; curl -s localhost:8091`,
+    `timeout 30 node -e 'http.createServer((_, r) => setInterval(() => r.write("a".repeat(1e6)), 1000)).listen(8091)' & sleep 1; curl -s localhost:8091`,
   ],
   ['nodeMissingPackage', `node -e 'require("mongoose")'`],
   ['notSimulated', `node -e 'http.createServer({ requestTimeout: 5 })'; echo $?`, '0'],

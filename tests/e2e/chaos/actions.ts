@@ -79,6 +79,7 @@ export const actions: Readonly<Record<string, Action>> = {
   },
   latest: { weight: 6, run: time.goToLatest },
   undo: { weight: 3, run: time.undo },
+  runaway: { weight: 1, run: time.goBackBeforeRunaway },
   'type-in-past': { weight: 2, run: time.typeInPast },
   'switch-branch': { weight: 3, run: time.switchBranch },
   'what-if': { weight: 2, run: time.startWhatIf },

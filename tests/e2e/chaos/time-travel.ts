@@ -82,6 +82,15 @@ export async function undo(user: User): Promise<void> {
   await changeBranch(user, () => clickInBar(user, name));
 }
 
+/** Starts a fork loop, and takes the offer to go back. */
+export async function goBackBeforeRunaway(user: User): Promise<void> {
+  await changeCluster(user);
+  await runCommand(user, `sh -c 'while :; do sleep 1 & done' # ${user.newWord()}`);
+  const offer = user.button(names.page((m) => m.goBackBefore));
+  await user.see('a control is offered', offer);
+  await changeBranch(user, () => user.click(offer));
+}
+
 export async function typeInPast(user: User): Promise<void> {
   await drag(user, 40);
   await changeCluster(user);
