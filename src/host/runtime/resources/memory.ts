@@ -2,15 +2,15 @@
  * A container's memory: that of its processes, and the files that it has written to a tmpfs.
  *
  * Simplified (CPU and memory): An image's main program uses its typical memory from the start, whatever its
- * load. Shells and clients use at most 1 MB together. There is no page cache for files on a disk.
+ * load. Shells and clients use at most 4 MB together. There is no page cache for files on a disk.
  */
 import type { LoadedProgram, ResourceOwner } from '../../cgroup.ts';
 import type { MemoryMount } from '../../files.ts';
 import type { Image } from '../image.ts';
 import type { ResourceConsumer } from './consumer.ts';
 
-/** The memory of a container that runs only shells and small commands. */
-const shellBytes = 1_000_000;
+/** The most memory of a container that runs only shells and small commands. */
+const shellBytes = 4_000_000;
 
 /** Whether a program is the one whose usage `Image.memoryBytes` states: a server, or the default command. */
 function isMainProgram(program: LoadedProgram, image: Image): boolean {
