@@ -3,6 +3,7 @@
  * each machine's power, cable and software. The cluster view, the invariants and the lessons share
  * it. In a world with several clusters it has the objects of all, and `forCluster` selects one.
  */
+import { EventExpiry } from './event-expiry.ts';
 import type { ApiObject } from '../api/object.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import { factsAfter, type MachineFacts } from './machine-facts.ts';
@@ -34,6 +35,7 @@ export class ClusterState {
   readonly hollowNodesOff = new Set<string>();
   /** The facts of each machine, by name. A change replaces the object. */
   readonly facts: Map<string, MachineFacts>;
+  private readonly events = new EventExpiry();
   private readonly kinds = new Map<string, Map<string, ApiObject>>();
   /**
    * The machines with etcd data. etcd keeps writing to an emptied directory until it is stopped.
@@ -128,6 +130,8 @@ export class ClusterState {
     }
     switch (record?.type) {
       case 'write':
+        if (record.object.kind === 'Event')
+          for (const old of own.events.add(record.object, entry.at)) this.writeIn(own, old, true);
         this.replaced = this.writeIn(own, record.object, record.verb === 'delete');
         return this.replaced;
       case 'power':

@@ -245,6 +245,9 @@ export class Observer {
       case 'sandbox':
       case 'container':
         if (this.runtime.take(entry.at, record)) this.objectViews.markChanged([record.uid]);
+        // The kubelet removes a Pod's sandbox after the Pod's deletion.
+        if (record.state === 'removed' && !this.objects.has(record.uid))
+          this.runtime.forgetIfRemoved(record.uid);
         return;
       case 'listening':
         return this.objectViews.markChanged(this.runtime.listen(record));

@@ -70,6 +70,13 @@ export class RuntimeObserver {
     else this.pulls.set(key, { since: startedAt, until: dueAt });
   }
 
+  /** Forgets a Pod that has neither a ready sandbox nor a container left. */
+  forgetIfRemoved(uid: string): void {
+    const facts = this.pods.get(uid);
+    const states = [...(facts?.containers.values() ?? [])].map(({ state }) => state);
+    if (facts?.pausePid === 0 && states.every((state) => state === 'removed')) this.forget(uid);
+  }
+
   forget(uid: string): void {
     this.sandboxes.delete(this.pods.get(uid)?.sandbox ?? '');
     this.pods.delete(uid);
