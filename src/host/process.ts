@@ -233,6 +233,11 @@ export class Process {
     return this.site.randomFor('program', `${this.program.name} ${this.container ?? ''}`);
   }
 
+  /** The name by which a note points to it, such as `deployment/web`. */
+  get workloadName(): string {
+    return this.workload?.name ?? this.machine.name;
+  }
+
   /** Whether its `main` is on the stack. */
   get isExecuting(): boolean {
     return this.runner?.isRunning === true;

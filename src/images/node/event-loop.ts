@@ -169,7 +169,7 @@ export class EventLoop implements NodeHost {
       this.memory.kill();
       return 137;
     }
-    showNote(process, 'nodeEndless');
+    showNote(process, 'nodeEndless', { workload: process.workloadName });
     stayBusy(process);
     for (;;) yield* select([]);
   }

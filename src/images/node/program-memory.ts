@@ -48,7 +48,7 @@ export class ProgramMemory {
     this.heapBytes = heap.heapBytes;
     const all = [...this.neighbours];
     if (all.reduce((sum, { heapBytes }) => sum + heapBytes, 0) <= maxMachineBytes) return;
-    showNote(this.process, 'nodeMemory');
+    showNote(this.process, 'nodeMemory', { workload: this.process.workloadName });
     const largest = all.reduce((a, b) => (b.heapBytes > a.heapBytes ? b : a));
     (largest.heapBytes - this.heapBytes > similarBytes ? largest : this).kill();
   }
@@ -56,7 +56,8 @@ export class ProgramMemory {
   /** Ends the program as the kernel's OOM killer does. */
   kill(): void {
     const { process } = this;
-    if (this.containerBytes > maxHeapBytes) showNote(process, 'nodeMemory');
+    if (this.containerBytes > maxHeapBytes)
+      showNote(process, 'nodeMemory', { workload: process.workloadName });
     process.cgroup?.killOutOfMemory();
     process.end(137, 'SIGKILL');
   }

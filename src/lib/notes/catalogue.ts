@@ -45,9 +45,9 @@ export const simplificationNotes = {
   appArmorRules:
     'the only AppArmor rules that have an effect here deny writes, such as "deny /data/** w,". The other rules of the profile {name} block nothing.',
   nodeEndless:
-    'a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate. To make CPU load, wait in a loop instead: `const end = Date.now() + 3000; while (Date.now() < end);`',
+    'a Node.js program of {workload} has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate. To make CPU load, wait in a loop instead: `const end = Date.now() + 3000; while (Date.now() < end);`',
   nodeWriteRate:
-    'A Node.js program writes to the Kubernetes API very often, so Kubarium slows it down. Does it react to its own changes, or retry without a pause?',
+    'A Node.js program of {workload} writes to the Kubernetes API very often, so Kubarium slows it down. Does it react to its own changes, or retry without a pause?',
   nodeBodyLimit:
     'In Kubarium, a Node.js process can have 16 MiB of HTTP bodies in transit. A request that needed more has failed.',
   nodeWholeResponse:
@@ -55,7 +55,7 @@ export const simplificationNotes = {
   nodeConnections:
     'In Kubarium, each request of a Node.js program opens a new connection, so `{option}` has no effect.',
   nodeMemory:
-    'a Node.js program can have 256 MiB of data here, and all those of one machine 384 MiB. One was killed as out of memory for that, below any limit of its container.',
+    'a Node.js program can have 256 MiB of data here, and all those of one machine 384 MiB. One of {workload} was killed as out of memory for that, below any limit of its container.',
   selinux: 'SELinux denies nothing here, even in enforcing mode.',
   encryptionKey:
     'the encryption key {name} has a new secret, but still decrypts the old data here. A real API server could no longer read that data. To rotate a key, add one with a new name.',

@@ -40,9 +40,9 @@ export const messages: typeof english = {
     appArmorRules:
       '这里只有禁止写入的 AppArmor 规则会生效，例如 "deny /data/** w,"。配置文件 {name} 中的其他规则不会阻止任何操作。',
     nodeEndless:
-      '一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。如果只想产生 CPU 负载，可以改为循环等待：`const end = Date.now() + 3000; while (Date.now() < end);`',
+      '{workload} 中的一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。如果只想产生 CPU 负载，可以改为循环等待：`const end = Date.now() + 3000; while (Date.now() < end);`',
     nodeWriteRate:
-      '一个 Node.js 程序写入 Kubernetes API 过于频繁，Kubarium 已对它限速。它是否在响应自己的修改，或者在不停地重试？',
+      '{workload} 中的一个 Node.js 程序写入 Kubernetes API 过于频繁，Kubarium 已对它限速。它是否在响应自己的修改，或者在不停地重试？',
     nodeBodyLimit:
       '在 Kubarium 中，一个 Node.js 进程同时传输的 HTTP 正文最多为 16 MiB。有一个请求因超出上限而失败。',
     nodeWholeResponse:
@@ -50,7 +50,7 @@ export const messages: typeof english = {
     nodeConnections:
       '在 Kubarium 中，Node.js 程序的每个请求都会新建连接，因此 `{option}` 不起作用。',
     nodeMemory:
-      '这里每个 Node.js 程序最多可以有 256 MiB 数据，一台机器上的全部程序合计 384 MiB。一个程序因此以内存不足为由被终止，尽管它没有达到容器的限制。',
+      '这里每个 Node.js 程序最多可以有 256 MiB 数据，一台机器上的全部程序合计 384 MiB。{workload} 中的一个程序因此以内存不足为由被终止，尽管它没有达到容器的限制。',
     selinux: '在这里，即使处于 enforcing 模式，SELinux 也不会拒绝任何操作。',
     encryptionKey:
       '加密密钥 {name} 的 secret 已改变，但在这里仍能解密旧数据；真实的 API 服务器将无法再读取这些数据。轮换密钥时，请添加一个名称不同的新密钥。',

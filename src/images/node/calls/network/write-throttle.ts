@@ -33,7 +33,8 @@ export class WriteThrottle {
     const waitMs = this.doneAt - now - burstMs;
     this.doneAt = Math.max(this.doneAt, now) + Math.max(writeMs, body.length / charactersPerMs);
     if (waitMs <= 0) return;
-    if (!this.hasShownNote) showNote(this.process, 'nodeWriteRate');
+    if (!this.hasShownNote)
+      showNote(this.process, 'nodeWriteRate', { workload: this.process.workloadName });
     this.hasShownNote = true;
     yield* sleep(waitMs);
   }
