@@ -172,8 +172,8 @@ export class Process {
   private waiting: readonly Source[] = [];
   private round = 0;
   private isWaking = false;
-  /** Whether its workload's budget delays an event. */
-  private isPaused = false;
+  /** The owner of the CPU that it uses while its workload's budget holds it back. */
+  private pause: object | undefined;
 
   /** Called only by the machine. Use `machine.spawn`. */
   constructor(machine: Machine, pid: number, spawn: SpawnOptions) {
@@ -343,13 +343,21 @@ export class Process {
 
   /** Postpones an event while its workload is slowed. Returns whether it did. */
   private delayForBudget(event: ProcessEvent): boolean {
-    const { workload, cgroup } = this;
-    const ms = workload === undefined || this.program.start ? 0 : workload.takePauseMs();
-    if (ms > 0) this.site.after(ms, this.address, event);
-    else this.charge(workCosts.resumption);
-    if (workload && cgroup && ms > 0 !== this.isPaused) workload.holdCpu(cgroup, ms > 0);
-    this.isPaused = ms > 0;
-    return this.isPaused;
+    const ms = this.program.start ? 0 : (this.workload?.takePauseMs() ?? 0);
+    if (ms === 0) {
+      this.endPause();
+      this.charge(workCosts.resumption);
+      return false;
+    }
+    this.site.after(ms, this.address, event);
+    // The real process would spend this time on the work that it is kept from.
+    if (this.pause === undefined) this.cgroup?.cpu.keepBusy((this.pause = {}), 1);
+    return true;
+  }
+
+  private endPause(): void {
+    if (this.pause !== undefined) this.cgroup?.cpu.release(this.pause);
+    this.pause = undefined;
   }
 
   /** Ends the wait for output, as a signal interrupts write(2). */
@@ -423,7 +431,7 @@ export class Process {
     this.net.release(this);
     this.cgroup?.cpu.release(this);
     this.cgroup?.memory.release(this);
-    if (this.isPaused && this.cgroup) this.workload?.holdCpu(this.cgroup, false);
+    this.endPause();
     this.workload?.remove();
     this.daemon?.ended?.();
     if (this.daemon !== undefined) this.traceDaemon(false);

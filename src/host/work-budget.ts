@@ -3,7 +3,7 @@
  * none stalls the clock. A unit is a fixed count, chosen to take about a microsecond of real time.
  *
  * Simplified (CPU and memory; note slowedWorkload): The programs of a machine can together start about 1,000 processes, or write
- * about 3,000 lines of log, in a second. Beyond that, the busiest workloads are slowed. They keep their CPU usage.
+ * about 3,000 lines of log, in a second. Beyond that, the busiest workloads are slowed. A process uses one CPU while it is held back.
  */
 import type { Ms, Site } from '../kernel/index.ts';
 import type { Cgroup } from './cgroup.ts';
@@ -117,7 +117,6 @@ export class Workload {
   /** The end of its pause, which all its processes share. */
   private pausedUntil = 0;
   private pausedMs = 0;
-  private readonly pausedCounts = new Map<Cgroup, number>();
   private readonly shownNotes = new Set<string>();
 
   constructor(name: string, site: Site, budget: WorkBudget) {
@@ -158,19 +157,6 @@ export class Workload {
     this.pausedMs += ms;
     if (this.pausedMs > namedAfterMs) this.showNote('slowedWorkload');
     return ms;
-  }
-
-  /** Counts a paused process. While a container has one, it uses the CPUs as it did before. */
-  holdCpu(cgroup: Cgroup, isPaused: boolean): void {
-    const count = (this.pausedCounts.get(cgroup) ?? 0) + (isPaused ? 1 : -1);
-    if (count === 0) {
-      this.pausedCounts.delete(cgroup);
-      return cgroup.cpu.release(this);
-    }
-    this.pausedCounts.set(cgroup, count);
-    if (count > 1 || !isPaused) return;
-    const { used, throttled, waiting } = cgroup.cpu.rates;
-    cgroup.cpu.keepBusy(this, (used + throttled + waiting) / 1000);
   }
 
   /** Shows a note about it, with the offer to go back to before its work began. */

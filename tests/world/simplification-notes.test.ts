@@ -122,6 +122,11 @@ const simplifications: readonly Row[] = [
     'deployment/flood -n a does more work',
   ],
   [
+    'slowedWorkload',
+    `docker run -d --name loop --cpus 0.5 busybox sh -c 'while :; do date; done'; sleep 8; docker stats --no-stream --format '{{.CPUPerc}}' loop; docker rm -f loop`,
+    '\n50.',
+  ],
+  [
     'unschedulablePods',
     `${apply('Job', 'many', 'spec: {parallelism: 9999, template: {spec: {restartPolicy: Never, nodeSelector: {a: b}, containers: [{name: c, image: nginx}]}}}', 'batch/v1')}sleep 150; echo created $(( $(kubectl get job many -o jsonpath={.status.active}) <= 1500 )); kubectl delete job many; sleep 99`,
     'created 1',
