@@ -18,7 +18,15 @@ export const workCosts = {
   step: 6,
   /** A write to a log, a terminal or a remote command's output. */
   write: 50,
-  connection: 300,
+  connection: 250,
+  datagram: 80,
+  /** A character of a file or an input that a command reads whole. */
+  character: 0.015,
+  /** A character that is hashed or archived. */
+  byte: 0.06,
+  /** An entry of a directory that a command lists. */
+  file: 15,
+  awkStatement: 0.5,
   /** The engine's call for one event, with its messages. */
   javaScriptTurn: 100,
   javaScriptStep: 0.01,

@@ -1,4 +1,5 @@
 /** Helpers for writing commands: option parsing, error reporting and line-by-line input. */
+import { workCosts } from '../host/work-budget.ts';
 import { LimitError, checkLimit } from '../kernel/limits.ts';
 import {
   isAllowed,
@@ -165,6 +166,7 @@ export function* forEachInputPart(process: Process, visit: (part: string) => voi
     bytes += part.length;
     heldBytes = holdsInput(process, part) ? heldBytes + part.length : 0;
     yield* holdInput(process, heldBytes);
+    process.charge(part.length * workCosts.character);
     visit(part);
     // A command that keeps its input runs out of memory instead.
     if (heldBytes === 0)
@@ -207,7 +209,10 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
     );
     return undefined;
   }
-  if (entry?.type === 'file') return entry.text;
+  if (entry?.type === 'file') {
+    process.charge(workCosts.file + entry.text.length * workCosts.character);
+    return entry.text;
+  }
   const problem = errnoMessage(entry === undefined ? 'ENOENT' : 'EISDIR');
   failWith(process, `${entry === undefined ? openErrorPrefix(process, path) : path}: ${problem}`);
   if (entry === undefined && !process.args.includes(path)) noteUnsimulatedFile(process, path);

@@ -244,6 +244,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
           typeof detail === 'object'
             ? detail.call
             : (datagramCalls.get(to) ?? owner.machine.calls.of(owner));
+        owner.charge(workCosts.datagram);
         this.sendDatagram(number, to, {
           payload,
           note,

@@ -1,4 +1,5 @@
 /** cksum, md5sum, sha1sum, sha256sum and shasum. */
+import { workCosts } from '../../host/work-budget.ts';
 import { normalizePath, type Process, type Program } from '../../host/index.ts';
 import { md5, sha1 } from '../../lib/hashes/digests.ts';
 import { hexDigest } from '../../lib/hashes/sha256.ts';
@@ -9,6 +10,11 @@ import { isGnu } from './gnu.ts';
 
 /** @param length the length of the digest that the result is compared with. */
 type Digest = (bytes: ArrayLike<number>, length?: number) => string;
+
+function bytesToHash(process: Process, text: string): Uint8Array {
+  process.charge(text.length * workCosts.byte);
+  return bytesOf(text);
+}
 
 /** `--check`: reads a list of checksums and reports whether each file matches. */
 function* check(
@@ -27,7 +33,8 @@ function* check(
       if (path === undefined) continue;
       if (has('ignore-missing') && !process.files.stat(normalizePath(path, process.cwd))) continue;
       const text = yield* readOperand(process, path);
-      const isSame = text !== undefined && digest(bytesOf(text), expected.length) === expected;
+      const isSame =
+        text !== undefined && digest(bytesToHash(process, text), expected.length) === expected;
       count += 1;
       if (!isSame) wrong += 1;
       if (!has('status') && !(isSame && has('quiet')))
@@ -57,7 +64,8 @@ function* printDigests(process: Process, words: ParsedArgs, digest: Digest): Cor
   for (const path of operands.length === 0 ? ['-'] : operands) {
     const text = yield* readOperand(process, path);
     if (text === undefined) status = 1;
-    else process.print(`${digest(bytesOf(text))} ${words.has('b') ? '*' : ' '}${path}\n`);
+    else
+      process.print(`${digest(bytesToHash(process, text))} ${words.has('b') ? '*' : ' '}${path}\n`);
   }
   return status;
 }
@@ -101,7 +109,7 @@ const cksum = command('cksum', { simulated: '' }, function* (process, { operands
   let status = 0;
   for (const path of operands.length === 0 ? ['-'] : operands) {
     const text = yield* readOperand(process, path);
-    const bytes = bytesOf(text ?? '');
+    const bytes = bytesToHash(process, text ?? '');
     if (text === undefined) status = 1;
     else
       process.print(

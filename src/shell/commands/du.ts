@@ -1,4 +1,5 @@
 /** `du` (coreutils 9.1). */
+import { workCosts } from '../../host/work-budget.ts';
 import { type Files, normalizePath } from '../../host/index.ts';
 import { fileSize } from '../../host/large-files.ts';
 import { command, failWith } from '../command.ts';
@@ -53,6 +54,7 @@ export const du = command(
       if (isFolder && isWalkRefused(process, at, depth))
         status = failWith(process, `cannot read directory '${path}': ${errnoMessage('EACCES')}`);
       const names = isFolder ? (files.list(at) ?? []) : [];
+      process.charge(names.length * workCosts.file);
       for (const name of names)
         sum += visit(path === '/' ? `/${name}` : `${path}/${name}`, depth + 1);
       if (depth <= maxDepth && (isFolder || has('a') || depth === 0))

@@ -4,6 +4,7 @@
  * Simplified (Other commands): `find` has no `-ls`, has no time formats in `-printf`, and does not
  * descend into symbolic links to directories.
  */
+import { workCosts } from '../../host/work-budget.ts';
 import { maxDepth } from '../../lib/depth.ts';
 import { Nesting } from '../../kernel/limits.ts';
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
@@ -89,6 +90,7 @@ class Search {
     }
     const visit: Visit = { path, at, entry, depth };
     const isDeepEnough = depth >= depths['-mindepth'];
+    process.charge(workCosts.file);
     if (isDeepEnough && !this.isDepthFirst) yield* this.evaluate(expression, visit);
     if (entry.type === 'directory' && visit.isPruned !== true && depth < depths['-maxdepth']) {
       if (isWalkRefused(process, at, depth))

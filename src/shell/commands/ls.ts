@@ -1,4 +1,5 @@
 /** `ls`, with GNU's or BusyBox's output. */
+import { workCosts } from '../../host/work-budget.ts';
 import {
   type FileEntry,
   type Files,
@@ -207,6 +208,7 @@ export const ls = command(
         (name) =>
           (has('a') || has('A') || !name.startsWith('.')) && !ignored.some((one) => one.test(name)),
       );
+      process.charge(names.length * workCosts.file);
       const all = has('a') ? ['.', '..', ...names] : names;
       if (title !== undefined) process.print(title);
       if (isLong) {

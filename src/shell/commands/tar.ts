@@ -1,6 +1,7 @@
 /**
  * tar: create, extract and list. The messages are GNU's on Debian and Ubuntu, otherwise BusyBox's.
  */
+import { workCosts } from '../../host/work-budget.ts';
 import { gunzipSync, gzipSync } from 'fflate';
 import { packEntry, unpackEntry } from '../../host/file-tree.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
@@ -183,6 +184,9 @@ function collectEntries(process: Process, walk: Walk, name: string, entries: Tar
   if (entry === undefined || (entry.type !== 'link' && !process.files.open(path))) return;
   const packed = packEntry(name.replace(/\/$/, ''), entry, process.files.writtenAt(path));
   entries.push(packed);
+  // Each entry has a header block of its own.
+  const size = 512 + (entry.type === 'file' ? entry.text.length : 0);
+  process.charge(workCosts.file + size * workCosts.byte);
   if (entry.type !== 'directory') return;
   const below = { ...walk, parents: [...walk.parents, real] };
   for (const child of process.files.list(path) ?? [])

@@ -1,4 +1,5 @@
 /** The awk interpreter: variables, fields and rules. */
+import { workCosts } from '../../../host/work-budget.ts';
 import { checkListLength, checkTextLength, Nesting, StepBudget } from '../../../kernel/limits.ts';
 import type { Process } from '../../../host/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
@@ -66,6 +67,8 @@ export class AwkInterpreter {
   private records: Iterator<string, undefined> = [].values();
   /** The statement budget for BEGIN, END or one line. */
   private effort = new StepBudget(maxStatements);
+  /** The statements that its workload has not paid for yet. */
+  private uncharged = 0;
 
   constructor(process: Process, script: Script) {
     this.process = process;
@@ -92,6 +95,13 @@ export class AwkInterpreter {
     const records = splitRecords(text, textOf(this.get('RS'))).values();
     this.records = records;
     for (const record of records) if (!this.hasExited) this.feed(record, path);
+  }
+
+  private spend(statements = 1): void {
+    this.effort.spend(statements);
+    if ((this.uncharged += statements) < 1_000) return;
+    this.process.charge(this.uncharged * workCosts.awkStatement);
+    this.uncharged = 0;
   }
 
   private getline({ to, file }: Expression & { type: 'getline' }): number {
@@ -174,7 +184,7 @@ export class AwkInterpreter {
   }
 
   private store(table: Table, key: string, value: Value): void {
-    if (table.size < checkListLength(table.set(key, value).size)) this.effort.spend(elementCost);
+    if (table.size < checkListLength(table.set(key, value).size)) this.spend(elementCost);
   }
 
   private keyOf(keys: readonly Expression[]): string {
@@ -203,7 +213,7 @@ export class AwkInterpreter {
 
   private setField(at: number, text: string): void {
     if (at === 0) return this.read(text);
-    this.effort.spend(Math.max(checkListLength(at), this.fields.length) >> 4);
+    this.spend(Math.max(checkListLength(at), this.fields.length) >> 4);
     while (this.fields.length < at) this.fields.push('');
     this.fields[at - 1] = text;
     this.globals.set('NF', this.fields.length);
@@ -334,7 +344,7 @@ export class AwkInterpreter {
         const pieces = this.split(text(first), separator);
         const table = this.table((second as { name: string }).name);
         table.clear();
-        this.effort.spend(checkListLength(pieces.length));
+        this.spend(checkListLength(pieces.length));
         pieces.forEach((given, at) => table.set(String(at + 1), { given }));
         return pieces.length;
       }
@@ -403,7 +413,7 @@ export class AwkInterpreter {
   }
 
   private execute(statement: Statement): Jump | undefined {
-    this.effort.spend();
+    this.spend();
     this.nesting.enter();
     const jump = this.perform(statement);
     this.nesting.leave();
@@ -426,7 +436,7 @@ export class AwkInterpreter {
         return undefined;
       case 'print':
       case 'printf':
-        this.effort.spend(printCost);
+        this.spend(printCost);
         return this.print(statement);
       case 'if': {
         const branch = this.test(statement.condition) ? statement.yes : statement.no;
