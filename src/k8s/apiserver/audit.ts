@@ -156,7 +156,6 @@ export class AuditLog {
     const id = this.ids.get(context) ?? site.randomFor('id', 'audit event').uuid();
     this.ids.set(context, id);
     const isRequested = level === 'Request' || level === 'RequestResponse';
-    const status = outcome?.status ?? 0;
     return {
       kind: 'Event',
       apiVersion: 'audit.k8s.io/v1',
@@ -177,10 +176,10 @@ export class AuditLog {
       requestReceivedTimestamp: formatMicroTime(site.clock - (site.now - startedAt)),
       stageTimestamp: formatMicroTime(site.clock),
       annotations:
-        outcome === undefined
+        context.decision === undefined
           ? undefined
           : {
-              'authorization.k8s.io/decision': status === 403 ? 'forbid' : 'allow',
+              'authorization.k8s.io/decision': context.decision,
               ...context.auditAnnotations,
             },
     };

@@ -40,7 +40,9 @@ export function authorizeRequest(context: RequestContext): ApiResponse | undefin
   try {
     handleImpersonation(context);
     if (progress) progress.stage = 'authorization';
+    context.decision = 'forbid';
     authorize(context);
+    context.decision = 'allow';
     if (progress) progress.stage = 'handler';
     return undefined;
   } catch (problem) {

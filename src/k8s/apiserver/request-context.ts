@@ -120,6 +120,8 @@ export interface RequestContext {
   readonly isAddedDefault?: boolean;
   /** For the Warning header. */
   readonly warnings: string[];
+  /** The result of authorization. A request that is refused before that stage has none. */
+  decision?: 'allow' | 'forbid';
   /** The annotations that admission adds to the request's audit event. */
   auditAnnotations?: Readonly<Record<string, string>>;
   /** For the response's `notes`. */
