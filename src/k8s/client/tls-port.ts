@@ -85,13 +85,19 @@ export function fromTls(
 ): HttpResponse | undefined {
   const message = payload as ServerMessage | undefined;
   if (message?.type !== 'response') return undefined;
-  const { status, body, headers } = message.response;
+  const { status, body, headers = {} } = message.response;
   const type = typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json';
   return httpResponse(status, typeof body === 'string' ? body : text(body), {
     'Content-Type': type,
-    ...headers,
+    ...Object.fromEntries(
+      Object.entries(headers).map(([name, value]) => [capitalize(name), value]),
+    ),
   });
 }
+
+/** Writes a header's name as Go's server does, so that two spellings do not give two headers. */
+const capitalize = (name: string): string =>
+  name.replace(/(^|-)[a-z]/g, (start) => start.toUpperCase());
 
 export interface TlsRequest extends Pick<ApiRequest, 'trust' | 'hello'> {
   readonly id: number;
