@@ -1,5 +1,5 @@
 /** Reads and draws incidents, without playing them. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { incidentsToCheck } from '../../src/cli/lesson/incidents.ts';
@@ -30,6 +30,16 @@ const newest = editions.at(-1);
 const numbers = (count) => Array.from({ length: count }, (_, i) => `${i}`);
 const draw = (seed, level, edition = editions.length) =>
   drawVariants(editions[edition - 1], { seed, level, edition });
+
+// Since 1.36, kubectl describe leaves out the events of several objects, such as the ReplicaSets of two releases.
+it('a hint that describes objects by label asks for their events', () => {
+  const folder = 'lessons/incidents/causes';
+  const looks = readdirSync(folder).flatMap(
+    (name) => readFileSync(`${folder}/${name}`, 'utf8').match(/look: .* describe .* -l .*/g) ?? [],
+  );
+  expect(looks).not.toEqual([]);
+  expect(looks.filter((look) => !look.includes('--show-events'))).toEqual([]);
+});
 
 describe('a code', () => {
   it.each([

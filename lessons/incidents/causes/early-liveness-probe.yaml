@@ -19,7 +19,7 @@ hints:
   - en: The container of `__place__` keeps restarting, but logs no error. Who stops it?
     zh: >-
       `__place__` 的容器不断重启，日志里却没有错误。是谁停掉了它？
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: The program needs 15 seconds to start, and the liveness probe allows about 6. Add a startup probe or a delay, or roll back to a revision before that change.
     zh: 程序启动需要 15 秒，存活探针却只等 6 秒左右。请添加启动探针或初始延迟，或者回滚到这次变更之前的修订版本。
 explanation:

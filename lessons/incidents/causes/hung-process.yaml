@@ -19,7 +19,7 @@ hints:
   - en: The Pod of `__place__` was ready before, and has not changed. How does its probe fail?
     zh: >-
       `__place__` 的 Pod 之前是就绪的，也没有任何变更。探针报了什么错？
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: The process runs, but answers nothing. Delete the Pod, so that it is replaced.
     zh: 进程还在运行，却不再响应。请删除这个 Pod，让新的 Pod 取代它。
 explanation:

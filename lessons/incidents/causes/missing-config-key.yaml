@@ -20,7 +20,7 @@ hints:
     look: kubectl get deployments,pods
   - en: The kubelet cannot create the container of `__place__`. The Pod's events say what is missing.
     zh: kubelet 无法创建 `__place__` 的容器。Pod 的事件说明了缺少什么。
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: The Pod needs the key `__place__-cache-mb`, which has another name in `settings`. Make the two names the same.
     zh: Pod 需要键 `__place__-cache-mb`，它在 `settings` 里却是另一个名字。请让两处一致。
     look: kubectl describe configmap settings

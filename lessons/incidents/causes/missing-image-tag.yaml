@@ -24,7 +24,7 @@ hints:
   - en: The container of `__place__` has not started. The Pod's events say why.
     zh: >-
       `__place__` 的容器没有启动。Pod 的事件里有原因。
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: The registry has no tag `v2.0`. Go back to `1.2`, with `kubectl set image` or `kubectl rollout undo --to-revision`.
     zh: 镜像仓库里没有 `v2.0` 这个标签。请用 `kubectl set image` 或 `kubectl rollout undo --to-revision` 回到 `1.2`。
     look: kubectl get replicasets -l app=__place__ -o wide

@@ -19,7 +19,7 @@ hints:
   - en: The Pod of `__place__` has no node. The scheduler gives its reasons in an event.
     zh: >-
       `__place__` 的 Pod 没有分到节点。调度器把原因写在了事件里。
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: Only `__node__` has the label `pool=__pool__`, and it is unschedulable. Use `kubectl uncordon`.
     zh: 只有 `__node__` 带有标签 `pool=__pool__`，而它不可调度。请使用 `kubectl uncordon`。
     look: kubectl get nodes -L pool

@@ -23,7 +23,7 @@ hints:
   - en: Why did the container of `__place__` end? Read its last state and its limits, and then its log.
     zh: >-
       `__place__` 的容器为什么退出？先看它上一次的状态和资源限制，再看日志。
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: >-
       `__place__` loads 200 MiB, and its limit is 128 MiB. Raise the limit, or reduce the cache in `settings` and restart the Pod.
     zh: >-

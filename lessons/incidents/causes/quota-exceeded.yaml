@@ -25,7 +25,7 @@ hints:
       `__place__` wants a Pod, but has none. A Pod that was never created has no events, so look at its ReplicaSet.
     zh: >-
       `__place__` 需要一个 Pod，却一个也没有。没创建出来的 Pod 不会有事件，所以要看它的 ReplicaSet。
-    look: kubectl describe replicasets -l app=__place__
+    look: kubectl describe replicasets -l app=__place__ --show-events
   - en: The quota `budget` allows too few Pods. Raise it. Then restart `__place__`, because its ReplicaSet may wait minutes before it tries again.
     zh: 配额 `budget` 允许的 Pod 太少。请调高配额，再重启 `__place__`，否则它的 ReplicaSet 可能要过几分钟才重试。
     look: kubectl describe quota

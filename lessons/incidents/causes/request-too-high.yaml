@@ -18,7 +18,7 @@ hints:
   - en: The Pod of `__place__` has no node. The scheduler gives its reasons in an event.
     zh: >-
       `__place__` 的 Pod 没有分到节点。调度器把原因写在了事件里。
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: The Pod requests `200` cores instead of `200m`. Correct the request in the Deployment.
     zh: Pod 请求的是 `200` 个核，而不是 `200m`。请在 Deployment 里改正。
 explanation:

@@ -24,7 +24,7 @@ hints:
   - en: The Pod of `__place__` has no node. The scheduler gives its reasons in an event.
     zh: >-
       `__place__` 的 Pod 没有分到节点。调度器把原因写在了事件里。
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: >-
       `__place__` must run on `__node__`, which has a taint. Add a toleration to the Deployment, or remove the taint.
     zh: >-

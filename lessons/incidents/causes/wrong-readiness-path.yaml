@@ -20,7 +20,7 @@ hints:
   - en: The Pod of `__place__` runs, but is not ready. What answer does its probe get?
     zh: >-
       `__place__` 的 Pod 在运行，但没有就绪。它的探针得到了什么响应？
-    look: kubectl describe pods -l app=__place__
+    look: kubectl describe pods -l app=__place__ --show-events
   - en: The probe asks for `/health`, but the program has `/healthz`. Correct the path in the Deployment, or roll back to a revision before that change.
     zh: 探针请求的是 `/health`，程序提供的却是 `/healthz`。请在 Deployment 里改正路径，或者回滚到这次变更之前的修订版本。
 explanation:
