@@ -1,5 +1,6 @@
 /** The background jobs that hold an output stream open after the shell that started them has ended. */
 import type { Coroutine } from '../kernel/index.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 import { Inbox } from './inbox.ts';
 import { showNote } from './not-simulated.ts';
 import type { OutputSink, Process } from './process.ts';
@@ -37,7 +38,7 @@ const held = new WeakMap<Process, Set<WriterSet<Process>>>();
 /** Makes a job's process hold its output streams open until it exits or redirects them. */
 export function holdOutputs(process: Process): void {
   const own = new Set([process.stdout, process.stderr].flatMap((sink) => sink.writers ?? []));
-  if (own.size === 0) return;
+  if (own.size === 0 || !hasCorrection(process.machine, 'backgroundOutput')) return;
   held.set(process, own);
   for (const { members } of own) members.add(process);
   process.onExit(() => releaseOutputs(process, []));

@@ -54,6 +54,10 @@ export const corrections = {
   express4: '1.2.0',
   /** A Node.js program's recursion ends early enough for Safari's stack. */
   shallowStack: '1.2.0',
+  /** A pipe or a remote command ends only when its background jobs have closed its output. */
+  backgroundOutput: '1.2.0',
+  /** GNU wget verifies a server's certificate. */
+  wgetVerifies: '1.2.0',
 } as const satisfies Releases;
 
 /** These cannot change in a running world. */

@@ -102,6 +102,9 @@ const rows: readonly Row[] = [
     { name: 'express4', work: ['curl -s localhost:3000/a', 'kept'] },
     // The server calls 400 functions deep.
     { name: 'shallowStack', work: ['curl -s localhost:3000', 'kept'] },
+    // An earlier command leaves a job running in the container.
+    { name: 'backgroundOutput', work: ['kubectl exec web -- cat /note', 'kept'] },
+    { name: 'wgetVerifies', work: ['kubectl exec web -- cat /note', 'ok'] },
   ]),
 ];
 

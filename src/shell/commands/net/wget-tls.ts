@@ -2,6 +2,7 @@
 import { normalizePath, type Process } from '../../../host/index.ts';
 import { isPublic } from '../../../host/net/address.ts';
 import type { HttpResponse } from '../../../host/net/http.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 import { type OpensslErrorCode, parseVerifyError } from '../../../lib/x509/openssl-errors.ts';
 import {
   systemVerifyOptions,
@@ -12,12 +13,13 @@ import type { ParsedArgs } from '../../command.ts';
 
 /** Returns the system's CAs and those of `--ca-certificate`, or undefined if wget does not verify. */
 export function wgetTrust(
-  { files, cwd }: Process,
+  { files, cwd, machine }: Process,
   host: string,
   words: ParsedArgs,
   log: (text: string) => void,
 ): VerifyOptions | undefined {
-  if (words.has('no-check-certificate')) return undefined;
+  if (words.has('no-check-certificate') || !hasCorrection(machine, 'wgetVerifies'))
+    return undefined;
   const path = words.value('ca-certificate');
   const given = path ? verifyOptionsFor(files.read(normalizePath(path, cwd)), host) : undefined;
   if (path)
