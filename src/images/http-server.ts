@@ -1,3 +1,4 @@
+import { canonicalHeaderName } from '../lib/go/header-name.ts';
 import { bindTcp, listenAddress, splitHostPort } from '../host/bind.ts';
 import { errnoMessage, errnoNumber } from '../host/errno.ts';
 import type { Connection, ConnectionHandler, Process } from '../host/index.ts';
@@ -108,10 +109,6 @@ function unescapeQuery(text: string): string {
     return text;
   }
 }
-
-/** Returns a header's name as Go writes it, such as `X-Real-Ip`. */
-export const canonicalHeaderName = (name: string): string =>
-  name.replaceAll(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());
 
 /** Returns a request's headers as Go's `http.Header` has them, in sorted order. */
 export const goHeadersOf = ({ headers }: HttpRequest): Record<string, readonly string[]> =>

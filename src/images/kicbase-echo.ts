@@ -1,9 +1,10 @@
 /** The echo server of minikube's tutorial. It answers with the request that it received. */
+import { canonicalHeaderName } from '../lib/go/header-name.ts';
 import type { Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { echoServerVariables } from './settings.ts';
 import { defineImage } from './define-image.ts';
-import { canonicalHeaderName, serveHttp } from './http-server.ts';
+import { serveHttp } from './http-server.ts';
 import { reportEnvironment } from './environment.ts';
 
 const program: Program = {

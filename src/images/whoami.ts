@@ -1,17 +1,11 @@
 /** Traefik's whoami, which describes itself and the request that it got. */
+import { canonicalHeaderName } from '../lib/go/header-name.ts';
 import { type Connection, executable, type Process, type Program } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
 import { missingPage } from './described/missing-page.ts';
 import { defineImage } from './define-image.ts';
-import {
-  canonicalHeaderName,
-  goHeadersOf,
-  pathOf,
-  queryOf,
-  sendResponse,
-  serveHttp,
-} from './http-server.ts';
+import { goHeadersOf, pathOf, queryOf, sendResponse, serveHttp } from './http-server.ts';
 import { slashTime } from './log-times.ts';
 import { readGoFlags } from './options.ts';
 import { whoamiFlags } from './settings.ts';

@@ -1,4 +1,5 @@
 /** Carries out one list of a description's rows. */
+import { canonicalHeaderName } from '../../lib/go/header-name.ts';
 import { quantityProblem, quantityValue } from '../../api/quantity.ts';
 import { compute } from '../../host/compute.ts';
 import { type Process, sleep } from '../../host/index.ts';
@@ -11,7 +12,7 @@ import {
 import type { Coroutine } from '../../kernel/index.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { formatNote } from '../../lib/notes/format.ts';
-import { canonicalHeaderName, escapeHtml } from '../http-server.ts';
+import { escapeHtml } from '../http-server.ts';
 import { loopError, sendTo } from './calls.ts';
 import { type ActionResult, runCommand } from './commands.ts';
 import type { Effects, PageRow } from './description.ts';

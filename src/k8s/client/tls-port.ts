@@ -2,6 +2,7 @@
  * HTTPS, which is simulated with the API client's messages. Plain HTTP on a TLS port fails, and so
  * does TLS on a plain port.
  */
+import { canonicalHeaderName } from '../../lib/go/header-name.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Connection } from '../../host/index.ts';
 import {
@@ -90,14 +91,10 @@ export function fromTls(
   return httpResponse(status, typeof body === 'string' ? body : text(body), {
     'Content-Type': type,
     ...Object.fromEntries(
-      Object.entries(headers).map(([name, value]) => [capitalize(name), value]),
+      Object.entries(headers).map(([name, value]) => [canonicalHeaderName(name), value]),
     ),
   });
 }
-
-/** Writes a header's name as Go's server does, so that two spellings do not give two headers. */
-const capitalize = (name: string): string =>
-  name.replace(/(^|-)[a-z]/g, (start) => start.toUpperCase());
 
 export interface TlsRequest extends Pick<ApiRequest, 'trust' | 'hello'> {
   readonly id: number;

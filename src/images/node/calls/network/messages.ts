@@ -1,4 +1,5 @@
 /** Converts between a program's requests and responses and the network's messages. */
+import { canonicalHeaderName } from '../../../../lib/go/header-name.ts';
 import { inServerFieldOrder } from '../../../../api/field-order.ts';
 import {
   type HttpRequest,
@@ -8,7 +9,6 @@ import {
 } from '../../../../host/net/http.ts';
 import { fromTls, overTls, parseQuery } from '../../../../k8s/client/tls-port.ts';
 import { byteLength, bytesOf, isUtf8, textOf } from '../../../../kernel/bytes.ts';
-import { canonicalHeaderName } from '../../../http-server.ts';
 import type { HeaderList, OutgoingRequest, ResponseHead } from './protocol.ts';
 import type { Handshake } from './tls.ts';
 
