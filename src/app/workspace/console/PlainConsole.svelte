@@ -90,10 +90,13 @@
   const topOf = (index: number): number =>
     (log.children[index] as HTMLElement | undefined)?.offsetTop ?? 0;
 
+  let measuredHeight = 0;
+
   function measure(): void {
     if (!log?.clientHeight) return;
     const { scrollTop, scrollHeight, clientHeight } = log;
     const row = parseFloat(getComputedStyle(log).lineHeight);
+    measuredHeight = clientHeight;
     position = {
       above: Math.max(0, Math.round((scrollTop - topOf(start)) / row)),
       isAtEnd: scrollHeight - scrollTop - clientHeight < row / 2,
@@ -104,6 +107,12 @@
   function follow(): void {
     if (position.isAtEnd) log?.scrollTo({ top: log.scrollHeight });
     measure();
+  }
+
+  /** A frame's scroll event comes before its resize observers, so a new height is not the user's scrolling. */
+  function onScroll(): void {
+    if (log.clientHeight === measuredHeight) measure();
+    else follow();
   }
 
   function jump(target: ScrollTarget): void {
@@ -214,7 +223,7 @@
     aria-label={i18n.current.consoleLog}
     tabindex="0"
     bind:this={log}
-    onscroll={measure}
+    onscroll={onScroll}
     {@attach pointInOutput}
   >
     {#each lines as line, number (line.id)}<div class:row={isTableRow[number]}>
