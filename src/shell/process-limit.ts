@@ -24,16 +24,34 @@ interface ForkingShell {
 const maxProcesses = 2_048;
 const cause = 'Resource temporarily unavailable';
 
-const isFull = ({ process }: ForkingShell): boolean =>
-  (process.workload?.processCount ?? process.machine.processes.size) >= maxProcesses;
+/**
+ * A fork bomb would live on the slots that its own processes free, and its chain of parents would grow.
+ * So once a workload is full, its deeply nested shells cannot fork for longer than bash retries.
+ */
+const bomb = { depth: 8, refusedMs: 20_000 };
+const refusedUntil = new WeakMap<object, number>();
+
+function isDeeplyNested(process: Process): boolean {
+  let ancestor: Process | undefined = process;
+  for (let depth = 0; depth < bomb.depth; depth += 1) ancestor = ancestor?.parent;
+  return ancestor !== undefined;
+}
+
+function isFull({ process }: ForkingShell): boolean {
+  const { workload, machine, site } = process;
+  if ((workload?.processCount ?? machine.processes.size) >= maxProcesses) return true;
+  return site.now < (refusedUntil.get(workload ?? machine) ?? 0) && isDeeplyNested(process);
+}
 
 /** Waits until the shell may start a process. If it may not, ends its script or its command line. */
 export function* awaitProcessSlot(shell: ForkingShell): Coroutine {
   if (!isFull(shell)) return;
   // Its children have not had a turn yet, and most commands end at once.
-  yield* sleep(1);
+  if (!isDeeplyNested(shell.process)) yield* sleep(1);
   if (!isFull(shell)) return;
-  shell.process.workload?.showNote('processLimit');
+  const { workload, machine, site } = shell.process;
+  refusedUntil.set(workload ?? machine, site.now + bomb.refusedMs);
+  workload?.showNote('processLimit');
   for (const seconds of shell.isBash ? [1, 2, 4, 8] : []) {
     shell.streams.stderr.write(`${shell.name}: fork: retry: ${cause}\n`);
     yield* sleep(seconds * 1000);
