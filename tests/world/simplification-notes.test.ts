@@ -123,8 +123,8 @@ const simplifications: readonly Row[] = [
   ],
   [
     'slowedWorkload',
-    `docker run -d --name loop --cpus 0.5 busybox sh -c 'while :; do date; done'; sleep 8; docker stats --no-stream --format '{{.CPUPerc}}' loop; docker rm -f loop`,
-    '\n50.',
+    `docker run -d --name loop --cpus 0.5 busybox sh -c 'while :; do date; done'; sleep 8; docker stats --no-stream --format '{{.CPUPerc}}' loop | awk '{ print "about", int($1 + 0.5) }'; docker rm -f loop`,
+    'about 50',
   ],
   [
     'unschedulablePods',
