@@ -85,7 +85,7 @@ export async function undo(user: User): Promise<void> {
 /** Starts a fork loop, and takes the offer to go back. */
 export async function goBackBeforeRunaway(user: User): Promise<void> {
   await changeCluster(user);
-  await runCommand(user, `sh -c 'while :; do sleep 1 & done' # ${user.newWord()}`);
+  await runCommand(user, `sh -c 'while :; do sleep 1 & done'`);
   const offer = user.button(names.page((m) => m.goBackBefore));
   await user.see('a control is offered', offer);
   await changeBranch(user, () => user.click(offer));
