@@ -1,0 +1,81 @@
+/** The NodePool of the world `cloud`: the custom object in which the provider keeps the workers. */
+import type { ApiObject } from './object.ts';
+
+export const nodePools = {
+  group: 'cloud.kubarium.dev',
+  version: 'v1',
+  kind: 'NodePool',
+  plural: 'nodepools',
+  namespaced: false,
+} as const;
+
+/** The name of the only pool. */
+export const poolName = 'workers';
+
+/** The labels of a Node that name its pool, and the pool's revision when its machine was created. */
+export const poolLabel = 'cloud.kubarium.dev/pool';
+export const poolRevisionLabel = 'cloud.kubarium.dev/pool-revision';
+
+export const poolZones: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
+
+/** The limits of `spec.sizes`. A replacement adds one more node for a while. */
+export const maxNodesInZone = 3;
+export const maxNodesInPool = maxNodesInZone * poolZones.length;
+
+export interface NodePoolAutoscaling {
+  readonly enabled: boolean;
+  /** The limits for the sum of all zones. */
+  readonly min: number;
+  readonly max: number;
+}
+
+export interface NodePoolSpec {
+  /** The wanted number of nodes in each zone. */
+  readonly sizes: Readonly<Record<string, number>>;
+  readonly autoscaling: NodePoolAutoscaling;
+  /** Raising it replaces every node. */
+  readonly revision: number;
+  /**
+   * The machines to delete first when their zone's size shrinks. Write it together with the size.
+   * The pool's controller takes a name out when it has begun to remove that machine.
+   */
+  readonly remove?: readonly string[];
+}
+
+/** `Creating` lasts until the Node is Ready for the first time. */
+export type PoolMachinePhase = 'Creating' | 'Running' | 'Draining' | 'Deleting';
+
+export interface PoolMachine {
+  /** Also the name of its Node. */
+  readonly name: string;
+  readonly zone: string;
+  readonly revision: number;
+  readonly phase: PoolMachinePhase;
+  /** When the phase began, in RFC 3339. */
+  readonly since: string;
+  /** What the machine waits for, or what is wrong with it. */
+  readonly message?: string;
+}
+
+export type NodePoolPhase = 'Stable' | 'Resizing' | 'Replacing';
+
+export interface NodePoolStatus {
+  readonly observedGeneration?: number;
+  readonly phase?: NodePoolPhase;
+  /** The sum of `spec.sizes`. */
+  readonly desired?: number;
+  /** The machines whose Node is Ready. */
+  readonly ready?: number;
+  /** The machines of the current revision. */
+  readonly updated?: number;
+  readonly machines?: readonly PoolMachine[];
+}
+
+export interface NodePool extends ApiObject {
+  readonly spec: NodePoolSpec;
+  readonly status?: NodePoolStatus;
+}
+
+/** Returns the wanted number of nodes in all zones. */
+export const totalSizeOf = ({ sizes }: Pick<NodePoolSpec, 'sizes'>): number =>
+  Object.values(sizes).reduce((sum, size) => sum + size, 0);
