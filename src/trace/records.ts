@@ -47,6 +47,18 @@ export interface HollowPowerRecord {
   readonly isOn: boolean;
 }
 
+/** The state of a provider's disk, traced whenever it changes. */
+export interface DiskRecord {
+  readonly type: 'disk';
+  /** The PersistentVolume's `volumeHandle`. */
+  readonly id: string;
+  readonly zone: string;
+  readonly bytes: number;
+  /** The machine that it is attached to, or is being attached to or detached from. */
+  readonly machine?: string;
+  readonly state: 'detached' | 'attaching' | 'attached' | 'detaching' | 'deleted';
+}
+
 export interface CableRecord {
   readonly type: 'cable';
   readonly machine: string;
@@ -212,6 +224,7 @@ type TracedRecord =
   | WriteRecord
   | PowerRecord
   | HollowPowerRecord
+  | DiskRecord
   | CableRecord
   | InputRecord
   | PromptRecord
@@ -229,6 +242,7 @@ const types: ReadonlySet<string> = new Set<HistoryRecord['type']>([
   'write',
   'power',
   'hollow-power',
+  'disk',
   'cable',
   'input',
   'prompt',

@@ -1,6 +1,7 @@
 /**
  * The events that a network stack receives: from the wire, from its own machine and from timers.
  */
+import type { DiskEvent } from '../block-devices/messages.ts';
 import type { Packet } from './packet.ts';
 
 /**
@@ -41,6 +42,7 @@ export interface FloatingEvent {
 export type NetEvent =
   | BriefSegment
   | FloatingEvent
+  | DiskEvent
   /** A frame from the wire. `vxlan` is true if it is encapsulated in a datagram for port 8472. */
   | {
       readonly type: 'frame';

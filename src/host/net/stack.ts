@@ -1,4 +1,5 @@
 import { assert, type Site, type TimerHandle } from '../../kernel/index.ts';
+import { receiveDiskEvent } from '../block-devices/block-devices.ts';
 import { bridgeFilterPath, forwardingPath } from '../kernel-facts/forwarding.ts';
 import type { Machine } from '../machine.ts';
 import type { Process } from '../process.ts';
@@ -186,6 +187,7 @@ export class NetStack {
   /** Called by the kernel only. */
   receive(event: NetEvent): void {
     if (event.type === 'power') return this.bmc.receive(event);
+    if (event.type === 'disk') return receiveDiskEvent(this.machine, event);
     if (event.type === 'floating')
       return (this.floating ??= new FloatingAddresses(this)).receive(event);
     if (!this.machine.isOn) {
