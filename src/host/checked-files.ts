@@ -84,8 +84,8 @@ export function strictFiles(all: Files, viewer: Viewer): Files {
     },
     list: (path) => (isRefused(path) ? files.list(path) && [] : files.list(path)),
     mayWrite: (path) => pathError(path) === undefined && files.mayWrite(path),
-    write(path, text, mode) {
-      const error = pathError(path) ?? files.write(path, text, mode);
+    write(path, text, mode, appended) {
+      const error = pathError(path) ?? files.write(path, text, mode, appended);
       // Devices such as /dev/stdout are no files here.
       if (error === 'EACCES' && !path.startsWith('/dev/')) refuse('write', path);
       return error;
@@ -149,9 +149,9 @@ export function auditedFiles(files: Files, viewer: Viewer, report: (path: string
       auditRead(path);
       return files.stat(path);
     },
-    write(path, text, mode) {
+    write(path, text, mode, appended) {
       if (!ordinary.mayWrite(path)) reportOnce(files.follow(path));
-      return files.write(path, text, mode);
+      return files.write(path, text, mode, appended);
     },
     makeDirectory(path) {
       if (!files.stat(path)) reportOnce(path);

@@ -3,6 +3,7 @@
 const errors: Readonly<Record<string, readonly [number, string]>> = {
   EPERM: [1, 'Operation not permitted'],
   ENOENT: [2, 'No such file or directory'],
+  EIO: [5, 'Input/output error'],
   EACCES: [13, 'Permission denied'],
   EBUSY: [16, 'Device or resource busy'],
   EEXIST: [17, 'File exists'],
@@ -13,6 +14,7 @@ const errors: Readonly<Record<string, readonly [number, string]>> = {
   ELOOP: [40, 'Too many levels of symbolic links'],
   EADDRINUSE: [98, 'Address already in use'],
   EADDRNOTAVAIL: [99, 'Cannot assign requested address'],
+  ESTALE: [116, 'Stale file handle'],
 };
 
 /** Returns libc's message for an errno name, like strerror. */

@@ -47,6 +47,8 @@ export type FileError =
   | 'EROFS'
   | 'ENOTEMPTY'
   | 'EBUSY'
+  | 'EIO'
+  | 'ESTALE'
   | 'ELOOP';
 
 /** An image's or disk's files: absolute path → text. `/srv/` is an empty directory. */
@@ -193,6 +195,12 @@ export class Files {
       lastInside: '',
     });
     this.mounts.sort((a, b) => b.at.length - a.at.length);
+  }
+
+  /** Removes the mount at a path. Whoever has mounted that tree elsewhere keeps it. */
+  unmount(at: string): void {
+    const index = this.mounts.findIndex((mount) => mount.at === at);
+    if (index >= 0) this.mounts.splice(index, 1);
   }
 
   /** Returns the mounts, sorted by path. */
@@ -346,17 +354,24 @@ export class Files {
     else mount.files.setWrittenAt(inside(mount, at), time);
   }
 
-  /** Writes a whole file. Does not create parent directories. */
-  write(path: string, text: string, mode?: number): FileError | undefined {
+  /**
+   * Writes a whole file. Does not create parent directories.
+   * @param appended the end of `text`, if the caller only appends that. A remote tree sends only this.
+   */
+  write(path: string, text: string, mode?: number, appended?: string): FileError | undefined {
     const at = this.resolveParents(normalizePath(path));
     if (this.deniesWrite && this.isConfined(this.follow(at))) return 'EACCES';
     const mount = this.mountOf(at);
     if (mount !== undefined)
-      return this.changeMount(mount, (files) => files.write(inside(mount, at), text, mode));
+      return this.changeMount(mount, (files) =>
+        files.write(inside(mount, at), text, mode, appended),
+      );
     const old = this.entry(at);
     if (old?.type === 'directory') return 'EISDIR';
     if (old?.type === 'link')
-      return this.stat(at)?.type === 'link' ? 'ELOOP' : this.write(this.follow(at), text, mode);
+      return this.stat(at)?.type === 'link'
+        ? 'ELOOP'
+        : this.write(this.follow(at), text, mode, appended);
     const parent = this.stat(parentOf(at));
     if (parent?.type !== 'directory') return 'ENOENT';
     const error = this.writeError(old ?? parent);
@@ -423,7 +438,7 @@ export class Files {
   }
 
   append(path: string, text: string): FileError | undefined {
-    return this.write(path, (this.read(path) ?? '') + text);
+    return this.write(path, (this.read(path) ?? '') + text, undefined, text);
   }
 
   /** Creates a symbolic link, replacing any existing entry. */
@@ -539,6 +554,15 @@ export class Files {
   watch(changed: (path: string) => void): () => void {
     this.watchers.add(changed);
     return () => this.watchers.delete(changed);
+  }
+
+  /** Sets or removes one entry of a tree without a lower layer, and checks nothing. */
+  protected place(path: string, entry: FileEntry | undefined): void {
+    this.beforeWrite(path);
+    if (entry?.type === 'link') this.has.links = true;
+    if (entry === undefined) this.upper.delete(path);
+    else this.upper.set(path, entry);
+    this.changed(path);
   }
 
   private beforeWrite(path: string): void {

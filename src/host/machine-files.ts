@@ -33,8 +33,13 @@ export class MachineFiles extends Files {
     return [...(this.processDirectories?.().list('/') ?? []), ...names];
   }
 
-  override write(path: string, text: string, mode?: number): FileError | undefined {
-    return pathInProc(path) === undefined ? super.write(path, text, mode) : 'EROFS';
+  override write(
+    path: string,
+    text: string,
+    mode?: number,
+    appended?: string,
+  ): FileError | undefined {
+    return pathInProc(path) === undefined ? super.write(path, text, mode, appended) : 'EROFS';
   }
 
   override makeDirectory(path: string): FileError | undefined {

@@ -158,7 +158,7 @@ export function fileSink(
   assumeDirectory(standInScopeOf(process), parentOf(at));
   const old = process.files.read(at);
   const mode = old === undefined ? 0o666 & ~process.umask : undefined;
-  const error = process.files.write(at, append ? (old ?? '') : '', mode);
+  const error = process.files.write(at, append ? (old ?? '') : '', mode, append ? '' : undefined);
   if (error !== undefined) return errnoMessage(error);
   let size = append ? (old?.length ?? 0) : 0;
   return {
