@@ -25,6 +25,11 @@ export interface MachineDescription {
   readonly cluster?: string;
   /** Whether it is a control plane that is not a node: systemd runs its components, and no kubelet. */
   readonly isStandalone?: boolean;
+  /** Whether a provider runs it. The learner can watch it, but cannot log in to it or break it. */
+  readonly isManaged?: boolean;
+  /** Whether it does not exist until a program creates it: see `Machine.create`. */
+  readonly isSpare?: boolean;
+  readonly zone?: string;
   readonly ip: string;
   readonly mac: string;
   readonly cpus: number;
@@ -83,6 +88,8 @@ export class Machine {
   fleet: Fleet | undefined;
   /** The power switches of the hollow nodes, on the machine that hosts them. */
   hollowPower: HollowPower | undefined;
+  /** False for a spare machine before it is created, and for any machine after it is deleted. */
+  exists: boolean;
   /** Whether the operating system is running. */
   isOn = false;
   /** The disk's fsync latency. etcd's manual considers 1 ms good. */
@@ -101,6 +108,7 @@ export class Machine {
   constructor(site: Site, description: MachineDescription) {
     this.site = site;
     this.hardware = description;
+    this.exists = description.isSpare !== true;
     this.calls = new CallTracer(site, description.cluster);
     this.commands = new CommandTracer(site);
     this.kernelLog = new KernelLog(site);
@@ -147,13 +155,32 @@ export class Machine {
    * @param pauseMs an additional delay before the boot starts.
    */
   powerUp(pauseMs = 0): void {
-    if (this.hasPower) return;
+    if (this.hasPower || !this.exists) return;
     reportChange();
     const { site } = this;
     const ms = pauseMs + site.randomFor('boot time').between(minBootMs, maxBootMs);
     site.trace({ type: 'power', machine: this.name, isOn: true, dueAt: site.now + ms });
     this.address ??= site.register(this);
     this.bootTimer = site.after(ms, this.address, { type: 'booted' });
+  }
+
+  /** Makes a spare or deleted machine exist, and powers it on. */
+  create(): void {
+    if (this.exists) return;
+    this.exists = true;
+    this.site.trace({ type: 'instance', machine: this.name, exists: true });
+    this.powerUp();
+  }
+
+  /** Powers the machine off and erases it, so that a later `create` makes a new one. */
+  delete(): void {
+    if (!this.exists) return;
+    this.switchOff();
+    this.exists = false;
+    this.erase?.();
+    this.fsyncMs = 1;
+    this.site.trace({ type: 'power', machine: this.name, isOn: false, isErased: true });
+    this.site.trace({ type: 'instance', machine: this.name, exists: false });
   }
 
   /** Called by the kernel when the boot delay is over. */

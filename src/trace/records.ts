@@ -38,6 +38,13 @@ export interface PowerRecord {
   readonly isErased?: true;
 }
 
+/** A machine was created or deleted. The machines that a world starts with have no such record. */
+export interface InstanceRecord {
+  readonly type: 'instance';
+  readonly machine: string;
+  readonly exists: boolean;
+}
+
 /** Hollow nodes were powered off or on. */
 export interface HollowPowerRecord {
   readonly type: 'hollow-power';
@@ -223,6 +230,7 @@ export type HistoryRecord = InCluster & TracedRecord;
 type TracedRecord =
   | WriteRecord
   | PowerRecord
+  | InstanceRecord
   | HollowPowerRecord
   | DiskRecord
   | CableRecord

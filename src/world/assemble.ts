@@ -72,7 +72,9 @@ import {
   versionedPrograms,
 } from '../programs/index.ts';
 import { apiPort } from '../programs/minikube/constants.ts';
-import { makeErasable } from '../programs/minikube/node.ts';
+import { makeErasable } from './disks/erasable.ts';
+import { isCloudNodeImage } from './cloud/objects.ts';
+import { providerUnits } from './cloud/units.ts';
 import { HollowPower } from '../host/hollow-power.ts';
 import { hollowNodesUnit } from '../programs/hollow-nodes/index.ts';
 import { addons } from '../addons/index.ts';
@@ -287,7 +289,8 @@ function install(
     installDockerDesktop(machine, programKubeconfig(definition, 'vpnkit-controller'));
   if (description.role === 'load-balancer') installLoadBalancer(machine);
   if (description.role === 'hollow-host') installHollowHost(machine);
-  if (description.isStandalone) installKarmadaHost(definition, machine, store);
+  if (description.isManaged) installProviderHost(definition, machine, store);
+  else if (description.isStandalone) installKarmadaHost(definition, machine, store);
   if (!isNode(description)) return machine;
   if (definition.setup === 'rig') {
     installSystemd(machine, rigUnits(store.servers, description.ip));
@@ -314,6 +317,11 @@ function installKarmadaHost(world: WorldDefinition, machine: Machine, store: Ins
     setUnitEnabled(machine.files, `${unit}.service`, true);
   const finished = finishedClusterOf(world, machine.description.cluster);
   installSystemd(machine, [...karmadaUnits(store.servers, finished), installerUnit(world)]);
+}
+
+function installProviderHost(world: WorldDefinition, machine: Machine, store: Installable): void {
+  installSystemFiles(machine);
+  installSystemd(machine, providerUnits(world, store.servers));
 }
 
 function installHollowHost(machine: Machine): void {
@@ -344,6 +352,7 @@ function installMinikubeNode(
   for (const unit of ['minikube-automount', 'containerd', 'ssh'])
     setUnitEnabled(machine.files, `${unit}.service`, true);
   installSystemd(machine, []);
+  machine.files.setAttributes('/home/docker', { owner: 1001, group: 1001 });
   makeErasable(machine, runtime);
 }
 
@@ -362,6 +371,8 @@ function installNode(
         runtime.loadImage(image);
     }
   }
+  if (definition.isCloud)
+    for (const image of addonImages) if (isCloudNodeImage(image)) runtime.loadImage(image);
   const finished = finishedClusterOf(definition, machine.description.cluster);
   const isFirst = definition.setup === 'kubeadm' && machine.name === finished.first.node;
   setFilePermissions(machine);
@@ -382,4 +393,5 @@ function installNode(
     isEnabled: true,
   };
   installSystemd(machine, isFirst ? [kubeadmAddons] : []);
+  if (definition.isCloud) makeErasable(machine, runtime);
 }

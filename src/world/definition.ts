@@ -31,6 +31,8 @@ export interface WorldDefinition {
   readonly hasBorg?: true;
   /** Whether the laptop runs Docker Desktop, which shares its ports and images with the only node. */
   readonly isDesktop?: true;
+  /** Whether a provider runs the control plane, the node pool, the disks and the load balancers. */
+  readonly isCloud?: true;
   /** The hollow nodes and the zones of `fleet-N`. */
   readonly fleet?: Fleet;
   /** The clusters, if there are several. The first is the laptop's current context. */
@@ -164,6 +166,23 @@ const desktop = (name: string): WorldDefinition => ({
   isDesktop: true,
 });
 
+const cloudZones = ['zone-a', 'zone-b', 'zone-c'];
+
+/** A provider's control plane, a worker in each zone, and three spare workers for each zone. */
+const cloud = (name: string): WorldDefinition => ({
+  ...cluster(name, 0),
+  machines: [
+    machine('laptop', 'workstation', 2),
+    { ...machine('control-plane', 'control-plane', 10), isStandalone: true, isManaged: true },
+    ...Array.from({ length: 4 * cloudZones.length }, (_, i) => ({
+      ...machine(`worker-${i + 1}`, 'worker', 11 + i),
+      zone: cloudZones[i % cloudZones.length] as string,
+      ...(i >= cloudZones.length && { isSpare: true }),
+    })),
+  ],
+  isCloud: true,
+});
+
 /** Two clusters on one network, each with a control plane and a worker. */
 const twoClusters = (name: string): WorldDefinition => ({
   ...cluster(name, 0),
@@ -226,6 +245,7 @@ function defineAtVersion(name: string): WorldDefinition | undefined {
 function define(name: string): WorldDefinition | undefined {
   if (name === 'three-nodes') return cluster(name, 2);
   if (name === 'one-node') return cluster(name, 0);
+  if (name === 'cloud') return cloud(name);
   if (name === 'desktop') return desktop(name);
   if (name === 'minikube') return minikube(name);
   if (name === 'ha') return highlyAvailable(name);
@@ -273,6 +293,7 @@ export const worldOfStoredSession = (name: string): string =>
 const worldNames = [
   'three-nodes',
   'one-node',
+  'cloud',
   'desktop',
   'minikube',
   `nodes-N (N from 1 to ${maxWorkers})`,

@@ -79,7 +79,8 @@ export class World {
       descriptions: descriptions ?? (() => undefined),
     });
     for (const { site, description } of this.machines.values()) {
-      const startsOff = definition.setup === 'minikube' && isNode(description);
+      const startsOff =
+        description.isSpare || (definition.setup === 'minikube' && isNode(description));
       if (!startsOff) site.after(0, inputAddress, { type: 'boot' });
     }
   }

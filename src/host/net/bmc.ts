@@ -4,7 +4,7 @@
  */
 import type { Machine } from '../machine.ts';
 import { systemdOf } from '../systemd-manager.ts';
-import type { FabricMachine } from './fabric.ts';
+import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
 import type { NetEvent, PowerResponse, PowerVerb } from './net-event.ts';
 import { Flight } from './nic.ts';
 import type { LinkLayer } from './link-layer.ts';
@@ -13,6 +13,7 @@ import { currentCommand } from '../command-tracer.ts';
 /** The machine that a BMC controls, and its network access. */
 export interface BmcHost extends LinkLayer {
   readonly machine: Machine;
+  readonly fabric: Fabric;
 }
 
 type PowerCommand = NetEvent & { readonly type: 'power' };
@@ -29,7 +30,10 @@ export class Bmc {
     this.station = station;
   }
 
-  /** Sends a command to another machine's BMC. There is no response if a cable is unplugged. */
+  /**
+   * Sends a command to another machine's BMC. There is no response if a cable is unplugged, unless a
+   * provider's machine sends it.
+   */
   request(
     to: FabricMachine,
     verb: PowerVerb,
@@ -38,15 +42,17 @@ export class Bmc {
   ): void {
     this.lastRequestId += 1;
     this.pending.set(this.lastRequestId, onResponse);
-    const { site } = this.station;
-    this.send(to, `power ${verb}`, {
+    const { site, machine } = this.station;
+    const command: PowerCommand = {
       type: 'power',
       from: site.index,
       id: this.lastRequestId,
       verb,
       command: currentCommand(),
       ...options,
-    });
+    };
+    if (machine.description.isManaged) this.sendDirectly(to, { ...command, isDirect: true });
+    else this.send(to, `power ${verb}`, command);
   }
 
   /** Called by the network stack for an incoming command. */
@@ -54,19 +60,18 @@ export class Bmc {
     this.station.machine.commands.run(message.command, { message }, () => this.answer(message));
   }
 
-  private answer({ from, id, verb, isRoutine, target, size }: PowerCommand): void {
+  private answer({ from, id, verb, isRoutine, isDirect, target, size }: PowerCommand): void {
     const sender = this.station.machineOf(from);
-    if (sender === undefined || !this.station.nic.accepts(sender, 0, this.isUnplugged)) return;
-    const { machine } = this.station;
+    const { machine, nic } = this.station;
+    if (sender === undefined || machine.description.isManaged) return;
+    if (!isDirect && !nic.accepts(sender, 0, this.isUnplugged)) return;
     if (size !== undefined) machine.hardware = { ...machine.hardware, ...size };
     const answer =
       target !== undefined && machine.hollowPower !== undefined
         ? machine.hollowPower.command(target, verb)
-        : {
-            isDone: verb === 'erase' ? this.erase() : this.act(verb, isRoutine),
-            isOn: machine.hasPower,
-          };
-    this.send(sender, 'power', { type: 'power-answer', id, answer });
+        : { isDone: this.act(verb, isRoutine), isOn: machine.hasPower };
+    if (isDirect) this.sendDirectly(sender, { type: 'power-answer', id, answer });
+    else this.send(sender, 'power', { type: 'power-answer', id, answer });
   }
 
   /** Called by the network stack for the response to one of this machine's commands. */
@@ -88,8 +93,21 @@ export class Bmc {
     return true;
   }
 
+  /** Deletes the machine, with the faults of its cable. */
+  private delete(): void {
+    const { machine, nic } = this.station;
+    if (nic.isCut) nic.cut(false);
+    nic.blocked.clear();
+    machine.delete();
+  }
+
   private act(verb: PowerVerb, isRoutine = false): boolean {
     const { machine, site } = this.station;
+    if (verb === 'erase') return this.erase();
+    if (verb === 'create') machine.create();
+    if (verb === 'delete') this.delete();
+    if (verb === 'create' || verb === 'delete') return true;
+    if (!machine.exists) return false;
     if (verb === 'status') return true;
     if (!machine.hasPower && verb !== 'on' && verb !== 'off') return false;
     if (!isRoutine)
@@ -104,6 +122,11 @@ export class Bmc {
       if (verb !== 'off') machine.powerUp();
     }
     return true;
+  }
+
+  private sendDirectly(to: FabricMachine, event: NetEvent): void {
+    const { site, fabric } = this.station;
+    site.send(to.site, fabric.latencyMs, nicAddress, event);
   }
 
   private send(to: FabricMachine, what: string, event: NetEvent): void {

@@ -6,12 +6,22 @@ import type { Packet } from './packet.ts';
 
 /**
  * IPMI chassis control commands. Only `soft` lets the operating system shut down first. `erase` is
- * not IPMI's: it powers a disposable machine off and discards its disk.
+ * not IPMI's: it powers a disposable machine off and discards its disk. Nor are a hypervisor's
+ * `create` and `delete`.
  */
-export type PowerVerb = 'status' | 'on' | 'off' | 'cycle' | 'reset' | 'soft' | 'erase';
+export type PowerVerb =
+  | 'status'
+  | 'on'
+  | 'off'
+  | 'cycle'
+  | 'reset'
+  | 'soft'
+  | 'erase'
+  | 'create'
+  | 'delete';
 
 export interface PowerResponse {
-  /** False if the command does not apply, such as a reset while the power is off. */
+  /** False if the command does not apply: to a machine that does not exist, or a reset while the power is off. */
   readonly isDone: boolean;
   readonly isOn: boolean;
 }
@@ -68,6 +78,8 @@ export type NetEvent =
       readonly command: number;
       /** Whether it is a step of a program such as minikube, and so not a fault. */
       readonly isRoutine?: true;
+      /** Whether it goes through the hypervisor, so that no fault of the network affects it. */
+      readonly isDirect?: true;
       /** The hollow node or the zone to switch instead of the machine that hosts it. */
       readonly target?: string;
       /** The hardware that a virtual machine has from its next boot. */

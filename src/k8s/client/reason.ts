@@ -159,6 +159,7 @@ export interface ReasonArguments {
   // Commands
   '{} {} is in the files no more': [apiVersion: string, name: string];
   'kubeadm init: add-ons': [];
+  'the provider installs it in every cluster': [];
   'kubeadm init: mark-control-plane': [];
   'kubeadm init: admin.conf may do all': [];
   'kubeadm init: {}': [phase: string];

@@ -96,7 +96,7 @@ export const bootstrapProgram = (creator: BootstrapObjects): Program => ({
     while (!(yield* isUp(process, config))) yield* sleep(500);
     const { objects } = creator;
     const all = typeof objects === 'function' ? objects(process) : objects;
-    for (const object of all) yield* create(process, config, object, creator);
+    for (const object of all) yield* create(process, config, object, { ...creator, all });
     for (const one of creator.marks ?? []) yield* mark(process, config, one);
     process.files.write(doneFile, '');
     return 0;
@@ -126,12 +126,12 @@ function* create(
   process: Process,
   config: ClientConfig,
   object: JsonObject,
-  { fieldManager, because }: BootstrapObjects,
+  { fieldManager, because, all }: BootstrapObjects & { readonly all: readonly JsonObject[] },
 ): Coroutine {
   for (let tries = 0; tries < 20; tries++) {
     const { status } = yield* sendRequest(process, config, {
       method: 'POST',
-      path: collectionOf(object),
+      path: collectionOf(object, all),
       query: { fieldManager: isApplied(object) ? 'kubectl-client-side-apply' : fieldManager },
       headers: { 'content-type': 'application/json' },
       body: object,

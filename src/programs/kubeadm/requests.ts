@@ -4,12 +4,20 @@ import type { JsonObject } from '../../lib/json.ts';
 import { type ApiRequest, type ApiResponse, type Reason, isOk } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 
-/** Returns the API path of the collection that an object belongs to. */
-export function collectionOf(object: JsonObject): string {
-  const kind = kindByGvk(String(object['apiVersion']), String(object['kind']));
+/**
+ * Returns the API path of the collection that an object belongs to.
+ * @param others has the definition of a custom object's kind.
+ */
+export function collectionOf(object: JsonObject, others: readonly JsonObject[] = []): string {
+  const apiVersion = String(object['apiVersion']);
+  const names =
+    kindByGvk(apiVersion, String(object['kind'])) ??
+    others
+      .map(({ spec }) => (spec as { names?: { kind: string; plural: string } } | undefined)?.names)
+      .find((defined) => defined?.kind === object['kind']);
   const { namespace } = object['metadata'] as { readonly namespace?: string };
-  const base = kind?.group ? `/apis/${kind.group}/${kind.version}` : '/api/v1';
-  return `${base}${namespace === undefined ? '' : `/namespaces/${namespace}`}/${kind?.plural ?? ''}`;
+  const base = apiVersion.includes('/') ? `/apis/${apiVersion}` : '/api/v1';
+  return `${base}${namespace === undefined ? '' : `/namespaces/${namespace}`}/${names?.plural ?? ''}`;
 }
 
 /** A change that kubeadm makes to a Node. */

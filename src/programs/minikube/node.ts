@@ -1,7 +1,6 @@
-/** minikube's machine: what its disk has besides the packages of a node, and how it is erased. */
-import type { FileTable, Machine } from '../../host/index.ts';
-import type { ContainerRuntime } from '../../host/runtime/index.ts';
-import { packagedUnits, systemdOf } from '../../host/systemd.ts';
+/** minikube's machine: what its disk has besides the packages of a node. */
+import type { FileTable } from '../../host/index.ts';
+import { packagedUnits } from '../../host/systemd.ts';
 import { hostRecord, machineKey, nodeIp, podCidr } from './constants.ts';
 
 /** @param disk the disk of a machine that is prepared for kubeadm. */
@@ -31,19 +30,3 @@ ExecStart=/usr/sbin/minikube-automount
 WantedBy=multi-user.target
 `,
 });
-
-/** Lets `minikube delete` return a newly installed machine to its present state. */
-export function makeErasable(machine: Machine, runtime: ContainerRuntime): void {
-  machine.files.setAttributes('/home/docker', { owner: 1001, group: 1001 });
-  const images = runtime.localImages;
-  const restoreFiles = machine.files.snapshot();
-  machine.erase = () => {
-    for (const id of [...runtime.sandboxes.keys()]) runtime.removePodSandbox(id);
-    for (const store of runtime.namespaces.values()) store.byName.clear();
-    for (const image of images) runtime.loadImage(image);
-    const systemd = systemdOf(machine);
-    systemd?.bootTimes.splice(0);
-    for (const { journal } of systemd?.services.values() ?? []) journal.splice(0);
-    restoreFiles();
-  };
-}

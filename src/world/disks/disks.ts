@@ -30,6 +30,7 @@ import {
   sshPackage,
 } from '../../internet/repositories/node-packages.ts';
 import { minikubeDisk } from '../../programs/minikube/node.ts';
+import { poolNodeFiles, providerFiles } from '../cloud/files.ts';
 import { rigFiles } from '../rig/files.ts';
 import { hollowHost } from '../../host/fleet.ts';
 import { hollowKubeconfig } from '../../programs/hollow-nodes/index.ts';
@@ -181,7 +182,8 @@ function workstation(world: WorldDefinition): FileTable {
     '/etc/apt/sources.list.d/': '',
     '/home/learner/.ssh/config': 'Host *\n  User root\n',
     '/home/learner/.ssh/id_ed25519.pub': learnerKey,
-    ...(world.machines.some(({ isStandalone }) => isStandalone) && federationLaptopFiles()),
+    ...(world.machines.some(({ isStandalone, isManaged }) => isStandalone && !isManaged) &&
+      federationLaptopFiles()),
     ...Object.fromEntries(files),
   };
 }
@@ -204,16 +206,17 @@ const serverFiles = (world: WorldDefinition): FileTable => ({
 function adminConfig(world: WorldDefinition, cluster?: string): string {
   if (cluster !== undefined) return adminKubeconfigOf(world, cluster);
   if (world.clusters !== undefined) return mergedKubeconfigOf(world);
+  const name = (world.isDesktop && desktopNode) || (world.isCloud && 'cloud');
   return writeKubeconfig({
     release: world.release,
     clusterName: 'kubernetes',
     server: serverUrl(world),
     userName: 'kubernetes-admin',
     subject: { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'] },
-    ...(world.isDesktop && {
-      clusterName: desktopNode,
-      contextName: desktopNode,
-      userName: desktopNode,
+    ...(name && {
+      clusterName: name,
+      contextName: name,
+      userName: name,
       authority: encodeCertificate({ commonName: 'kubernetes', organizations: [] }),
     }),
   });
@@ -229,8 +232,12 @@ export const programKubeconfig = (world: WorldDefinition, userName: string): str
     subject: { commonName: userName, organizations: ['system:masters'] },
   });
 
-function otherMachine(world: WorldDefinition, { role, cluster }: DefinedMachine): FileTable {
+function otherMachine(
+  world: WorldDefinition,
+  { role, cluster, isManaged }: DefinedMachine,
+): FileTable {
   if (role === 'workstation') return workstation(world);
+  if (isManaged) return { ...kernelStateFiles, ...providerFiles(world) };
   if (role === 'load-balancer') return loadBalancer(world);
   if (cluster !== undefined)
     return { ...sshPackage, ...serverFiles(world), ...karmadaFiles(world, cluster) };
@@ -244,7 +251,7 @@ const loadBalancer = ({ machines }: WorldDefinition): FileTable => ({
   '/root/.ssh/authorized_keys': learnerKey,
 });
 
-function node(world: WorldDefinition, { name, role, cluster }: DefinedMachine): FileTable {
+function node(world: WorldDefinition, { name, role, cluster, zone }: DefinedMachine): FileTable {
   if (world.setup === 'rig') return rigFiles(serverUrl(world));
   const finished = finishedClusterOf(world, cluster);
   const machine = {
@@ -254,6 +261,7 @@ function node(world: WorldDefinition, { name, role, cluster }: DefinedMachine): 
   };
   if (startsWithoutCluster(world)) return machine;
   const common: FileTable = { ...machine, ...kernelStateFiles, ...nodeFiles(name, finished) };
+  if (zone !== undefined) return { ...common, ...poolNodeFiles(finished, name, zone) };
   if (role !== 'control-plane') return common;
   return {
     ...common,

@@ -3,7 +3,7 @@
  * to machine, outside the simulated network, until one can send it.
  *
  * Simplified (Services): Visitors enter at the first working node, control plane nodes first, as if
- * a load balancer noticed a failed node at once. They call a Service by its cluster DNS name, and an
+ * a load balancer noticed a failed node at once. In `cloud` they enter at the provider's machine. They call a Service by its cluster DNS name, and an
  * Ingress at the ClusterIP of its controller. They open a connection for each request, accept any
  * certificate, and follow no redirect.
  */
@@ -76,7 +76,7 @@ export class Entrance {
   /** The reason why this machine cannot send any request. */
   private get obstacle(): string | undefined {
     const { machine } = this;
-    if (!isNode(machine.description)) return 'not a node';
+    if (!isNode(machine.description) && !machine.description.isManaged) return 'not a node';
     if (!machine.isOn) return 'powered off';
     return stackOf({ machine }).nic.isCut ? 'link down' : undefined;
   }

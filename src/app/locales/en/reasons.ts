@@ -190,6 +190,7 @@ export const messages: ReasonDictionary = {
   // Commands
   '{} {} is in the files no more': (apiVersion, name) =>
     `${apiVersion} ${name} is no longer in the manifests`,
+  'the provider installs it in every cluster': () => 'the provider installs it in every cluster',
   'kubeadm init: add-ons': () => 'kubeadm init: add-ons',
   'kubeadm init: mark-control-plane': () => 'kubeadm init: mark-control-plane',
   'kubeadm init: admin.conf may do all': () => 'kubeadm init: admin.conf gets full access',

@@ -165,6 +165,7 @@ export const messages: ReasonDictionary = {
   'none of its resources is left': () => '它的资源已全部删除',
   // Commands
   '{} {} is in the files no more': (apiVersion, name) => `${apiVersion} ${name} 已不在文件里`,
+  'the provider installs it in every cluster': () => '云服务商在每个集群中都会安装它',
   'kubeadm init: add-ons': () => 'kubeadm init：插件',
   'kubeadm init: mark-control-plane': () => 'kubeadm init：标记控制平面',
   'kubeadm init: admin.conf may do all': () => 'kubeadm init：admin.conf 拥有全部权限',

@@ -1,0 +1,20 @@
+/** The provider's cloud-controller-manager: routes to the Pods. */
+import type { Node } from '../../api/types.gen.ts';
+import type { Program } from '../../host/index.ts';
+import { stackOf } from '../../host/net/index.ts';
+import { resources } from '../../k8s/client/index.ts';
+import { connectProvider } from './provider.ts';
+import { PodRoutes } from './routes.ts';
+
+export const cloudControllerManager: Program = {
+  name: 'cloud-controller-manager',
+  *main(process) {
+    const loop = yield* connectProvider(process);
+    if (loop === undefined) return 1;
+    const nodes = loop.watch<Node>(resources.Node);
+    const routes = new PodRoutes(stackOf(process).host);
+    return yield* loop.run(function* () {
+      routes.update(nodes());
+    });
+  },
+};

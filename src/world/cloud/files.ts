@@ -1,0 +1,49 @@
+/** The files of the provider's machine, and those that only the nodes of its pool have. */
+import { zoneLabel } from '../../host/fleet.ts';
+import type { FileTable } from '../../host/index.ts';
+import { providerKubeconfigPath } from '../../programs/cloud/provider.ts';
+import { subjectOf } from '../../programs/kubeadm/phases/certificates.ts';
+import {
+  controlPlaneFiles,
+  type FinishedCluster,
+  finishedKubeconfig,
+} from '../../programs/kubeadm/phases/finished.ts';
+import {
+  containerdSocket,
+  kubeletFlagsText,
+  kubeletPaths,
+} from '../../programs/kubeadm/phases/kubelet-start.ts';
+import type { WorldDefinition } from '../definition.ts';
+import { finishedClusterOf } from '../disks/finished-cluster.ts';
+import { providerPrograms } from './programs.ts';
+
+/** The program that creates the cluster's first objects. */
+export const installerName = 'cloud-installer';
+
+export function providerFiles(world: WorldDefinition): FileTable {
+  const finished = finishedClusterOf(world);
+  const kubeconfigOf = (name: string): [string, string] => [
+    providerKubeconfigPath(name),
+    finishedKubeconfig(finished, {
+      subject: () => subjectOf(`system:${name}`, 'system:masters'),
+      isLocal: true,
+    }),
+  ];
+  const names = [installerName, 'kube-proxy', ...providerPrograms.map(({ name }) => name)];
+  return {
+    ...controlPlaneFiles(finished.first.node, finished),
+    ...Object.fromEntries(names.map(kubeconfigOf)),
+  };
+}
+
+/** Returns the kubelet's flags, with which a node registers in its zone. */
+export const poolNodeFiles = (
+  { cluster }: FinishedCluster,
+  name: string,
+  zone: string,
+): FileTable => ({
+  [kubeletPaths.flags]: kubeletFlagsText(cluster, containerdSocket, [
+    { name: 'node-labels', value: `topology.kubernetes.io/region=region-1,${zoneLabel}=${zone}` },
+    { name: 'provider-id', value: `kubarium://${zone}/${name}` },
+  ]),
+});

@@ -1,0 +1,25 @@
+/** The objects that the provider creates in the world `cloud`, and the images that they need. */
+import type { Image } from '../../host/runtime/index.ts';
+import { flannelObjects } from '../../k8s/flannel/manifest.ts';
+import type { JsonObject } from '../../lib/json.ts';
+import { serverUrlOf } from '../../programs/kubeadm/configuration.ts';
+import { tokenRbacObjects } from '../../programs/kubeadm/phases/bootstrap-token.ts';
+import { dnsObjects } from '../../programs/kubeadm/phases/dns.ts';
+import { adminBinding, type FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
+import { proxyObjects } from '../../programs/kubeadm/phases/proxy.ts';
+import { addonImageNames, addonObjects } from './addons.ts';
+
+/** Returns the objects in the order of their creation. */
+export const cloudObjects = ({ cluster, first }: FinishedCluster): readonly JsonObject[] => [
+  adminBinding,
+  // These let a kubelet renew its certificate.
+  ...tokenRbacObjects(cluster.kubeadmRelease),
+  ...proxyObjects(cluster, serverUrlOf(cluster, first)),
+  ...flannelObjects(cluster.networking.podSubnet),
+  ...dnsObjects(cluster),
+  ...addonObjects(),
+];
+
+/** Whether a new node already has an add-on's image. */
+export const isCloudNodeImage = ({ repository, tag }: Image): boolean =>
+  addonImageNames.has(`${repository}:${tag}`);
