@@ -7,7 +7,7 @@ import { newestFabric, supportedApiOf } from '../../addons/gateway/releases.ts';
 import { controllerManifest } from '../../addons/ingress-nginx/manifest.ts';
 import { metricsServerManifest } from '../../addons/metrics-server/manifest.ts';
 import { readYaml } from '../../k8s/client/read-yaml.ts';
-import type { JsonObject } from '../../lib/json.ts';
+import { isObject, type JsonObject } from '../../lib/json.ts';
 
 const ingressVersion = 'v1.14.1';
 
@@ -19,7 +19,10 @@ export const addonImageNames: ReadonlySet<string> = new Set([
 ]);
 
 const objectsIn = (manifest: string): JsonObject[] =>
-  manifest.split(/^---\n/m).flatMap((text) => (readYaml(text) as JsonObject | undefined) ?? []);
+  manifest
+    .split(/^---\n/m)
+    .map((text) => readYaml(text))
+    .filter(isObject);
 
 let parsed: readonly JsonObject[] | undefined;
 
