@@ -1,4 +1,5 @@
 /** The NodePool of the world `cloud`: the custom object in which the provider keeps the workers. */
+import type { AutoscalerReport } from './autoscaler-report.ts';
 import type { ApiObject } from './object.ts';
 
 export const nodePools = {
@@ -27,6 +28,10 @@ export interface NodePoolAutoscaling {
   /** The limits for the sum of all zones. */
   readonly min: number;
   readonly max: number;
+  /** How long a node must be unneeded before it is removed, such as `2m`. The default is `10m`. */
+  readonly scaleDownUnneededTime?: string;
+  /** How long no node is removed after a scale-up. The default is `10m`. */
+  readonly scaleDownDelayAfterAdd?: string;
 }
 
 export interface NodePoolSpec {
@@ -69,6 +74,8 @@ export interface NodePoolStatus {
   /** The machines of the current revision. */
   readonly updated?: number;
   readonly machines?: readonly PoolMachine[];
+  /** Written by the cluster autoscaler. The pool's controller must keep it. */
+  readonly autoscaler?: AutoscalerReport;
 }
 
 export interface NodePool extends ApiObject {
