@@ -69,13 +69,15 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
     revealed?.join() !== model.revealed?.join() ||
     update.reset ||
     update.isJump ||
-    (update.cards ?? update.hollowNodes ?? update.podChanges) !== undefined ||
+    (update.cards ?? update.hollowNodes ?? update.podChanges ?? update.removedMachines) !==
+      undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
     update.services.length + update.removed.length > 0 ||
     update.ticks.some((tick) => tick.kind === 'input');
   model.now = update.now;
   model.revealed = revealed;
   for (const uid of update.removed) remove(model, uid);
+  for (const name of update.removedMachines ?? []) model.machines.delete(name);
   for (const machine of update.machines) model.machines.set(machine.name, machine);
   for (const node of update.hollowNodes ?? []) model.hollowNodes.set(node.name, node);
   for (const pod of update.pods) model.pods.set(pod.uid, pod);

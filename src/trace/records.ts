@@ -249,6 +249,7 @@ type TracedRecord =
 const types: ReadonlySet<string> = new Set<HistoryRecord['type']>([
   'write',
   'power',
+  'instance',
   'hollow-power',
   'disk',
   'cable',

@@ -51,6 +51,14 @@ export type ActivityType =
   | 'visitor-rate'
   | 'requests-failing'
   | 'requests-recovered'
+  // Machines that come and go, and a provider's disks
+  | 'machine-created'
+  | 'machine-deleted'
+  | 'disk-created'
+  | 'disk-attached'
+  | 'disk-detached'
+  | 'disk-resized'
+  | 'disk-deleted'
   // Karmada
   | 'propagated'
   | 'member-lost'

@@ -2,6 +2,7 @@
 import type { RaftRecord } from '../trace/records.ts';
 import type { KubeadmWaitTarget } from '../trace/setup-records.ts';
 import type { CurrentContext, InCluster } from './cluster-views.ts';
+import type { PoolMembership, ProviderView } from './provider-views.ts';
 
 export type { KubeadmWaitTarget };
 
@@ -52,6 +53,11 @@ export interface MachineView extends InCluster {
   readonly components: readonly ComponentView[];
   /** Set for a control plane that is not a node. systemd runs its components. */
   readonly isStandalone?: true;
+  /** Set for a control plane that a provider runs. It refuses logins and faults. */
+  readonly provider?: ProviderView;
+  /** Set for a provider's workers. */
+  readonly zone?: string;
+  readonly pool?: PoolMembership;
   /** Set once a server has run such a container. */
   readonly containers?: readonly StandaloneContainerView[];
   /** Set in worlds where the learner builds the cluster. */

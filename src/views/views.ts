@@ -17,6 +17,7 @@ export type * from './diagrams/types.ts';
 export type * from './inspection.ts';
 export type * from './usage/usage-data.ts';
 export * from './machine-views.ts';
+export * from './provider-views.ts';
 export * from './reference-views.ts';
 
 /** How a Pod or container is drawn. The status text next to it is Kubernetes' own. */
@@ -204,6 +205,8 @@ export interface ViewUpdate {
   /** In a jump that brings objects back: the uids of all objects, in the order of a reset. */
   readonly order?: readonly string[];
   readonly machines: readonly MachineView[];
+  /** The names of machines that no longer exist. Absent when there are none. */
+  readonly removedMachines?: readonly string[];
   /** Absent when there are none. */
   readonly hollowNodes?: readonly HollowNodeView[];
   readonly pods: readonly PodView[];

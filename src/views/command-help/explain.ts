@@ -137,7 +137,9 @@ function innerAddress(invocation: Invocation): ShellAddress | undefined {
   if (/^(\/bin\/)?(ba)?sh$/.test(program)) return words[0]?.text === '-c' ? address : undefined;
   if (program === 'ssh') {
     const host = args[0]?.text.split('@').at(-1);
-    const machine = world.definition.machines.find(({ name, ip }) => name === host || ip === host);
+    const machine = world.observer.descriptions.find(
+      ({ name, ip }) => name === host || ip === host,
+    );
     return machine && { machine: machine.name };
   }
   const scope = verb === 'exec' ? scopeOf(invocation) : undefined;

@@ -32,7 +32,7 @@ export async function lastCommandOf(
   terminal: string,
 ): Promise<LastCommand | undefined> {
   const { text = '', isAtPrompt = false } = world.observer.terminals.find(terminal) ?? {};
-  const { machines } = world.definition;
+  const machines = world.observer.descriptions;
   const names = isAtPrompt
     ? [machineOfTerminal(machines, terminal)]
     : machines.map(({ name }) => name);

@@ -10,12 +10,15 @@ import type {
   NotReadyReason,
   RaftView,
 } from '../views.ts';
+import type { ProviderObserver } from './provider.ts';
 import { inventoryView, type SystemFacts } from './setup/inventory-view.ts';
 import type { ContainerRunFacts } from './standalone-containers.ts';
 
 /** The observed state of a machine, apart from its Node. */
 export interface MachineFacts {
   readonly description: Omit<MachineDescription, 'disk'>;
+  /** Absent if the world started with it. */
+  readonly createdAt?: number;
   isOn: boolean;
   isCableCut: boolean;
   readonly components: Map<string, ComponentView>;
@@ -70,13 +73,22 @@ export const shownComponents = [
   'borglet',
 ] as const;
 
-export function machineView(facts: MachineFacts, node: Node | undefined): MachineView {
+/** Whether a Node's label is the user's own, and not that of Kubernetes or of the provider. */
+export const isCustomLabel = (key: string): boolean =>
+  !/((kubernetes|k8s)\.io|\.kubarium\.dev)\//.test(key);
+
+export function machineView(
+  facts: MachineFacts,
+  node: Node | undefined,
+  provider?: ProviderObserver,
+): MachineView {
   const { description, isOn, isCableCut, components, requested, system, kubeadm, raft } = facts;
   const notReady = node && notReadyOf(node);
   const kubeletVersion = node?.status?.nodeInfo?.kubeletVersion;
   const customLabels = Object.entries(node?.metadata.labels ?? {})
-    .filter(([key]) => !/(kubernetes|k8s)\.io\//.test(key))
+    .filter(([key]) => isCustomLabel(key))
     .map(([key, value]) => `${key}=${value}`);
+  const pool = provider?.membershipOf(description.name);
   const allocatable = node?.status?.allocatable ?? {};
   const level = (name: string) => ({
     requested: requested[name] ?? 0,
@@ -109,6 +121,9 @@ export function machineView(facts: MachineFacts, node: Node | undefined): Machin
     ...(raft && { raft }),
     ...(description.cluster && { cluster: description.cluster }),
     ...(description.isStandalone && { isStandalone: true }),
+    ...(description.zone && { zone: description.zone }),
+    ...(pool && { pool }),
+    ...(provider?.machine === description.name && { provider: provider.view }),
     ...(facts.containers && { containers: facts.containers }),
     ...(facts.context && { context: facts.context }),
   };

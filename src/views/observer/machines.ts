@@ -1,9 +1,16 @@
-/** Tracks each machine: its power and daemons, its Node, and the Pods that are bound to it. */
+/** Tracks each existing machine: its power and daemons, its Node, and the Pods that are bound to it. */
 import { podRequests } from '../../api/kinds/pod/queries.ts';
+import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
-import type { TraceEntry } from '../../kernel/index.ts';
-import type { CableRecord, DaemonRecord, PowerRecord } from '../../trace/records.ts';
-import type { WorldDefinition } from '../../world/definition.ts';
+import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type {
+  CableRecord,
+  DaemonRecord,
+  DiskRecord,
+  InstanceRecord,
+  PowerRecord,
+} from '../../trace/records.ts';
+import { isNode, type WorldDefinition } from '../../world/definition.ts';
 import type { CurrentContext, FlightEndpoint, MachineView, ViewUpdate } from '../views.ts';
 import { HollowNodeObserver, isHollow } from './hollow-nodes.ts';
 import {
@@ -14,12 +21,26 @@ import {
   machineView,
   shownComponents,
 } from './machine-view.ts';
+import { ProviderObserver } from './provider.ts';
 import { ClusterSetupTracker } from './setup/cluster-setup.ts';
 import { ChangedKeys, type ViewChanges } from './view-changes.ts';
+
+const freshFacts = (description: MachineFacts['description']): MachineFacts => ({
+  description,
+  isOn: false,
+  isCableCut: false,
+  components: new Map(),
+  requested: {},
+  system: { units: new Map(), downloads: new Map(), lastLogLines: new Map() },
+});
 
 export class MachineObserver {
   /** Set only in a fleet. */
   readonly hollow: HollowNodeObserver | undefined;
+  /** Set only in the world `cloud`. */
+  readonly provider: ProviderObserver | undefined;
+  private readonly described: WorldDefinition['machines'];
+  /** The machines that exist, in the order of the world's definition. */
   private readonly machines = new Map<string, MachineFacts>();
   /** Nodes by machine name, and machine names by Node name. */
   private readonly nodes = new Map<string, Node>();
@@ -29,19 +50,20 @@ export class MachineObserver {
   private readonly setup = new ClusterSetupTracker(this.machines);
   private readonly changed = new ChangedKeys();
 
-  constructor({ machines, fleet }: WorldDefinition) {
+  constructor({ machines, fleet, openAt }: WorldDefinition) {
     this.hollow = fleet && new HollowNodeObserver();
-    for (const description of machines) {
-      this.machines.set(description.name, {
-        description,
-        isOn: false,
-        isCableCut: false,
-        components: new Map(),
-        requested: {},
-        system: { units: new Map(), downloads: new Map(), lastLogLines: new Map() },
-      });
+    this.described = machines;
+    for (const description of machines.filter(({ isSpare }) => !isSpare)) {
+      this.machines.set(description.name, freshFacts(description));
       this.changed.add(description.name);
     }
+    const managed = machines.find(({ isManaged }) => isManaged);
+    this.provider =
+      managed && new ProviderObserver(managed.name, { at: openAt, count: this.nodeCount });
+  }
+
+  private get nodeCount(): number {
+    return [...this.machines.values()].filter(({ description }) => isNode(description)).length;
   }
 
   /** Returns the machines of one cluster, and the laptop. Without a name, returns all. */
@@ -102,7 +124,9 @@ export class MachineObserver {
   podWritten(pod: Pod, isGone: boolean): void {
     const { uid } = pod.metadata;
     const machine = this.machineOf(pod);
-    if (!this.machines.has(machine)) return this.hollow?.podWritten(pod, isGone);
+    // The Pods of a deleted machine are removed after it.
+    if (!this.machines.has(machine) && !this.pods.has(machine))
+      return this.hollow?.podWritten(pod, isGone);
     const bound = this.pods.get(machine) ?? new Map<string, Pod>();
     this.pods.set(machine, bound);
     const known = bound.get(uid);
@@ -110,13 +134,14 @@ export class MachineObserver {
     if (counts) bound.set(uid, pod);
     else bound.delete(uid);
     // Requests are in the spec, so a status write does not change them.
-    if (counts && known?.spec === pod.spec) return;
+    const facts = this.machines.get(machine);
+    if (facts === undefined || (counts && known?.spec === pod.spec)) return;
     const total: Record<string, number> = {};
     for (const each of bound.values()) {
       const requests = podRequests(each);
       for (const name in requests) total[name] = (total[name] ?? 0) + (requests[name] ?? 0);
     }
-    this.facts(machine).requested = total;
+    facts.requested = total;
     this.changed.add(machine);
   }
 
@@ -124,7 +149,9 @@ export class MachineObserver {
   nodeWritten(node: Node, isGone: boolean, cluster: string | undefined): Iterable<string> {
     if (this.hollow !== undefined && (this.hollow.has(node.metadata.name) || isHollow(node)))
       return this.hollow.nodeWritten(node, isGone);
-    const name = machineOfNode(node, this.inCluster(cluster))?.description.name;
+    const name =
+      machineOfNode(node, this.inCluster(cluster))?.description.name ??
+      this.machineNames.get(node.metadata.name);
     if (name === undefined) return [];
     this.machineNames.set(node.metadata.name, name);
     const wasLost = isNodeUnknown(this.nodes.get(name));
@@ -132,6 +159,34 @@ export class MachineObserver {
     else this.nodes.set(name, node);
     this.changed.add(name);
     return isNodeUnknown(this.nodes.get(name)) === wasLost ? [] : this.podsOn(name);
+  }
+
+  /** Adds a machine that was created, or removes one that was deleted. Returns the uids of its Pods. */
+  instance(at: Ms, { machine, exists }: InstanceRecord): Iterable<string> {
+    const known = new Map(this.machines);
+    this.machines.clear();
+    for (const description of this.described) {
+      const { name } = description;
+      const facts =
+        name === machine
+          ? exists && { ...freshFacts(description), createdAt: at }
+          : known.get(name);
+      if (facts) this.machines.set(name, facts);
+    }
+    this.changed.add(machine);
+    this.provider?.countNodes(at, this.nodeCount);
+    if (this.provider) this.changed.add(this.provider.machine);
+    return this.podsOn(machine);
+  }
+
+  disk(record: DiskRecord): void {
+    this.provider?.takeDisk(record);
+    if (this.provider) this.changed.add(this.provider.machine);
+  }
+
+  objectWritten(object: ApiObject, isGone: boolean): void {
+    if (this.provider?.takeWrite(object, isGone))
+      for (const name of this.machines.keys()) this.changed.add(name);
   }
 
   /** Records a change of power. Returns the uids of the Pods whose views it may change. */
@@ -148,7 +203,9 @@ export class MachineObserver {
   }
 
   cable({ machine, isCut }: CableRecord): void {
-    this.facts(machine).isCableCut = isCut;
+    const facts = this.machines.get(machine);
+    if (facts === undefined) return;
+    facts.isCableCut = isCut;
     this.changed.add(machine);
   }
 
@@ -160,15 +217,21 @@ export class MachineObserver {
   }
 
   /** Returns the machines that changed since the last update; with `reset`, all of them. */
-  update(reset: boolean): Pick<ViewUpdate, 'machines' | 'hollowNodes'> {
-    const names = reset ? this.machines.keys() : this.changed;
-    const machines = [...names].map((name) => this.viewOf(name));
+  update(reset: boolean): Pick<ViewUpdate, 'machines' | 'removedMachines' | 'hollowNodes'> {
+    const names = [...(reset ? this.machines.keys() : this.changed)];
+    const removedMachines = names.filter((name) => !this.machines.has(name));
     this.changed.clear();
-    return { machines, ...this.hollow?.update(reset) };
+    return {
+      machines: names.flatMap((name) => this.viewOf(name) ?? []),
+      ...(removedMachines.length > 0 && { removedMachines }),
+      ...this.hollow?.update(reset),
+    };
   }
 
-  viewOf(name: string): MachineView {
-    return machineView(this.facts(name), this.nodes.get(name));
+  /** Returns undefined if the machine does not exist. */
+  viewOf(name: string): MachineView | undefined {
+    const facts = this.machines.get(name);
+    return facts && machineView(facts, this.nodes.get(name), this.provider);
   }
 
   reportChangesTo(changes: ViewChanges | undefined): void {

@@ -38,6 +38,7 @@ import { ObjectViews } from './object-views.ts';
 import { OpenFiles } from './open-files.ts';
 import { podView } from './pod-view.ts';
 import { ProgramExceptions } from './program-exceptions.ts';
+import type { ProviderObserver } from './provider.ts';
 import { RuntimeObserver } from './runtime.ts';
 import { keyIn } from './service-slices.ts';
 import { Narrator } from './narrator.ts';
@@ -87,6 +88,7 @@ export class Observer {
   readonly causes = new CauseLog();
   /** The scheduler's last decision about each Pod, by `keyIn`. */
   private readonly decisions = new Map<string, DecisionFacts>();
+  /** The machines that exist. The world's definition also has the spare ones. */
   readonly machines: MachineFactsByName;
   readonly changeLog = new ChangeLog();
   readonly messageLog = new MessageLog(this.actors, this.state);
@@ -96,6 +98,8 @@ export class Observer {
   readonly serviceCalls: ServiceCallLog;
   /** Set only in a fleet. */
   readonly hollow: HollowNodeObserver | undefined;
+  /** Set only in the world `cloud`. */
+  readonly provider: ProviderObserver | undefined;
   /** Set once an incident has begun. */
   incident: IncidentLog | undefined;
   readonly narrator: Narrator;
@@ -132,6 +136,7 @@ export class Observer {
     this.machines = this.machineObserver.inCluster();
     this.serviceCalls = new ServiceCallLog(this.state, definition.machines);
     this.hollow = this.machineObserver.hollow;
+    this.provider = this.machineObserver.provider;
     this.objectViews = new ObjectViews(this.state, epoch + definition.openAt, (pod) =>
       this.podViewOf(pod),
     );
@@ -144,6 +149,11 @@ export class Observer {
       (pod) => this.decisionOf(pod)?.table,
       this.actors,
     );
+  }
+
+  /** The descriptions of the machines that exist. */
+  get descriptions(): WorldDefinition['machines'] {
+    return [...this.machines.values()].map(({ description }) => description);
   }
 
   /** Every object that etcd holds, by uid. */
@@ -256,6 +266,10 @@ export class Observer {
         return this.objectViews.markChanged(this.machineObserver.podsOn(record.machine));
       case 'power':
         return this.objectViews.markChanged(this.machineObserver.power(record));
+      case 'instance':
+        return this.objectViews.markChanged(this.machineObserver.instance(entry.at, record));
+      case 'disk':
+        return this.machineObserver.disk(record);
       case 'hollow-power':
         return this.hollow?.power(record);
       case 'cable':
@@ -350,7 +364,7 @@ export class Observer {
       source.reportChangesTo(changes);
   }
 
-  machineViewOf(name: string): MachineView {
+  machineViewOf(name: string): MachineView | undefined {
     return this.machineObserver.viewOf(name);
   }
 
@@ -405,6 +419,7 @@ export class Observer {
     this.causes.record(at, fields, attribution);
     if (isGone) this.causes.forgetLater(uid, this.objects);
     this.objectViews.written(object, isGone, cluster);
+    this.machineObserver.objectWritten(object, isGone);
     if (object.kind === 'Node')
       this.objectViews.markChanged(
         this.machineObserver.nodeWritten(object as Node, isGone, cluster),

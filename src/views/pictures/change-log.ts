@@ -20,6 +20,8 @@ const keptTypes: ReadonlySet<string> = new Set([
   'pull',
   'fault',
   'power',
+  'instance',
+  'disk',
   'cable',
   'kubeadm',
 ]);

@@ -38,6 +38,7 @@ export class SentViews {
       for (const known of [objects, this.lists, this.machines, hollowNodes, terminals])
         known.clear();
     for (const uid of update.removed) for (const known of [objects, this.lists]) known.delete(uid);
+    for (const name of update.removedMachines ?? []) this.machines.delete(name);
     for (const [uid, list] of listsOf(update)) this.lists.set(uid, list);
     for (const card of update.cards ?? []) objects.set(card.uid, card);
     for (const node of update.hollowNodes ?? []) hollowNodes.set(node.name, node);
@@ -83,11 +84,15 @@ export class SentViews {
     const isOther = (view: { readonly uid: string }): boolean => objects.get(view.uid) !== view;
     const otherCards = cards.filter((view) => !isSame(objects.get(view.uid), view));
     const otherNodes = hollowNodes.filter((view) => !isSame(this.hollowNodes.get(view.name), view));
+    const removedMachines = [...this.machines.keys()].filter(
+      (name) => !whole.machines.some((view) => view.name === name),
+    );
     const order = [...lists.keys()];
     const changes = this.omitKnown({
       ...(order.some(isMoved) && { order }),
       ...{ now, reset: false, flights, ticks },
       machines: whole.machines.filter((view) => this.machines.get(view.name) !== view),
+      ...(removedMachines.length > 0 && { removedMachines }),
       pods: pods.filter(isOther),
       owners: owners.filter(isOther),
       services: services.filter(isOther),

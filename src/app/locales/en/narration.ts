@@ -35,6 +35,7 @@ function who(activity: Activity): Phrase {
   if (activity.isAutomatic) return [{ text: 'Kubarium’s setup', tone: 'who' }];
   if (isYou(activity)) return [{ text: 'You', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: 'A simulated fault', tone: 'who' }];
+  if (activity.by === 'provider') return [{ text: 'The provider', tone: 'who' }];
   const program: Mark = { text: programOf(activity.by), tone: 'who' };
   if (program.text !== 'kubelet') return [program];
   const machines = machinesOf(activity);
@@ -69,6 +70,12 @@ function what({ things, count: many }: Activity): Phrase {
   if (many > 1) return [{ text: `${many} ${plural(first.kind)}`, tone: 'thing' }];
   return first.kind === 'Node' ? [mark(first)] : say`the ${first.kind} ${mark(first)}`;
 }
+
+const machines = (activity: Activity): Phrase =>
+  activity.count > 1 ? [`${activity.count} machines`] : say`the machine ${what(activity)}`;
+
+const disk = ({ facts: { claim, size, zone } }: Activity): Phrase =>
+  claim ? say`the disk of the claim ${code(claim)}` : [`a disk of ${size} in ${zone}`];
 
 const it = ({ count: many }: Activity): string => (many > 1 ? 'they' : 'it');
 const its = ({ count: many }: Activity): string => (many > 1 ? 'their' : 'its');
@@ -493,6 +500,29 @@ const sentences: NarrationSentences = {
   erased: (activity) => ({
     what: say`${who(activity)} deleted ${what(activity)}`,
     why: ['the cluster is gone with its disk'],
+  }),
+  'machine-created': (activity) => ({
+    what: say`${who(activity)} created ${machines(activity)}`,
+    why: [`${it(activity)} will boot and join the cluster`],
+  }),
+  'machine-deleted': (activity) => ({ what: say`${who(activity)} deleted ${machines(activity)}` }),
+  'disk-created': (activity) => ({
+    what: say`${who(activity)} created ${disk(activity)}`,
+    why: ['only nodes of that zone can use it'],
+  }),
+  'disk-attached': (activity) => ({
+    what: say`${who(activity)} attached ${disk(activity)} to ${machine(String(activity.facts['machine']))}`,
+  }),
+  'disk-detached': (activity) => ({
+    what: say`${who(activity)} detached ${disk(activity)} from ${machine(String(activity.facts['machine']))}`,
+    why: ['it keeps its data'],
+  }),
+  'disk-resized': (activity) => ({
+    what: say`${who(activity)} enlarged ${disk(activity)} to ${String(activity.facts['size'])}`,
+  }),
+  'disk-deleted': (activity) => ({
+    what: say`${who(activity)} deleted ${disk(activity)}`,
+    why: ['its data is gone'],
   }),
   'powered-on': (activity) => ({
     what: say`${who(activity)} powered on ${what(activity)}`,

@@ -34,6 +34,7 @@ function who(activity: Activity): Phrase {
   if (activity.isAutomatic) return [{ text: 'Kubarium 的初始化命令', tone: 'who' }];
   if (isYou(activity)) return [{ text: '你', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: '模拟故障', tone: 'who' }];
+  if (activity.by === 'provider') return [{ text: '云服务商', tone: 'who' }];
   const program = programOf(activity.by);
   const [first = '', ...others] = program === 'kubelet' ? machinesOf(activity) : [];
   if (first === '') return [{ text: program, tone: 'who' }, ' '];
@@ -58,6 +59,12 @@ function what({ things, count: many }: Activity): Phrase {
   if (many > 1) return [{ text: `${many} 个 ${first.kind}`, tone: 'thing' }];
   return first.kind === 'Node' ? [mark(first)] : say`${first.kind} ${mark(first)}`;
 }
+
+const machines = (activity: Activity): Phrase =>
+  activity.count > 1 ? [` ${activity.count} 台机器`] : say`机器 ${what(activity)}`;
+
+const disk = ({ facts: { claim, size, zone } }: Activity): Phrase =>
+  claim ? say`申领 ${code(claim)} 的磁盘` : [`一块位于 ${zone} 的 ${size} 磁盘`];
 
 const it = ({ count: many }: Activity): string => (many > 1 ? '它们' : '它');
 
@@ -424,6 +431,29 @@ const sentences: NarrationSentences = {
   erased: (activity) => ({
     what: say`${who(activity)}删除了 ${what(activity)}`,
     why: ['集群随它的磁盘一起消失了'],
+  }),
+  'machine-created': (activity) => ({
+    what: say`${who(activity)}创建了${machines(activity)}`,
+    why: [`${it(activity)}开机后会加入集群`],
+  }),
+  'machine-deleted': (activity) => ({ what: say`${who(activity)}删除了${machines(activity)}` }),
+  'disk-created': (activity) => ({
+    what: say`${who(activity)}创建了${disk(activity)}`,
+    why: ['只有这个可用区的节点能使用它'],
+  }),
+  'disk-attached': (activity) => ({
+    what: say`${who(activity)}把${disk(activity)}挂接到 ${machine(String(activity.facts['machine']))}`,
+  }),
+  'disk-detached': (activity) => ({
+    what: say`${who(activity)}把${disk(activity)}从 ${machine(String(activity.facts['machine']))} 上分离`,
+    why: ['数据仍然保留'],
+  }),
+  'disk-resized': (activity) => ({
+    what: say`${who(activity)}把${disk(activity)}扩容到 ${String(activity.facts['size'])}`,
+  }),
+  'disk-deleted': (activity) => ({
+    what: say`${who(activity)}删除了${disk(activity)}`,
+    why: ['上面的数据已不存在'],
   }),
   'powered-on': (activity) => ({
     what: say`${who(activity)}打开了 ${what(activity)} 的电源`,

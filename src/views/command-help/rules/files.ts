@@ -97,7 +97,7 @@ async function findInCluster(
     (await readPath({ ...invocation, address }, path))?.exists === true;
   const isWellKnown = /^\/(etc|var\/lib)\/(kube|etcd|cni|containerd)/.test(path);
   const machines: string[] = [];
-  for (const { name: machine } of world.definition.machines.filter(isNode).slice(0, maxSearched))
+  for (const { name: machine } of world.observer.descriptions.filter(isNode).slice(0, maxSearched))
     if (await hasFile({ machine })) machines.push(machine);
   if (machines.length > 0)
     return { problem: { is: 'fileOnNode', path, machines }, revealsState: !isWellKnown };

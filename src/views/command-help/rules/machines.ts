@@ -58,7 +58,7 @@ export function runOnNode({
   const [, machine, operator] =
     /\bssh +(\w\S*).*(&&|;|\|)/.exec(line.slice(0, programWord.from)) ?? [];
   if (machine && operator) return { problem: { is: 'afterSsh', program, machine, operator } };
-  const nodes = world.definition.machines.filter(isNode);
+  const nodes = world.observer.descriptions.filter(isNode);
   const role =
     /^(kubeadm|etcdctl|k|kubectl|helm|yq)$/.test(program) && verb !== 'join'
       ? 'control-plane'
@@ -205,7 +205,7 @@ export function checkHost(invocation: Invocation): CommandFinding | undefined {
       problem: { is: 'sshToPod', name: host.text },
       next: `kubectl exec -it ${host.text} -- sh`,
     };
-  const names = world.definition.machines.map(({ name }) => name);
+  const names = [...world.observer.machines.keys()];
   return names.includes(host.text)
     ? undefined
     : checkWord(

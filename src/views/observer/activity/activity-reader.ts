@@ -16,6 +16,7 @@ import { karmadaActivity } from './karmada.ts';
 import { Heartbeats, nodeActivity } from './nodes.ts';
 import { objectActivity } from './objects.ts';
 import { podActivity, type DecisionLookup } from './pods.ts';
+import { DiskActivities, instanceActivity } from './provider.ts';
 import { leaseActivity, raftActivity, leaderlessExitActivity } from './raft.ts';
 import { csrActivity, setupActivity } from './setup.ts';
 import { RuntimeActivities } from './runtimes.ts';
@@ -53,6 +54,7 @@ export class ActivityReader {
   private readonly decisionOf: DecisionLookup;
   private readonly actors: Actors;
   private readonly heartbeats = new Heartbeats();
+  private readonly disks = new DiskActivities();
   private readonly runtimes: RuntimeActivities;
   /**
    * Uids of the system objects that existed at opening. Narrated only if the learner acts on them.
@@ -101,6 +103,10 @@ export class ActivityReader {
         return faultActivity(at, record, this.cluster, this.machines);
       case 'power':
         return powerActivity(at, record, this.machines.get(record.machine));
+      case 'instance':
+        return instanceActivity(at, record, this.machines);
+      case 'disk':
+        return this.disks.activityOf(at, record, this.cluster);
       case 'hollow-power':
         return hollowPowerActivity(at, record, this.cluster);
       case 'sandbox':
@@ -141,6 +147,7 @@ export class ActivityReader {
     const record = recordOf(entry);
     if (record === undefined) return;
     this.runtimes.remember(entry.at, record);
+    if (record.type === 'disk') this.disks.remember(record);
     if (record.type === 'input') this.isStarting = isStartingCommand(record.what, entry.at, openAt);
     if (record.type === 'prompt' && record.isAtPrompt) this.isStarting = false;
     if (record.type !== 'write') return;

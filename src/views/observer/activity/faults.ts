@@ -61,6 +61,9 @@ export function powerActivity(
   known: MachineFacts | undefined,
 ): ActivityDraft | undefined {
   const things = [narratedMachine(machine)];
+  const { zone, isSpare } = known?.description ?? {};
+  // The creation and the deletion of a machine are narrated from their own records.
+  if (isErased ? zone || isSpare : dueAt !== undefined && known?.createdAt === at) return undefined;
   if (isErased) return draft(at, learner, 'erased', { things });
   // `minikube stop` is not a fault, so nothing else narrates it.
   if (!isOn)

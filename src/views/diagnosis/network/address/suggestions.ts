@@ -89,7 +89,7 @@ async function hasRules(request: Request, { service: { metadata } }: Backend): P
   const { world } = request.examination;
   const resolved = await resolveHost(request);
   const ip = resolved === '127.0.0.1' && isDesktop(request.examination) ? desktopNodeIp : resolved;
-  const machine = world.definition.machines.find((each) => each.ip === ip);
+  const machine = world.observer.descriptions.find((each) => each.ip === ip);
   const details = machine && (await world.queryMachine(machine.name, { type: 'network' }));
   return details?.network?.services.includes(`${metadata.namespace}/${metadata.name}`) === true;
 }

@@ -52,7 +52,7 @@ async function snapshotsOf(
   const isNeeded = kinds.has(machineKind) || kinds.has(containerKind);
   if (!isNeeded && !values.some(({ file, env }) => file ?? env)) return [];
   const details = await Promise.all(
-    whole.definition.machines.map(({ name }) =>
+    whole.observer.descriptions.map(({ name }) =>
       whole.queryMachine(name, {
         type: 'snapshot',
         paths: [...paths, ...values.flatMap(({ file }) => file ?? [])],

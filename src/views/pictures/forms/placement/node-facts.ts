@@ -5,7 +5,7 @@ import { parseTime } from '../../../../kernel/calendar.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import { parseGoDuration } from '../../../../lib/go/duration.ts';
 import { isForCluster } from '../../../machine-views.ts';
-import { notReadyOf } from '../../../observer/machine-view.ts';
+import { isCustomLabel, notReadyOf } from '../../../observer/machine-view.ts';
 import type { FormContext } from '../../form.ts';
 
 export interface NodeFacts {
@@ -37,7 +37,7 @@ const slackMs = 2_000;
 
 const labelsOf = (node: Node | undefined): string[] =>
   Object.entries(node?.metadata.labels ?? {})
-    .filter(([key]) => !/(kubernetes|k8s)\.io\//.test(key))
+    .filter(([key]) => isCustomLabel(key))
     .map(([key, value]) => `${key}=${value}`);
 
 const taintsOf = (node: Node | undefined): Taint[] =>

@@ -1,0 +1,70 @@
+/** Tracks what a cloud's provider runs: its disks, its node pool, and the number of nodes over time. */
+import { type NodePool, nodePools } from '../../api/node-pool.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { PersistentVolume } from '../../api/types.gen.ts';
+import type { Ms } from '../../kernel/index.ts';
+import type { DiskRecord } from '../../trace/records.ts';
+import type { DiskView, NodeCount, PoolMembership, ProviderView } from '../provider-views.ts';
+
+export class ProviderObserver {
+  /** The name of the provider's machine. */
+  readonly machine: string;
+  pool: NodePool | undefined;
+  nodeCounts: readonly NodeCount[];
+  private readonly records = new Map<string, DiskRecord>();
+  /** By `volumeHandle`. */
+  private readonly volumes = new Map<string, PersistentVolume>();
+
+  constructor(machine: string, first: NodeCount) {
+    this.machine = machine;
+    this.nodeCounts = [first];
+  }
+
+  /** The existing disks, oldest first. */
+  get disks(): DiskView[] {
+    return [...this.records.values()].map(({ id, zone, bytes, machine, state }) => {
+      const volume = this.volumes.get(id);
+      const claim = volume?.spec?.claimRef?.name;
+      return {
+        ...{ id, zone, bytes, state },
+        ...(machine !== undefined && { machine }),
+        ...(volume && { volume: volume.metadata.uid }),
+        ...(claim !== undefined && { claim }),
+      };
+    });
+  }
+
+  get view(): ProviderView {
+    return { disks: this.disks, nodeCounts: this.nodeCounts };
+  }
+
+  membershipOf(name: string): PoolMembership | undefined {
+    const member = this.pool?.status?.machines?.find((each) => each.name === name);
+    if (member === undefined) return undefined;
+    const { phase, revision } = member;
+    return { phase, revision, isOutdated: revision < (this.pool?.spec.revision ?? 0) };
+  }
+
+  takeDisk(record: DiskRecord): void {
+    if (record.state === 'deleted') this.records.delete(record.id);
+    else this.records.set(record.id, record);
+  }
+
+  countNodes(at: Ms, count: number): void {
+    this.nodeCounts = [...this.nodeCounts, { at, count }];
+  }
+
+  /** Returns whether the object is the pool or a disk's volume. */
+  takeWrite(object: ApiObject, isGone: boolean): boolean {
+    if (object.kind === nodePools.kind && object.apiVersion.startsWith(nodePools.group)) {
+      this.pool = isGone ? undefined : (object as NodePool);
+      return true;
+    }
+    const volume = object as PersistentVolume;
+    const handle = object.kind === 'PersistentVolume' ? volume.spec?.csi?.volumeHandle : undefined;
+    if (handle === undefined) return false;
+    if (isGone) this.volumes.delete(handle);
+    else this.volumes.set(handle, volume);
+    return true;
+  }
+}
