@@ -26,7 +26,7 @@ export interface NewObject {
 
 export class ControlLoop {
   readonly informers: InformerFactory;
-  private readonly client: ApiClient;
+  readonly client: ApiClient;
   private readonly logError: (message: string) => void;
   private readonly changes = new Inbox<true>();
   /** Whether a request of the current round has failed, so that the round will be repeated. */

@@ -160,6 +160,8 @@ export interface ReasonArguments {
   '{} {} is in the files no more': [apiVersion: string, name: string];
   'kubeadm init: add-ons': [];
   'the provider installs it in every cluster': [];
+  'its load balancer must be deleted before it': [];
+  'its load balancer is deleted': [];
   'kubeadm init: mark-control-plane': [];
   'kubeadm init: admin.conf may do all': [];
   'kubeadm init: {}': [phase: string];

@@ -180,6 +180,9 @@ const causeNotes = {
     'a kustomization at a git URL is not simulated in Kubarium. Most projects also release one YAML file: use kubectl apply -f with its URL',
   hollowVisitors:
     'Pods on hollow nodes receive no traffic, so their visitors time out. The real workers are {first} and {second}.',
+  managedMachine:
+    'the provider runs {machine}, so you cannot log in to it or switch it off. You can watch it in the cluster view, and use its API with kubectl.',
+  absentMachine: 'there is no machine {machine} at present.',
   invalidVisitors: 'cannot send these visitors: {problem}',
   calicoAddress:
     'calico-node finds no address with {method}. The interface of each machine is eth0.',

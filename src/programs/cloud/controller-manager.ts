@@ -1,8 +1,9 @@
-/** The provider's cloud-controller-manager: routes to the Pods. */
+/** The provider's cloud-controller-manager: routes to the Pods, and load balancers. */
 import type { Node } from '../../api/types.gen.ts';
 import type { Program } from '../../host/index.ts';
 import { stackOf } from '../../host/net/index.ts';
 import { resources } from '../../k8s/client/index.ts';
+import { ServiceController } from './load-balancer/service-controller.ts';
 import { connectProvider } from './provider.ts';
 import { PodRoutes } from './routes.ts';
 
@@ -13,8 +14,10 @@ export const cloudControllerManager: Program = {
     if (loop === undefined) return 1;
     const nodes = loop.watch<Node>(resources.Node);
     const routes = new PodRoutes(stackOf(process).host);
+    const services = new ServiceController(process, loop);
     return yield* loop.run(function* () {
       routes.update(nodes());
+      yield* services.reconcile(nodes());
     });
   },
 };

@@ -2,12 +2,9 @@
  * Routes each node's Pod range to that node, so that the API server reaches webhooks and
  * metrics-server, although its machine is not in the Pod network.
  */
+import { nodeAddress } from '../../api/kinds/node.ts';
 import type { Node } from '../../api/types.gen.ts';
 import type { Links } from '../../host/net/links.ts';
-
-/** Returns a Node's InternalIP. */
-export const nodeAddress = ({ status }: Node): string | undefined =>
-  status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
 
 export class PodRoutes {
   private readonly host: Links;
@@ -21,7 +18,7 @@ export class PodRoutes {
   update(nodes: readonly Node[]): void {
     const wanted = new Map<string, string>();
     for (const node of nodes) {
-      const via = nodeAddress(node);
+      const via = nodeAddress(node, 'InternalIP');
       if (node.spec?.podCIDR && via) wanted.set(node.spec.podCIDR, via);
     }
     for (const [destination, via] of this.routes)

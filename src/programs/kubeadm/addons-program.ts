@@ -4,6 +4,7 @@
  * objects unchanged. The rig's Node is created in the same way.
  */
 import { lastAppliedKey } from '../../api/last-applied.ts';
+import type { Node } from '../../api/types.gen.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { mergePatch } from '../../api/patch/index.ts';
 import { hollowNodeKey, zoneLabel } from '../../host/fleet.ts';
@@ -38,6 +39,11 @@ interface BootstrapObjects {
   readonly because: Reason;
   /** The patches to apply to Nodes once they have registered. */
   readonly marks?: readonly NodeMark[];
+  /** The objects to create once these nodes can run Pods. */
+  readonly later?: {
+    readonly nodes: readonly string[];
+    readonly objects: () => readonly JsonObject[];
+  };
 }
 
 /** The CA to use if the disk has none. */
@@ -98,6 +104,9 @@ export const bootstrapProgram = (creator: BootstrapObjects): Program => ({
     const all = typeof objects === 'function' ? objects(process) : objects;
     for (const object of all) yield* create(process, config, object, { ...creator, all });
     for (const one of creator.marks ?? []) yield* mark(process, config, one);
+    for (const node of creator.later?.nodes ?? []) yield* waitForNode(process, config, node);
+    const later = creator.later?.objects() ?? [];
+    for (const object of later) yield* create(process, config, object, { ...creator, all: later });
     process.files.write(doneFile, '');
     return 0;
   },
@@ -145,6 +154,17 @@ function* create(
 /** Whether an object counts as applied by the user, like flannel, instead of created by kubeadm. */
 const isApplied = ({ metadata }: JsonObject): boolean =>
   lastAppliedKey in ((metadata as { annotations?: JsonObject }).annotations ?? {});
+
+/** Waits until a Node is Ready and has no taint, and gives up if it never is. */
+function* waitForNode(process: Process, config: ClientConfig, name: string): Coroutine {
+  for (let tries = 0; tries < markTries; tries++) {
+    const path = `/api/v1/nodes/${name}`;
+    const found = yield* sendRequest(process, config, { method: 'GET', path });
+    // The API server taints a new Node as not ready.
+    if (isOk(found) && !(found.body as unknown as Node).spec?.taints?.length) return;
+    yield* sleep(500);
+  }
+}
 
 /** Patches a Node, and gives up if it never registers. */
 function* mark(process: Process, config: ClientConfig, wanted: NodeMark): Coroutine {

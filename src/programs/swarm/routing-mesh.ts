@@ -8,7 +8,7 @@
  */
 import type { Connection, ConnectionHandler, Listener, Process } from '../../host/index.ts';
 import type { Engine } from '../docker/engine/engine.ts';
-import { relay } from '../docker/engine/ports.ts';
+import { relay } from '../../host/net/relay.ts';
 import { taskContainers } from './executor.ts';
 import type { MeshRoute } from './protocol.ts';
 import type { Membership } from './store.ts';
@@ -61,7 +61,7 @@ export class RoutingMesh {
     if (route === undefined || backend === undefined) return refuse(client);
     const header: MeshHeader = { type: 'swarm-mesh', taskId: backend.taskId, port: route.target };
     if (backend.nodeIp === this.membership.ip) return this.deliver(client, header);
-    const handler = relay(this.process, client, { ip: backend.nodeIp, port: meshPort });
+    const handler = relay(this.process, client, [{ ip: backend.nodeIp, port: meshPort }]);
     handler.received(header, client);
     return handler;
   }
@@ -81,7 +81,7 @@ export class RoutingMesh {
 
   private deliver(client: Connection, { taskId, port }: MeshHeader): ConnectionHandler {
     const ip = taskContainers(this.engine, this.membership.nodeId).get(taskId)?.ip;
-    return ip === undefined ? refuse(client) : relay(this.process, client, { ip, port });
+    return ip === undefined ? refuse(client) : relay(this.process, client, [{ ip, port }]);
   }
 }
 

@@ -1,8 +1,8 @@
 /** The files of the provider's machine, and those that only the nodes of its pool have. */
 import { zoneLabel } from '../../host/fleet.ts';
-import type { FileTable } from '../../host/index.ts';
+import type { FileTable, MachineDescription } from '../../host/index.ts';
 import { providerKubeconfigPath } from '../../programs/cloud/provider.ts';
-import { subjectOf } from '../../programs/kubeadm/phases/certificates.ts';
+import { certificateFiles, subjectOf } from '../../programs/kubeadm/phases/certificates.ts';
 import {
   controlPlaneFiles,
   type FinishedCluster,
@@ -36,14 +36,30 @@ export function providerFiles(world: WorldDefinition): FileTable {
   };
 }
 
-/** Returns the kubelet's flags, with which a node registers in its zone. */
-export const poolNodeFiles = (
+/**
+ * Returns the kubelet's flags, with which a node registers in its zone, and a serving certificate
+ * that metrics-server accepts.
+ */
+export function poolNodeFiles(
   { cluster }: FinishedCluster,
-  name: string,
-  zone: string,
-): FileTable => ({
-  [kubeletPaths.flags]: kubeletFlagsText(cluster, containerdSocket, [
-    { name: 'node-labels', value: `topology.kubernetes.io/region=region-1,${zoneLabel}=${zone}` },
-    { name: 'provider-id', value: `kubarium://${zone}/${name}` },
-  ]),
-});
+  { name, ip, zone }: Pick<MachineDescription, 'name' | 'ip' | 'zone'>,
+): FileTable {
+  const certificate = `${cluster.certificatesDir}/kubelet`;
+  const machine = { node: name, advertiseAddress: ip, bindPort: 10_250 };
+  return {
+    ...certificateFiles(cluster, machine, {
+      phase: 'kubelet',
+      file: 'kubelet',
+      authority: 'ca',
+      subject: () => subjectOf(`system:node:${name}`, 'system:nodes'),
+      serves: () => ({ names: [name], ips: [ip] }),
+      purpose: '',
+    }),
+    [kubeletPaths.flags]: kubeletFlagsText(cluster, containerdSocket, [
+      { name: 'node-labels', value: `topology.kubernetes.io/region=region-1,${zoneLabel}=${zone}` },
+      { name: 'provider-id', value: `kubarium://${zone}/${name}` },
+      { name: 'tls-cert-file', value: `${certificate}.crt` },
+      { name: 'tls-private-key-file', value: `${certificate}.key` },
+    ]),
+  };
+}

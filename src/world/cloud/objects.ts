@@ -7,7 +7,7 @@ import { tokenRbacObjects } from '../../programs/kubeadm/phases/bootstrap-token.
 import { dnsObjects } from '../../programs/kubeadm/phases/dns.ts';
 import { adminBinding, type FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
 import { proxyObjects } from '../../programs/kubeadm/phases/proxy.ts';
-import { addonImageNames, addonObjects } from './addons.ts';
+import { addonImageNames, addonObjects, withBudgets } from './addons.ts';
 
 /** Returns the objects in the order of their creation. */
 export const cloudObjects = ({ cluster, first }: FinishedCluster): readonly JsonObject[] => [
@@ -16,9 +16,11 @@ export const cloudObjects = ({ cluster, first }: FinishedCluster): readonly Json
   ...tokenRbacObjects(cluster.kubeadmRelease),
   ...proxyObjects(cluster, serverUrlOf(cluster, first)),
   ...flannelObjects(cluster.networking.podSubnet),
-  ...dnsObjects(cluster),
-  ...addonObjects(),
 ];
+
+/** Returns the objects that wait until all nodes are Ready, so that their Pods do not all start on the first. */
+export const laterCloudObjects = ({ cluster }: FinishedCluster): readonly JsonObject[] =>
+  withBudgets([...dnsObjects(cluster), ...addonObjects()]);
 
 /** Whether a new node already has an add-on's image. */
 export const isCloudNodeImage = ({ repository, tag }: Image): boolean =>

@@ -9,13 +9,14 @@ import { readYaml } from '../../k8s/client/read-yaml.ts';
 import { kubeControllerManager } from '../../k8s/controllers/kube-controller-manager.ts';
 import { kubeProxy } from '../../k8s/kube-proxy/index.ts';
 import { kubeScheduler } from '../../k8s/scheduler/kube-scheduler.ts';
+import { loginRefuser } from '../../programs/cloud/login-refuser.ts';
 import { providerKubeconfigPath } from '../../programs/cloud/provider.ts';
 import { bootstrapProgram } from '../../programs/kubeadm/addons-program.ts';
 import { controlPlaneManifests, etcdManifest } from '../../programs/kubeadm/phases/static-pods.ts';
-import type { WorldDefinition } from '../definition.ts';
+import { isNode, type WorldDefinition } from '../definition.ts';
 import { finishedClusterOf } from '../disks/finished-cluster.ts';
 import { installerName } from './files.ts';
-import { cloudObjects } from './objects.ts';
+import { cloudObjects, laterCloudObjects } from './objects.ts';
 import { providerPrograms } from './programs.ts';
 
 const service = (program: Program, flags: readonly string[] = []): Unit => ({
@@ -43,6 +44,10 @@ export function providerUnits(
     name: installerName,
     kubeconfig: providerKubeconfigPath(installerName),
     objects: () => cloudObjects(finished),
+    later: {
+      nodes: world.machines.filter((one) => isNode(one) && !one.isSpare).map(({ name }) => name),
+      objects: () => laterCloudObjects(finished),
+    },
     fieldManager: installerName,
     because: ['the provider installs it in every cluster'],
   });
@@ -56,8 +61,10 @@ export function providerUnits(
       `--kubeconfig=${providerKubeconfigPath(kubeProxy.name)}`,
       `--cluster-cidr=${cluster.networking.podSubnet}`,
       '--nodeport-addresses=127.0.0.1/32',
+      '--proxy-mode=iptables',
     ]),
     ...providerPrograms.map((program) => service(program)),
+    service(loginRefuser),
     { ...service(installer), restart: 'no' },
   ];
 }

@@ -251,7 +251,8 @@ const loadBalancer = ({ machines }: WorldDefinition): FileTable => ({
   '/root/.ssh/authorized_keys': learnerKey,
 });
 
-function node(world: WorldDefinition, { name, role, cluster, zone }: DefinedMachine): FileTable {
+function node(world: WorldDefinition, description: DefinedMachine): FileTable {
+  const { name, role, cluster } = description;
   if (world.setup === 'rig') return rigFiles(serverUrl(world));
   const finished = finishedClusterOf(world, cluster);
   const machine = {
@@ -261,7 +262,7 @@ function node(world: WorldDefinition, { name, role, cluster, zone }: DefinedMach
   };
   if (startsWithoutCluster(world)) return machine;
   const common: FileTable = { ...machine, ...kernelStateFiles, ...nodeFiles(name, finished) };
-  if (zone !== undefined) return { ...common, ...poolNodeFiles(finished, name, zone) };
+  if (world.isCloud) return { ...common, ...poolNodeFiles(finished, description) };
   if (role !== 'control-plane') return common;
   return {
     ...common,

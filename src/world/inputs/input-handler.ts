@@ -133,6 +133,10 @@ export class InputHandler {
   private fault(fault: Fault): void {
     const { machine } = this;
     if ('machine' in fault && fault.machine !== machine.name) return this.fleetFault(fault);
+    if ('machine' in fault && machine.description.isManaged)
+      return showNote(machine, 'managedMachine', { machine: machine.name });
+    if ('machine' in fault && !machine.exists)
+      return showNote(machine, 'absentMachine', { machine: machine.name });
     switch (fault.do) {
       case 'power-off':
         this.traceFault(`power off ${machine.name}`);

@@ -191,6 +191,9 @@ export const messages: ReasonDictionary = {
   '{} {} is in the files no more': (apiVersion, name) =>
     `${apiVersion} ${name} is no longer in the manifests`,
   'the provider installs it in every cluster': () => 'the provider installs it in every cluster',
+  'its load balancer must be deleted before it': () =>
+    'its load balancer must be deleted before it',
+  'its load balancer is deleted': () => 'its load balancer is deleted',
   'kubeadm init: add-ons': () => 'kubeadm init: add-ons',
   'kubeadm init: mark-control-plane': () => 'kubeadm init: mark-control-plane',
   'kubeadm init: admin.conf may do all': () => 'kubeadm init: admin.conf gets full access',

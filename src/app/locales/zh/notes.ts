@@ -153,6 +153,9 @@ export const messages: typeof english = {
       'Kubarium 不支持 git URL 形式的 kustomization。多数项目也会发布单个 YAML 文件，请用 kubectl apply -f 加上它的 URL。',
     hollowVisitors:
       '空心节点上的 Pod 不接收流量，访问它们会超时。完整模拟的工作节点是 {first} 和 {second}。',
+    managedMachine:
+      '{machine} 由云服务商运行，你不能登录或关闭它。可以在集群视图中观察它，并通过 kubectl 使用它的 API。',
+    absentMachine: '目前没有名为 {machine} 的机器。',
     invalidVisitors: '无法发送这些访客请求：{problem}',
     calicoAddress: 'calico-node 用 {method} 找不到地址。每台机器的网络接口都是 eth0。',
     calicoInstallation: 'Operator 无法安装 Calico：{problem}',

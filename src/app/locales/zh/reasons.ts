@@ -166,6 +166,8 @@ export const messages: ReasonDictionary = {
   // Commands
   '{} {} is in the files no more': (apiVersion, name) => `${apiVersion} ${name} 已不在文件里`,
   'the provider installs it in every cluster': () => '云服务商在每个集群中都会安装它',
+  'its load balancer must be deleted before it': () => '删除它之前必须先删除它的负载均衡器',
+  'its load balancer is deleted': () => '它的负载均衡器已删除',
   'kubeadm init: add-ons': () => 'kubeadm init：插件',
   'kubeadm init: mark-control-plane': () => 'kubeadm init：标记控制平面',
   'kubeadm init: admin.conf may do all': () => 'kubeadm init：admin.conf 拥有全部权限',

@@ -2,14 +2,9 @@
  * Published ports. A DNAT rule forwards the packets of other machines. A proxy process holds the
  * port, and forwards the connections from localhost and from the container's own network.
  */
-import {
-  type Connection,
-  type ConnectionHandler,
-  type Endpoint,
-  type Machine,
-  type Process,
-} from '../../../host/index.ts';
+import { type Endpoint, type Machine, type Process } from '../../../host/index.ts';
 import { anyAddress } from '../../../host/bind.ts';
+import { relay } from '../../../host/net/relay.ts';
 import { jump, type IptablesRule } from '../../../host/net/rule.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import type { Flavor } from './errors.ts';
@@ -24,35 +19,13 @@ export interface PortTarget {
   readonly subnet: string;
 }
 
-/** Passes the messages of an accepted connection on to a container, and its answers back. */
-export function relay(proxy: Process, client: Connection, to: Endpoint): ConnectionHandler {
-  let pending: unknown[] | undefined = [];
-  let hasClientLeft = false;
-  const server = proxy.net.connect(proxy, to, {
-    opened(connection) {
-      for (const payload of pending ?? []) connection.send(payload);
-      pending = undefined;
-      if (hasClientLeft) connection.close();
-    },
-    received: (payload) => client.send(payload),
-    closed: () => client.close(),
-  });
-  return {
-    received: (payload) => (pending === undefined ? server.send(payload) : pending.push(payload)),
-    closed() {
-      hasClientLeft = true;
-      if (pending === undefined) server.close();
-    },
-  };
-}
-
 /** Relays a port of the machine to an address until the proxy ends. Returns false if the port is in use. */
 export function relayPort(proxy: Process, binding: PortBinding, ip: string): boolean {
   const { hostIp, hostPort, containerPort, protocol } = binding;
   const to = { ip, port: containerPort };
   const socket =
     protocol === 'tcp'
-      ? proxy.net.listen(proxy, hostPort, (client) => relay(proxy, client, to), { ip: hostIp })
+      ? proxy.net.listen(proxy, hostPort, (client) => relay(proxy, client, [to]), { ip: hostIp })
       : relayDatagrams(proxy, binding, to);
   return socket !== undefined;
 }

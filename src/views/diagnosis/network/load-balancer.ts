@@ -27,6 +27,8 @@ export async function checkLoadBalancer(
     if (isOnLocalhost(service)) return [];
     if (!address && providers.length === 0) return explainNoLocalPort(service, examination);
   }
+  if (examination.world.definition.isCloud && providers.length === 0)
+    return address ? [] : explainRefusal(service, examination);
   if (providers.length === 0) return address ? [] : explainNoProvider(service, examination);
   if (address !== undefined) {
     const { ip = '' } = address;
@@ -44,13 +46,21 @@ export async function checkLoadBalancer(
   return [{ cause: { is: 'unknown', message }, command: describeCommand(service) }];
 }
 
+const unservedClass = (className: string): Findings => [
+  { cause: { is: 'loadBalancerClassUnserved', className }, command: 'kubectl get services -A' },
+];
+
+/** Finds why the provider has given a Service no load balancer. */
+function explainRefusal(service: Service, examination: Examination): Findings {
+  if (service.spec.loadBalancerClass) return unservedClass(service.spec.loadBalancerClass);
+  const { reason, message = '' } = examination.eventsOf(service).at(-1) ?? {};
+  if (reason !== 'SyncLoadBalancerFailed') return [];
+  return [{ cause: { is: 'unknown', message }, command: describeCommand(service) }];
+}
+
 /** Finds why Docker Desktop has not opened a Service's ports on the laptop. */
 async function explainNoLocalPort(service: Service, examination: Examination): Promise<Findings> {
-  const className = service.spec.loadBalancerClass;
-  if (className)
-    return [
-      { cause: { is: 'loadBalancerClassUnserved', className }, command: 'kubectl get services -A' },
-    ];
+  if (service.spec.loadBalancerClass) return unservedClass(service.spec.loadBalancerClass);
   const { network } = (await examination.world.queryMachine('laptop', { type: 'network' })) ?? {};
   const balanced = examination
     .once(allServices)
