@@ -9,6 +9,7 @@ const errors: Readonly<Record<string, readonly [number, string]>> = {
   EEXIST: [17, 'File exists'],
   ENOTDIR: [20, 'Not a directory'],
   EISDIR: [21, 'Is a directory'],
+  ENOSPC: [28, 'No space left on device'],
   EROFS: [30, 'Read-only file system'],
   ENOTEMPTY: [39, 'Directory not empty'],
   ELOOP: [40, 'Too many levels of symbolic links'],

@@ -48,6 +48,7 @@ export type FileError =
   | 'ENOTEMPTY'
   | 'EBUSY'
   | 'EIO'
+  | 'ENOSPC'
   | 'ESTALE'
   | 'ELOOP';
 

@@ -1,4 +1,5 @@
 /** Writes of many bytes, which take time and can fill a file system. */
+import { AttachedDisk } from './block-devices/attached-disk.ts';
 import type { Process } from './process.ts';
 import { select, sleep } from './program.ts';
 import { largeFileText } from './large-files.ts';
@@ -20,6 +21,7 @@ export function spaceOf(
   { machine }: Process,
   { at, type, memoryBytes, files, from }: MountInfo,
 ): { readonly total: number; readonly used: number } | undefined {
+  if (files instanceof AttachedDisk) return files.space;
   if (memoryBytes !== undefined) {
     const ofHost = at === '/dev/shm' ? machine.files.writtenBytes(at) : 0;
     return { total: memoryBytes, used: files?.writtenBytes(from) ?? ofHost };

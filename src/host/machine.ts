@@ -125,6 +125,9 @@ export class Machine {
   /** Callbacks for each process that exits. */
   readonly reapListeners = new Set<(process: Process) => void>();
 
+  /** Callbacks for the machine's deletion. */
+  readonly deleteListeners = new Set<() => void>();
+
   /** Called when a process of a typed command starts a program. */
   programListener: ((process: Process) => void) | undefined;
 
@@ -177,6 +180,7 @@ export class Machine {
     if (!this.exists) return;
     this.switchOff();
     this.exists = false;
+    for (const listener of this.deleteListeners) listener();
     this.erase?.();
     this.fsyncMs = 1;
     this.site.trace({ type: 'power', machine: this.name, isOn: false, isErased: true });

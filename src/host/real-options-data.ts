@@ -304,6 +304,9 @@ ls: status=2 busybox= letters=1ABCDFGHILNQRSTUXZabcdfghiklmnopqrstuvwx all almos
   indicator-style inode kibibytes literal no-group numeric-uid-gid quote-name quoting-style
   recursive reverse show-control-chars si size sort tabsize time time-style version width zero
 lsb_release: status=2 hint=none letters=acdhirsv all codename description id release short version
+lsblk: letters=ADEIJMNOPSTVabdefhilmnoprstvwxyz all ascii bytes dedup discard exclude fs include inverse
+  json list merge nodeps noempty noheadings nvme output output-all pairs paths perms raw scsi shell
+  sort sysroot topology tree version virtio width zoned
 lsns: letters=JTVWhlnoprtu json list noheadings notruncate nowrap output output-all raw task tree
   type version
 md5sum,sha1sum,sha256sum: busybox=s letters=bctwz binary check ignore-missing quiet status strict

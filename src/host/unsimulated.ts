@@ -19,7 +19,7 @@ const applets = `addgroup adduser arping base32 blkid blockdev brctl bunzip2 bzc
 /** The essential programs of Debian and Ubuntu, which even their slim images have. */
 const essentials = `apt-cache apt-mark b2sum base32 basenc blkid chage chpasswd chrt csplit dash diff3 dir dircolors
   dpkg dpkg-deb dpkg-query factor findmnt flock fmt getconf getopt gpasswd groupadd groupdel groups hostid
-  iconv ionice ipcs last ldconfig ldd link locale logger login logname lsblk lscpu mkfifo mknod
+  iconv ionice ipcs last ldconfig ldd link locale logger login logname lscpu mkfifo mknod
   mountpoint namei passwd pathchk perl pinky pr prlimit ptx renice runuser script sdiff service setpriv
   setsid sha224sum sha384sum sha512sum shred su sum taskset tput tsort umount unexpand unshare update-alternatives
   useradd userdel usermod users vdir whereis who zdiff zgrep`;

@@ -54,7 +54,7 @@ const coreutils = `
   sleep sort stat tail tar tee test timeout touch tr true uname uniq uptime wc which whoami xargs yes
   awk chown chroot cmp comm diff fallocate fold getent install join md5sum more mount nice nl nohup od
   paste cksum sha1sum sha256sum shuf split stty tac truncate chgrp sync unlink gzip gunzip zcat
-  arch expand numfmt stdbuf tty lsns nsenter`;
+  arch expand numfmt stdbuf tty lsblk lsns nsenter`;
 
 const accounts = {
   '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\n',

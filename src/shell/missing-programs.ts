@@ -73,7 +73,6 @@ const alternatives: Readonly<Record<string, string>> = {
   crontab: 'cron is not simulated. To keep swap off, remove its line from /etc/fstab.',
   chronyc: 'chrony is not simulated: all clocks are synchronized. Check with timedatectl.',
   lscpu: 'Use nproc, or cat /proc/cpuinfo.',
-  lsblk: 'Use df -h, and swapon --show.',
   tree: 'Use find, or ls -R.',
   emacs: editor,
   code: editor,

@@ -74,6 +74,7 @@ import {
 import { apiPort } from '../programs/minikube/constants.ts';
 import { makeErasable } from './disks/erasable.ts';
 import { isCloudNodeImage } from './cloud/objects.ts';
+import { diskNodePluginUnit } from '../programs/cloud/disks/node-plugin.ts';
 import { providerUnits } from './cloud/units.ts';
 import { HollowPower } from '../host/hollow-power.ts';
 import { hollowNodesUnit } from '../programs/hollow-nodes/index.ts';
@@ -392,6 +393,9 @@ function installNode(
     restartSec: 1,
     isEnabled: true,
   };
-  installSystemd(machine, isFirst ? [kubeadmAddons] : []);
+  installSystemd(
+    machine,
+    definition.isCloud ? [diskNodePluginUnit] : isFirst ? [kubeadmAddons] : [],
+  );
   if (definition.isCloud) makeErasable(machine, runtime);
 }

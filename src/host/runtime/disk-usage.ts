@@ -1,5 +1,5 @@
 /**
- * The usage of a machine's only disk, which holds the system, the images, the containers' writable
+ * The usage of a machine's system disk, which holds the system, the images, the containers' writable
  * layers and the Pods' volumes. `df` and the kubelet both report it.
  *
  * Simplified (Linux): Container logs take no disk space, and an image takes its download size. On a
@@ -7,6 +7,7 @@
  */
 import type { Files } from '../files.ts';
 import type { Machine } from '../machine.ts';
+import { Replica } from '../remote-files/replica.ts';
 import { runtimeOf } from './runtime.ts';
 import { memoryVolumeBytes } from './resources/oom-killer.ts';
 
@@ -27,7 +28,7 @@ export function diskUsageOf(machine: Machine): number {
     systemBytes -
     files.writtenBytes('/dev/shm') -
     memoryVolumeBytes(runtime?.containers.values() ?? []);
-  for (const tree of trees) used += tree.writtenBytes();
+  for (const tree of trees) if (!(tree instanceof Replica)) used += tree.writtenBytes();
   for (const { sizeBytes } of runtime?.localImages ?? []) used += sizeBytes;
   return Math.min(used, diskCapacityOf(machine));
 }

@@ -1,4 +1,5 @@
 /** The mounts that a process sees, for `mount`, `df` and /proc/mounts. */
+import { AttachedDisk } from '../block-devices/attached-disk.ts';
 import type { Files } from '../files.ts';
 import { cgroupRoot } from '../kernel-facts/cgroups.ts';
 import type { Process } from '../process.ts';
@@ -78,6 +79,14 @@ const hostMounts = (memoryBytes: number): readonly MountInfo[] => [
   },
 ];
 
+const diskMount = (disk: AttachedDisk, at: string, mode: string): MountInfo => ({
+  device: `/dev/${disk.deviceName}`,
+  at,
+  type: disk.fileSystem?.type ?? 'ext4',
+  options: `${mode},relatime`,
+  files: disk,
+});
+
 export function mountsOf(
   { container, files, machine }: Process,
   runtime: RuntimeRecords | undefined,
@@ -88,6 +97,11 @@ export function mountsOf(
     return [
       ...hostMounts(machine.description.memoryBytes),
       { device: type, at: cgroupRoot, type, options: defaultOptions },
+      ...machine.files
+        .mountPoints()
+        .flatMap(({ at, files: inner }) =>
+          inner instanceof AttachedDisk ? diskMount(inner, at, 'rw') : [],
+        ),
     ];
   }
   const own = files.mountPoints().filter(({ at }) => at !== '/proc' && at !== cgroupRoot);
@@ -96,6 +110,7 @@ export function mountsOf(
     ...standard,
     ...own.map(({ at, files: inner, from, isReadOnly, memoryBytes }): MountInfo => {
       const mode = isReadOnly ? 'ro' : 'rw';
+      if (inner instanceof AttachedDisk) return diskMount(inner, at, mode);
       const pageBytes = volumes?.find((volume) => volume.from === from)?.hugePageBytes;
       if (pageBytes !== undefined)
         return {

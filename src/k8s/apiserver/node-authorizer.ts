@@ -7,7 +7,7 @@
  * request. The real one keeps a graph of them.
  */
 import { refersTo } from '../../api/kinds/pod/references.ts';
-import type { PersistentVolume, Pod, PolicyRule } from '../../api/types.gen.ts';
+import type { PersistentVolume, Pod, PolicyRule, VolumeAttachment } from '../../api/types.gen.ts';
 import type { AccessAttributes } from './authorization.ts';
 import { isAllowedByRule } from './rbac.ts';
 import { type Refusal, findRefusal } from './refusals.ts';
@@ -76,6 +76,7 @@ const selectsOwnPods: Test = ({ fieldSelector = '' }, node) =>
 const usedByPod: readonly Row[] = [
   requires(hasName, 'No Object name found'),
   ({ registry, node, attempted }) => {
+    if (isOwnAttachment(registry, node, attempted)) return false;
     for (const pod of registry.nodePods.on(node).values()) {
       if (isRelated(registry, pod, attempted)) return false;
     }
@@ -199,6 +200,16 @@ const policies: readonly {
     ),
   },
 ];
+
+function isOwnAttachment(
+  registry: ResourceRegistry,
+  node: string,
+  { resource, name }: AccessAttributes,
+): boolean {
+  const stored = resource === 'volumeattachments' ? registry.named(resource) : undefined;
+  const attachment = stored?.cache.get(stored.key('', name))?.object;
+  return (attachment as VolumeAttachment | undefined)?.spec.nodeName === node;
+}
 
 function isRelated(registry: ResourceRegistry, pod: Pod, attempted: AccessAttributes): boolean {
   const { resource, namespace, name } = attempted;

@@ -81,6 +81,7 @@ export interface ReasonArguments {
   'all containers have stopped': [];
   'five minutes have passed': [];
   'the node changed': [];
+  'the kubelet enlarged the file system': [];
   'a static Pod has no mirror': [];
   'the static Pod has its mirror': [];
   'its static Pod is gone': [];

@@ -16,6 +16,9 @@ export class MountError extends Error {
   override readonly name = 'MountProblem';
 }
 
+/** Thrown while a volume waits to be attached. The attach-detach controller's Events explain that. */
+export class NotAttachedError extends MountError {}
+
 /** Returns the volume of a claim. Throws a MountError if the claim is missing or not bound. */
 export function* getClaimedVolume(
   client: ApiClient | undefined,
@@ -41,8 +44,11 @@ export function* getClaimedVolume(
   return volume;
 }
 
-function* read<T>(client: ApiClient, resource: Resource, key: string): Coroutine<T | string> {
-  const path = objectPath(resource, key);
+const read = <T>(client: ApiClient, resource: Resource, key: string): Coroutine<T | string> =>
+  readObject(client, objectPath(resource, key));
+
+/** Returns the object at a path of the API, or an error. */
+export function* readObject<T>(client: ApiClient, path: string): Coroutine<T | string> {
   const response = yield* waitFor<ApiResponse>((done) =>
     client.request({ method: 'GET', path }, done),
   );

@@ -9,7 +9,12 @@
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { keyOf } from '../../api/object.ts';
-import type { Container as ContainerSpec, Node, Pod } from '../../api/types.gen.ts';
+import type {
+  Container as ContainerSpec,
+  Node,
+  PersistentVolumeClaim,
+  Pod,
+} from '../../api/types.gen.ts';
 import type { Machine, Process } from '../../host/index.ts';
 import { type Container, type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
 import { showNote } from '../../host/not-simulated.ts';
@@ -30,6 +35,7 @@ import { startCertificateRotation } from './bootstrap.ts';
 import { stopPodsWithoutCgroup } from './cgroup-driver.ts';
 import { gatesChanged } from './conditions.ts';
 import { type KubeletConfig, timing } from './config.ts';
+import { CsiVolumeManager } from './csi/volume-manager.ts';
 import type { EnvironmentInputs } from './environment.ts';
 import { findContainer, events } from './events.ts';
 import { EvictionManager, isCritical } from './eviction.ts';
@@ -65,6 +71,7 @@ export class Kubelet {
   readonly restartBackOff: BackOff;
   readonly probes: ProbeManager;
   readonly disk: PodDisk;
+  readonly csi: CsiVolumeManager | undefined;
   readonly statuses: StatusManager;
   readonly health: RuntimeHealth;
   private readonly evictions: EvictionManager;
@@ -121,7 +128,8 @@ export class Kubelet {
     }
     this.mirrors = new MirrorPods(this, this.client);
     this.reader = new ObjectReader(this.client);
-    this.disk = new PodDisk(this.machine, this.client);
+    this.csi = this.client && new CsiVolumeManager(this, this.client);
+    this.disk = new PodDisk(this.machine, this.client, this.csi);
     this.statuses = new StatusManager(this.client, this.timers);
   }
 
@@ -215,6 +223,10 @@ export class Kubelet {
     this.recorder?.record({ ...pod, apiVersion: 'v1', kind: 'Pod' }, draft);
   }
 
+  recordClaimEvent(claim: PersistentVolumeClaim, draft: EventDraft): void {
+    this.recorder?.record(claim, draft);
+  }
+
   /** Writes an Event about the node. */
   recordNodeEvent(draft: EventDraft): void {
     const { nodeName } = this.config;
@@ -288,6 +300,7 @@ export class Kubelet {
     this.statuses.finish(uid);
     this.restartBackOff.drop(uid);
     this.images.backOff.drop(uid);
+    this.csi?.release((other) => other === uid);
     this.disk.removeEmptyDirs(uid);
     // An evicted Pod keeps only its status: its containers and their logs are deleted.
     if (worker.eviction?.reason === 'Evicted')
@@ -349,6 +362,7 @@ export class Kubelet {
     this.pods = pods;
     const ownNode = { fieldSelector: `metadata.name=${this.config.nodeName}` };
     this.nodes = factory.select(resources.Node, ownNode) as unknown as Informer<Node>;
+    this.nodes.on({ updated: (node, old) => this.csi?.onNodeUpdate(node, old) });
     this.nodes.start();
     // Pods start only when their Services are known: the environment depends on them.
     this.services = new ServiceEnvironment(factory.of('Service'));
@@ -422,6 +436,7 @@ export class Kubelet {
   private handlePodList(): void {
     if (this.awaitsUrl) return;
     for (const worker of this.workers.values()) if (worker.isStatic) this.mirrors.ensure(worker);
+    this.csi?.onPodList((uid) => this.workers.has(uid));
     for (const uid of this.runtime.podUids) {
       if (!this.workers.has(uid)) this.removeOrphan(uid);
     }

@@ -11,7 +11,8 @@ import { isOk } from '../client/network-failure.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
-import { ensureCsiNode } from './csi-node.ts';
+import { CsiNodePublisher } from './csi/csi-node.ts';
+import type { CsiVolumeManager } from './csi/volume-manager.ts';
 import { events } from './events.ts';
 import { formatRequestError } from './request-error.ts';
 import { NodeLease } from './node-lease.ts';
@@ -27,6 +28,7 @@ import { responseErrorMessage } from './object-reader.ts';
 interface ReporterContext extends NodeContext {
   readonly nodeStatusInputs: NodeStatusInputs;
   readonly watchedNode: Node | undefined;
+  readonly csi: CsiVolumeManager | undefined;
   /** Writes an Event about the node. */
   recordNodeEvent(draft: EventDraft): void;
   /** Called once the Node is registered. */
@@ -39,11 +41,11 @@ export class NodeStatusReporter {
   private readonly kubelet: ReporterContext;
   private readonly client: ApiClient;
   private readonly path: string;
+  private readonly csiNode: CsiNodePublisher;
   private lease: NodeLease | undefined;
   private lastReportAt = -Infinity;
   private retryMs = 100;
   private isUpdating = false;
-  private hasCsiNode = false;
   private pressures: readonly string[] = [];
   /** The sources of the latest status, if there was nothing to report or to log. */
   private unchangedSources: readonly unknown[] = [];
@@ -52,6 +54,7 @@ export class NodeStatusReporter {
   constructor(kubelet: ReporterContext, client: ApiClient) {
     this.kubelet = kubelet;
     this.client = client;
+    this.csiNode = new CsiNodePublisher(kubelet.machine, client);
     this.path = `/api/v1/nodes/${kubelet.config.nodeName}`;
   }
 
@@ -62,6 +65,7 @@ export class NodeStatusReporter {
 
   stop(): void {
     this.lease?.stop();
+    this.csiNode.stop();
   }
 
   /** Reports the status at once if it has changed. */
@@ -121,6 +125,7 @@ export class NodeStatusReporter {
       kubelet.recordNodeEvent(events.rebooted(kubelet.config.nodeName, now.nodeInfo?.bootID ?? ''));
     }
     this.wasReady = readyOf(this.node.status);
+    this.csiNode.start(this.node);
     kubelet.nodeRegistered();
     this.reportStatus();
     this.tickLater();
@@ -146,8 +151,7 @@ export class NodeStatusReporter {
       this.isUpdating = false;
       if (isOk(response)) {
         this.node = response.body as unknown as Node;
-        if (!this.hasCsiNode)
-          ensureCsiNode(this.client, this.node, (exists) => (this.hasCsiNode = exists));
+        this.csiNode.publish();
         return this.reportStatus();
       }
       const { kubelet } = this;
@@ -174,7 +178,10 @@ export class NodeStatusReporter {
     const old = this.node?.status;
     const isDue = now - this.lastReportAt >= kubelet.config.nodeStatusReportMs;
     const sources = statusSources(kubelet.nodeStatusInputs, old);
-    if (!isDue && isSameList(sources, this.unchangedSources)) return;
+    const inUse = kubelet.csi?.volumesInUse;
+    const hasNewUse = inUse !== undefined && !isSameList(inUse, old?.volumesInUse ?? []);
+    if (inUse !== undefined && !hasNewUse) kubelet.csi?.onReported(inUse);
+    if (!isDue && !hasNewUse && isSameList(sources, this.unchangedSources)) return;
     this.unchangedSources = [];
     const status = nodeStatus(kubelet.nodeStatusInputs, old);
     this.recordReadinessChange(status);
@@ -189,7 +196,7 @@ export class NodeStatusReporter {
         `"Failed to set some node status fields" ${fields}`,
       );
     }
-    if (!isDue && !hasChanged(old, status)) {
+    if (!isDue && !hasNewUse && !hasChanged(old, status)) {
       if (invalid === undefined) this.unchangedSources = sources;
       return;
     }
@@ -197,17 +204,19 @@ export class NodeStatusReporter {
     // A resource that is no longer advertised stays unless the patch removes it.
     const allocatable: Record<string, string | null> = { ...status.allocatable };
     for (const name in old?.allocatable) allocatable[name] ??= null;
+    const volumes = hasNewUse ? { volumesInUse: inUse.length === 0 ? null : inUse } : {};
     this.client.request(
       {
         method: 'PATCH',
         path: `${this.path}/status`,
         headers: { 'content-type': 'application/strategic-merge-patch+json' },
-        body: { status: { ...status, allocatable } } as unknown as Json,
+        body: { status: { ...status, allocatable, ...volumes } } as unknown as Json,
         because: isDue ? ['five minutes have passed'] : ['the node changed'],
       },
       (response) => {
         if (isOk(response)) this.node = response.body as unknown as Node;
         else this.lastReportAt = -Infinity;
+        if (isOk(response) && hasNewUse) kubelet.csi?.onReported(inUse);
       },
     );
   }

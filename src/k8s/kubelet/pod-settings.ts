@@ -47,7 +47,7 @@ text readinessGates restartPolicy runtimeClassName schedulerName schedulingGates
 text serviceAccountName setHostnameAsFQDN shareProcessNamespace subdomain
 text terminationGracePeriodSeconds tolerations topologySpreadConstraints
 text securityContext.appArmorProfile securityContext.fsGroup securityContext.runAs*
-text securityContext.fsGroupChangePolicy=Always securityContext.seccompProfile.type
+text securityContext.fsGroupChangePolicy securityContext.seccompProfile.type
 text securityContext.supplementalGroups securityContext.supplementalGroupsPolicy
 text securityContext.sysctls securityContext.windowsOptions
 text containers.args containers.command containers.env containers.envFrom containers.image

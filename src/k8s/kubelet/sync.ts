@@ -5,7 +5,7 @@ import { workloadNameOf } from '../../api/kinds/pod/workload-name.ts';
 import type { Pod, Secret, Volume } from '../../api/types.gen.ts';
 import { type RuntimeResult, rpcText, type Sandbox } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { MountError } from './claims.ts';
+import { MountError, NotAttachedError } from './claims.ts';
 import {
   hostnameProblem,
   kernelHostnameOf,
@@ -173,6 +173,7 @@ export function* mountVolumes(kubelet: SyncContext, work: PodSyncState): Corouti
       mounted.set(volume.name, yield* kubelet.disk.mount(pod, volume, inputs));
     } catch (error) {
       if (!(error instanceof MountError)) throw error;
+      if (error instanceof NotAttachedError) continue;
       kubelet.recordEvent(pod, events.mountFailed(error.message));
       kubelet.reader.refreshFor(pod);
     }

@@ -29,6 +29,8 @@ import {
   resourceOf,
   secretData,
 } from './environment.ts';
+import type { CsiVolumeManager } from './csi/volume-manager.ts';
+import { applyFsGroup } from './fs-group.ts';
 import { TokenManager } from './token-manager.ts';
 import { isDeepEqual } from '../../api/equal.ts';
 import { quantityValue } from '../../api/quantity.ts';
@@ -65,11 +67,13 @@ export class PodDisk {
   readonly files: Files;
   private readonly machine: Machine;
   private readonly client: ApiClient | undefined;
+  private readonly csi: CsiVolumeManager | undefined;
   private readonly tokens: TokenManager;
   private readonly verified: Disk['verified'];
 
-  constructor(machine: Machine, client: ApiClient | undefined) {
+  constructor(machine: Machine, client: ApiClient | undefined, csi?: CsiVolumeManager) {
     this.machine = machine;
+    this.csi = csi;
     this.client = client;
     this.tokens = new TokenManager(machine.site, client);
     ({ files: this.files, verified: this.verified } = diskOf(machine));
@@ -106,11 +110,15 @@ export class PodDisk {
         throw new MountError(
           `volume ${name} has volumeMode Block, but is specified in volumeMounts`,
         );
-      const mounted = this.mountPersistent(pod, source);
+      const isReadOnly = persistentVolumeClaim?.readOnly === true;
+      const mounted =
+        source.spec.csi && this.csi
+          ? yield* this.csi.mount(pod, source, source.spec.csi, isReadOnly)
+          : this.mountPersistent(pod, source);
       const gid = source.metadata.annotations?.['pv.beta.kubernetes.io/gid'] ?? '';
       return {
         ...mounted,
-        isReadOnly: persistentVolumeClaim?.readOnly === true,
+        isReadOnly: isReadOnly || mounted.isReadOnly,
         ...(/^\d+$/.test(gid) ? { gid: Number(gid) } : {}),
       };
     }
@@ -173,7 +181,7 @@ export class PodDisk {
       const own = `/${pod.metadata.uid}/volumes/kubernetes.io~local-volume/${name}`;
       if (group !== undefined && this.files.stat(own) === undefined) {
         this.files.makeDirectory(own);
-        giveToGroup(files, normalizePath(path), group);
+        applyFsGroup(files, normalizePath(path), pod);
       }
       return { files, path: normalizePath(path), isReadOnly: false };
     }
@@ -509,13 +517,4 @@ function downwardPayload(
     }
   }
   return payload;
-}
-
-/** Applies fsGroup to a volume's files (pkg/volume/volume_linux.go). A hostPath never gets this. */
-function giveToGroup(files: Files, path: string, group: number): void {
-  const entry = files.entry(path);
-  if (entry === undefined || entry.type === 'link') return;
-  const mode = entry.mode | (entry.type === 'directory' ? 0o2770 : 0o660);
-  files.setAttributes(path, { owner: entry.owner ?? 0, group, mode });
-  for (const name of files.list(path) ?? []) giveToGroup(files, `${path}/${name}`, group);
 }

@@ -14,6 +14,7 @@ import { fileCommands } from './files.ts';
 import { gzipCommands } from './gzip.ts';
 import { jq } from './jq/index.ts';
 import { du } from './du.ts';
+import { lsblk } from './lsblk.ts';
 import { man } from './man/index.ts';
 import { pagers } from './pager.ts';
 import { openssl } from './openssl/index.ts';
@@ -45,6 +46,7 @@ export const commands: readonly Program[] = [
   jq,
   dd,
   df,
+  lsblk,
   diff,
   openssl,
   bc,

@@ -94,6 +94,7 @@ export const messages: ReasonDictionary = {
   'the Pod is to end': () => 'the Pod is terminating',
   'all containers have stopped': () => 'all containers have stopped',
   'five minutes have passed': () => 'the kubelet reports its status every five minutes',
+  'the kubelet enlarged the file system': () => 'the kubelet enlarged the file system',
   'the node changed': () => 'the node changed',
   'a static Pod has no mirror': () => 'a static Pod has no mirror Pod',
   'the static Pod has its mirror': () => 'the static Pod has its mirror Pod',

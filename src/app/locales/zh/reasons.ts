@@ -84,6 +84,7 @@ export const messages: ReasonDictionary = {
   'the Pod is to end': () => '这个 Pod 正在终止',
   'all containers have stopped': () => '所有容器都已停止',
   'five minutes have passed': () => '每五分钟一次的定期上报',
+  'the kubelet enlarged the file system': () => 'kubelet 扩容了文件系统',
   'the node changed': () => '节点有变化',
   'a static Pod has no mirror': () => '静态 Pod 还没有镜像 Pod',
   'the static Pod has its mirror': () => '静态 Pod 有了镜像 Pod',

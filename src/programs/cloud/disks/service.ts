@@ -7,10 +7,13 @@ import {
   type DiskEvent,
   diskLatencyMs,
   type DiskReply,
+  type FileSystem,
 } from '../../../host/block-devices/messages.ts';
 import { Inbox, type Machine, take } from '../../../host/index.ts';
 import { nicAddress } from '../../../host/net/fabric.ts';
 import { stackOf } from '../../../host/net/stack.ts';
+import { snapshotOf } from '../../../host/remote-files/changes.ts';
+import { Replica } from '../../../host/remote-files/replica.ts';
 import { blocked, type Coroutine, CoroutineRunner } from '../../../kernel/coroutine.ts';
 import type { DiskRecord } from '../../../trace/records.ts';
 
@@ -32,6 +35,8 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
 interface Disk {
   readonly info: Writable<DiskInfo>;
+  readonly content: Replica;
+  fileSystem?: FileSystem;
   /** The operations that have not ended. The first one is running. */
   readonly operations: CoroutineRunner[];
 }
@@ -84,6 +89,7 @@ export class DiskService {
     const id = `disk-${uuid.replaceAll('-', '').slice(0, 12)}`;
     this.disks.set(id, {
       info: { id, name, zone, bytes: roundUp(bytes), state: 'detached', machine: undefined },
+      content: new Replica(() => this.machine.site.clock),
       operations: [],
     });
     return yield* this.run(id, (disk) => this.finishCreation(disk));
@@ -113,8 +119,14 @@ export class DiskService {
   }
 
   /** Called by the kernel with a machine's message, or when an operation's time has passed. */
-  receive({ id, error }: DiskReply): void {
-    this.disks.get(id)?.operations[0]?.resume(error);
+  receive(message: DiskReply): void {
+    const disk = this.disks.get(message.id);
+    if (disk === undefined) return;
+    if (message.type === 'done') disk.operations[0]?.resume(message.refusal);
+    else if (message.type === 'write') disk.content.apply(message.change);
+    else if (message.type === 'format') disk.fileSystem = message.fileSystem;
+    else if (disk.info.state === 'attached')
+      this.update(disk, { state: 'detached', machine: undefined });
   }
 
   /** Runs an operation after the disk's earlier ones. It goes on if the caller stops waiting. */
@@ -156,15 +168,18 @@ export class DiskService {
     const { info } = disk;
     if (info.machine === machine) return;
     if (info.machine !== undefined) return inUse(info);
-    if (this.siteOf(machine) === undefined)
-      return rpcError('NotFound', `machine ${machine} does not exist`);
+    const missing = rpcError('NotFound', `machine ${machine} does not exist`);
+    if (this.siteOf(machine) === undefined) return missing;
     this.update(disk, { state: 'attaching', machine });
     yield* this.spend(disk, 'attach');
     const { id, zone, bytes } = info;
-    const error = yield* this.command(disk, { verb: 'attach', id, zone, bytes });
-    if (error === undefined) return this.update(disk, { state: 'attached' });
+    const data = { fileSystem: disk.fileSystem, content: snapshotOf(disk.content) };
+    const refusal = yield* this.command(disk, { verb: 'attach', id, zone, bytes, ...data });
+    if (refusal === undefined) return this.update(disk, { state: 'attached' });
     this.update(disk, { state: 'detached', machine: undefined });
-    return error;
+    return refusal === 'no machine'
+      ? missing
+      : rpcError('InvalidArgument', `disk ${id} is in ${zone}, and machine ${machine} is not`);
   }
 
   private *detachDisk(disk: Disk, machine: string): Coroutine {
@@ -190,7 +205,7 @@ export class DiskService {
     yield { op: 'done' };
   }
 
-  /** Sends a command to the machine that has the disk, if any, and returns its error. */
+  /** Sends a command to the machine that has the disk, if any, and returns its refusal. */
   private *command({ info }: Disk, command: DiskCommand): Coroutine<string | undefined> {
     const { site } = this.machine;
     const to = this.siteOf(info.machine);

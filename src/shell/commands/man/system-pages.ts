@@ -94,6 +94,7 @@ kubelet [OPTION]... :: the service that runs a node's Pods
   /etc/kubernetes/manifests      its static Pods
 losetup [OPTION]... :: manage loop devices
 lsb_release -a :: print the distribution's name and version
+lsblk [-o COLUMNS] :: list the disks and their mount points
 lsmod :: list the loaded kernel modules
 lsns [-t TYPE] :: list Linux namespaces
 lsof [-t] [-i :PORT] [-p PID] :: list the sockets and files that processes have open
