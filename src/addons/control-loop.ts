@@ -89,10 +89,14 @@ export class ControlLoop {
   }
 
   /** Runs `reconcile` once the caches are filled, after each change or failure, and every `periodMs`. */
-  *run(reconcile: () => Coroutine, periodMs?: number): Coroutine<number> {
+  *run(
+    reconcile: () => Coroutine,
+    periodMs?: number | (() => number | undefined),
+  ): Coroutine<number> {
     this.informers.start();
     for (;;) {
-      yield* select([this.changes], periodMs ?? (this.hasFailed ? retryMs : undefined));
+      const period = typeof periodMs === 'function' ? periodMs() : periodMs;
+      yield* select([this.changes], period ?? (this.hasFailed ? retryMs : undefined));
       // Changes that arrive together are handled together.
       yield* sleep(10);
       this.changes.take();

@@ -23,6 +23,9 @@ export const poolZones: readonly string[] = ['zone-a', 'zone-b', 'zone-c'];
 export const maxNodesInZone = 3;
 export const maxNodesInPool = maxNodesInZone * poolZones.length;
 
+/** After this long, the provider stops waiting for a drain and deletes the machine. */
+export const drainLimitMinutes = 30;
+
 export interface NodePoolAutoscaling {
   readonly enabled: boolean;
   /** The limits for the sum of all zones. */
@@ -58,6 +61,8 @@ export interface PoolMachine {
   readonly phase: PoolMachinePhase;
   /** When the phase began, in RFC 3339. */
   readonly since: string;
+  /** While it is `Creating`: the node that will be drained when this one is Ready. */
+  readonly replaces?: string;
   /** What the machine waits for, or what is wrong with it. */
   readonly message?: string;
 }

@@ -15,6 +15,7 @@ import { karmadaControllerManager, karmadactl, karmadaScheduler } from './karmad
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
 import { kubectl } from './kubectl/kubectl.ts';
 import { minikube } from './minikube/index.ts';
+import { nodepool } from './nodepool/index.ts';
 import { standin } from './standin/index.ts';
 import { yq } from './yq/index.ts';
 
@@ -29,6 +30,9 @@ export const laptopPrograms: readonly Program[] = [docker, git, minikube, podman
 
 /** Programs that only the disks of the world `borg-cell` have. */
 export const borgPrograms: readonly Program[] = [...borgDaemons, cell];
+
+/** Programs that only the laptop of the world `cloud` has. */
+export const cloudPrograms: readonly Program[] = [nodepool];
 
 /** Programs that only the disks of the world `federation` have. */
 export const federationPrograms: readonly Program[] = [

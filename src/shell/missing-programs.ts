@@ -37,6 +37,8 @@ const alternatives: Readonly<Record<string, string>> = {
   ctr: 'It comes with containerd, on the nodes: ssh NODE ctr -n k8s.io images ls.',
   helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
   minikube: 'Run it on the laptop.',
+  nodepool:
+    'Only the laptop of the world cloud has it. Choose that world in the menu at the top of the page, or run kubarium with --world cloud.',
   cryptsetup:
     'Disk encryption is not simulated. For swap, use a plain file: mkswap FILE; swapon FILE.',
   crio: 'CRI-O is not simulated. The nodes use containerd.',

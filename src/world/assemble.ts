@@ -65,6 +65,7 @@ import { borgUnits } from '../programs/borg/disk.ts';
 import {
   borgPrograms,
   clientPrograms,
+  cloudPrograms,
   federationPrograms,
   laptopPrograms,
   programAddons,
@@ -134,6 +135,7 @@ const byName = new Map(
     ...userPrograms,
     ...laptopPrograms,
     ...borgPrograms,
+    ...cloudPrograms,
     ...federationPrograms,
     ...Object.values(packagedNginxVersions).map((release) => ({
       ...nginxProgram(release, false),

@@ -35,6 +35,8 @@ const writeKey = (letter: string): string =>
 const metricsServer =
   'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 
+const inCloud: readonly Row[] = [['nodePoolRestored', 'kubectl delete nodepool workers; sleep 2']];
+
 const simplifications: readonly Row[] = [
   [
     'none',
@@ -411,6 +413,7 @@ describe.each<[title: string, world: string, rows: readonly Row[], revision?: nu
   ['limits', 'three-nodes@latest', limits],
   ['stand-ins', 'three-nodes', standIns],
   ['stand-ins in 1.0.0', 'three-nodes', [['none', standInJob, 'Completed']], revisions['1.0.0']],
+  ['cloud', 'cloud@latest', inCloud],
   ['machines', 'bare-rocky', onRocky],
   ['upgrade', 'three-nodes@1.36', upgrade],
 ])('%s', (_, world, rows, revision = currentRevision) => {
@@ -436,6 +439,8 @@ describe.each<[title: string, world: string, rows: readonly Row[], revision?: nu
 });
 
 it('has a row for every simplification', () => {
-  const tested = new Set<string>([...simplifications, ...limits, ...onRocky].map(([note]) => note));
+  const tested = new Set<string>(
+    [...simplifications, ...limits, ...onRocky, ...inCloud].map(([note]) => note),
+  );
   expect(Object.keys(simplificationNotes).filter((id) => !tested.has(id))).toEqual([]);
 });

@@ -22,6 +22,8 @@ export interface EventDraft {
   readonly fieldPath?: string;
   /** The attempted action, such as `Binding`. Only for events.k8s.io-style recorders. */
   readonly action?: string;
+  /** An object's Events of different topics are rate-limited and combined separately. It is not stored. */
+  readonly topic?: string;
 }
 
 /** A reference to the object that an Event is about. */
@@ -100,6 +102,7 @@ export class EventRecorder {
         subject.name,
         subject.uid,
         draft.type,
+        draft.topic,
       ].join('|'),
       fieldPath: draft.fieldPath ?? '',
       reason: draft.reason,

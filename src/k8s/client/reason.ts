@@ -93,6 +93,18 @@ export interface ReasonArguments {
   'the operator installs Calico': [];
   'replicas follow the size of the cluster': [];
   'Pods can talk now': [];
+  // The node pool
+  'the node pool wants {} nodes in {}': [nodes: number, zone: string];
+  '{} is older than revision {} of the node pool': [node: string, revision: number];
+  '{} is ready to replace {}': [node: string, old: string];
+  'the node pool drains {}': [node: string];
+  'the node pool has chosen the nodes to remove': [];
+  '{} of {} nodes of the pool are ready': [ready: number, desired: number];
+  '{} is a machine of the node pool': [node: string];
+  'the machine of {} is powered off': [node: string];
+  'the machine of {} is about to be deleted': [node: string];
+  'the provider has no machine {}': [node: string];
+  'the provider keeps the node pool {}': [pool: string];
   // Services
   'the Service {} is gone': [service: string];
   'the Pods behind {} changed': [service: string];

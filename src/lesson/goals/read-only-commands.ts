@@ -9,7 +9,7 @@ const readingPrograms: readonly RegExp[] = [
   /^kubectl (get|describe|logs|events|explain|top|wait|rollout (status|history)|auth (can-i|whoami)|config (view|current-context|get-contexts)|api-(resources|versions)|cluster-info|version|diff|kustomize)\b/,
   /^helm (list|ls|template|version|repo (list|update)|status|history|get|show|search)\b/,
   /^kubeadm (version|token list|upgrade plan|config (print|images list))\b/,
-  /^(systemctl status|(docker|crictl) (ps|images|logs|inspect)|minikube (status|ip|service (list|.*--url))|git (status|log|diff|show))\b/,
+  /^((systemctl|nodepool) status|(docker|crictl) (ps|images|logs|inspect)|minikube (status|ip|node list|service (list|.*--url))|git (status|log|diff|show))\b/,
   / (--help|-h)$|^(hostname)?$/,
 ];
 

@@ -13,6 +13,8 @@ export const simplificationNotes = {
     'the kubelet rejects a critical Pod that does not fit here. A real kubelet evicts other Pods to make room. The scheduler does that here too, for a Pod without nodeName.',
   restartAll:
     'RestartAllContainers restarts the containers here, but sets no condition on the Pod, and their earlier logs are lost.',
+  nodePoolRestored:
+    'the node pool cannot be deleted here, so the provider has restored the NodePool. To remove all nodes, run: nodepool autoscale --off; nodepool resize 0',
   nodeRelease:
     "Node.js {version} has today's JavaScript and modules here. Code that runs here may fail in the real release.",
   kernelParameter:
@@ -231,9 +233,10 @@ export const substituteNotes = {
   useCluster: 'Use the cluster of the world three-nodes, or minikube start in the world minikube.',
   useDesktop: 'The world desktop has a cluster with Services on localhost.',
   useKubeadm: 'To build a cluster on plain servers, use kubeadm in the world bare.',
-  noCloud: 'There are no clouds, but a cluster is ready in the world three-nodes.',
+  noCloud:
+    'No real provider is simulated. The world cloud has a managed cluster, and the command nodepool for its nodes.',
   useManifests:
-    'There are no clouds. Describe objects in manifests, and use kubectl apply or helm.',
+    'Describe objects in manifests, and use kubectl apply or helm. The world cloud has a managed cluster.',
   useSsh: 'Run the commands on each machine with ssh, in a for loop.',
   useDockerBuild: 'Use docker build and docker push, then kubectl apply or kubectl set image.',
   useDockerPull: 'Use docker pull, docker inspect, docker history and docker push.',

@@ -13,7 +13,7 @@ import { isStated, statedText } from './spoilers.ts';
 
 /** Matches a line of a listing that is a command, and a word in it that the learner must replace. */
 export const commandLine =
-  /^(sudo )?(kubectl|kubeadm|helm|docker|minikube|crictl|systemctl|git|curl|ssh) /;
+  /^(sudo )?(kubectl|kubeadm|helm|docker|minikube|nodepool|crictl|systemctl|git|curl|ssh) /;
 export const placeholder = /\b[A-Z][A-Z_]+\b(?!=)|<\w|…|\.\.\.|\\$/;
 
 function commandsIn(block: Block): string[] {

@@ -7,6 +7,7 @@ import { type Machine, type Process, defaultPath, normalizePath } from '../../ho
 import { runtimeOf } from '../../host/runtime/runtime.ts';
 import { builtins } from '../../shell/builtins.ts';
 import { completeDocker } from '../../programs/docker/complete.ts';
+import { completeNodepool } from '../../programs/nodepool/command-line.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { completeKubectl } from './complete-kubectl.ts';
 import type { Completion } from '../../lib/terminal/tab-completion.ts';
@@ -81,6 +82,7 @@ function choices(
   }
   if (command === 'docker' || command === 'podman')
     return completeDocker(shell, command, words.slice(1)) ?? paths(shell, word);
+  if (command === 'nodepool') return completeNodepool(words.slice(1));
   if (command === 'npm' && words.length === 2) return npmCommandNames;
   // In `if=FILE` and `--file=FILE`, the path follows the equals sign.
   const at = word.lastIndexOf('=') + 1;

@@ -1,6 +1,7 @@
 /** The files of the provider's machine, and those that only the nodes of its pool have. */
 import { zoneLabel } from '../../host/fleet.ts';
 import type { FileTable, MachineDescription } from '../../host/index.ts';
+import { poolSlotsPath } from '../../programs/cloud/node-pool/index.ts';
 import { providerKubeconfigPath } from '../../programs/cloud/provider.ts';
 import { certificateFiles, subjectOf } from '../../programs/kubeadm/phases/certificates.ts';
 import {
@@ -13,7 +14,7 @@ import {
   kubeletFlagsText,
   kubeletPaths,
 } from '../../programs/kubeadm/phases/kubelet-start.ts';
-import type { WorldDefinition } from '../definition.ts';
+import { isNode, type WorldDefinition } from '../definition.ts';
 import { finishedClusterOf } from '../disks/finished-cluster.ts';
 import { providerPrograms } from './programs.ts';
 
@@ -33,6 +34,9 @@ export function providerFiles(world: WorldDefinition): FileTable {
   return {
     ...controlPlaneFiles(finished.first.node, finished),
     ...Object.fromEntries(names.map(kubeconfigOf)),
+    [poolSlotsPath]: JSON.stringify(
+      world.machines.filter(isNode).map(({ name, zone, isSpare }) => ({ name, zone, isSpare })),
+    ),
   };
 }
 

@@ -1,8 +1,10 @@
 /** The provider's own programs. Each gets a systemd unit and a kubeconfig on the provider's machine. */
 import type { Program } from '../../host/index.ts';
 import { cloudControllerManager } from '../../programs/cloud/controller-manager.ts';
+import { nodePoolController } from '../../programs/cloud/node-pool/index.ts';
 
 export const providerPrograms: readonly Program[] = [
   // One on each line.
   cloudControllerManager,
+  nodePoolController,
 ];

@@ -184,6 +184,7 @@ function workstation(world: WorldDefinition): FileTable {
     '/home/learner/.ssh/id_ed25519.pub': learnerKey,
     ...(world.machines.some(({ isStandalone, isManaged }) => isStandalone && !isManaged) &&
       federationLaptopFiles()),
+    ...(world.isCloud && { '/usr/local/bin/nodepool': executable('nodepool') }),
     ...Object.fromEntries(files),
   };
 }

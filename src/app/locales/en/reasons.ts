@@ -110,6 +110,26 @@ export const messages: ReasonDictionary = {
   'replicas follow the size of the cluster': () =>
     'the number of replicas follows the number of nodes and cores',
   'Pods can talk now': () => 'the Pod network is ready',
+  // The node pool
+  'the node pool wants {} nodes in {}': (nodes, zone) =>
+    `the node pool's size in ${zone} is ${nodes}`,
+  '{} is older than revision {} of the node pool': (node, revision) =>
+    `${node} is older than revision ${revision} of the node pool`,
+  '{} is ready to replace {}': (node, old) =>
+    `the node pool replaces ${old}, and the new node ${node} is Ready`,
+  'the node pool drains {}': (node) => `the node pool drains ${node} before it deletes the machine`,
+  'the node pool has chosen the nodes to remove': () =>
+    'the node pool has chosen the nodes to remove',
+  '{} of {} nodes of the pool are ready': (ready, desired) =>
+    `the node pool wants ${desired} nodes and has ${ready} that are Ready`,
+  '{} is a machine of the node pool': (node) => `${node} is a machine of the node pool`,
+  'the machine of {} is powered off': (node) =>
+    `the provider found the machine of ${node} powered off`,
+  'the machine of {} is about to be deleted': (node) =>
+    `${node} is drained, and must leave the load balancers before its machine is deleted`,
+  'the provider has no machine {}': (node) => `the provider has no machine named ${node}`,
+  'the provider keeps the node pool {}': (pool) =>
+    `the provider keeps the NodePool ${pool} and its definition in the cluster`,
   // Services
   'the Service {} is gone': (service) => `the Service ${service} is gone`,
   'the Pods behind {} changed': (service) => `the Pods behind ${service} changed`,

@@ -11,6 +11,8 @@ export const messages: typeof english = {
       '在这里，kubelet 会拒绝资源不足的关键 Pod；真实的 kubelet 会驱逐其他 Pod 来腾出资源。如果 Pod 没有设置 nodeName，这里的调度器也会这样做。',
     restartAll:
       '在这里，RestartAllContainers 会重启容器，但不会设置 Pod 状况，之前的日志也会丢失。',
+    nodePoolRestored:
+      '这里不能删除节点池，因此云厂商已恢复该 NodePool。要移除所有节点，请运行：nodepool autoscale --off; nodepool resize 0',
     nodeRelease:
       '这里的 Node.js {version} 使用当前的 JavaScript 和模块。在这里能运行的代码，在真实的该版本中可能会失败。',
     kernelParameter: '在这里，内核参数 {name} 只保存取值，不会改变网络行为。',
@@ -195,8 +197,9 @@ export const messages: typeof english = {
     useCluster: '请使用世界 three-nodes 中的集群，或在世界 minikube 中运行 minikube start。',
     useDesktop: '世界 desktop 中有一个集群，可以通过 localhost 访问它的 Service。',
     useKubeadm: '要在普通服务器上搭建集群，请在世界 bare 中使用 kubeadm。',
-    noCloud: '这里没有云平台，但世界 three-nodes 中有现成的集群。',
-    useManifests: '这里没有云平台。请用清单描述对象，再使用 kubectl apply 或 helm。',
+    noCloud:
+      '这里不模拟任何真实的云厂商。世界 cloud 中有一个托管集群，可以用 nodepool 命令管理它的节点。',
+    useManifests: '请用清单描述对象，再使用 kubectl apply 或 helm。世界 cloud 中有一个托管集群。',
     useSsh: '请在 for 循环中用 ssh 到每台机器上运行命令。',
     useDockerBuild:
       '请使用 docker build 和 docker push，然后使用 kubectl apply 或 kubectl set image。',

@@ -97,6 +97,21 @@ export const messages: ReasonDictionary = {
   'the operator installs Calico': () => 'Operator 正在安装 Calico',
   'replicas follow the size of the cluster': () => '副本数随节点数和 CPU 核数调整',
   'Pods can talk now': () => 'Pod 网络已就绪',
+  // The node pool
+  'the node pool wants {} nodes in {}': (nodes, zone) => `节点池在 ${zone} 的期望节点数是 ${nodes}`,
+  '{} is older than revision {} of the node pool': (node, revision) =>
+    `${node} 早于节点池的修订版本 ${revision}`,
+  '{} is ready to replace {}': (node, old) => `节点池正在替换 ${old}，新节点 ${node} 已就绪`,
+  'the node pool drains {}': (node) => `节点池在删除机器之前先腾空 ${node}`,
+  'the node pool has chosen the nodes to remove': () => '节点池已选定要移除的节点',
+  '{} of {} nodes of the pool are ready': (ready, desired) =>
+    `节点池期望 ${desired} 个节点，已有 ${ready} 个就绪`,
+  '{} is a machine of the node pool': (node) => `${node} 是节点池中的机器`,
+  'the machine of {} is powered off': (node) => `云厂商发现 ${node} 的机器已关机`,
+  'the machine of {} is about to be deleted': (node) =>
+    `${node} 已腾空，删除机器之前须先将它移出负载均衡器`,
+  'the provider has no machine {}': (node) => `云厂商没有名为 ${node} 的机器`,
+  'the provider keeps the node pool {}': (pool) => `云厂商在集群中维护 NodePool ${pool} 及其定义`,
   // Services
   'the Service {} is gone': (service) => `Service ${service} 已不存在`,
   'the Pods behind {} changed': (service) => `${service} 背后的 Pod 有变化`,

@@ -115,6 +115,7 @@ tini -- COMMAND :: run a command in a container, and pass signals on to it
 dumb-init COMMAND :: run a command in a container, and pass signals on to its processes
 nohup COMMAND :: run a command that continues after you log out
 node,nodejs [-e CODE | FILE] [ARGUMENT...] :: run JavaScript
+nodepool COMMAND :: resize or replace the nodes of the world cloud
 npm COMMAND :: install express, and run the scripts of a package.json
 npx,yarn :: not simulated; use npm
 nproc :: print the number of processors
