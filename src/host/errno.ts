@@ -21,4 +21,8 @@ const errors: Readonly<Record<string, readonly [number, string]>> = {
 /** Returns libc's message for an errno name, like strerror. */
 export const errnoMessage = (code: string): string => errors[code]?.[1] ?? code;
 
+/** Whether an error comes from the storage itself, not from a path or a permission. */
+export const isStorageError = (code: string | undefined): code is string =>
+  code === 'ENOSPC' || code === 'EIO' || code === 'ESTALE';
+
 export const errnoNumber = (code: string): number => errors[code]?.[0] ?? 0;

@@ -50,6 +50,8 @@ export interface OutputSink {
   end(): void;
   /** The absolute path of the regular file that it writes to, if any. */
   readonly file?: string | undefined;
+  /** Returns why the file's storage has refused the last write, if it has. */
+  readonly failure?: (() => string | undefined) | undefined;
   /** Set if its reader also waits for background jobs. */
   readonly writers?: WriterSet<Process> | undefined;
 }
@@ -303,7 +305,11 @@ export class Process {
   }
 
   print(text: string): void {
-    if (!this.write(this.stdout, text) && this.isRunning) this.end(141, 'SIGPIPE');
+    if (this.write(this.stdout, text) || !this.isRunning) return;
+    const failure = this.stdout.failure?.();
+    if (failure === undefined) return this.end(141, 'SIGPIPE');
+    this.writeError(`${this.program.name}: write error: ${failure}\n`);
+    this.end(1);
   }
 
   /** Prints the program's own message. One about a limit of Kubarium also reaches the console. */

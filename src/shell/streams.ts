@@ -1,6 +1,6 @@
 import { checkLimit, checkListLength } from '../kernel/limits.ts';
 import { BackgroundWriters } from '../host/background-writers.ts';
-import { errnoMessage } from '../host/errno.ts';
+import { errnoMessage, isStorageError } from '../host/errno.ts';
 import { Inbox, type Process, type OutputSink, normalizePath } from '../host/index.ts';
 import { nullSink } from '../host/process.ts';
 import { assumeDirectory } from '../host/runtime/stand-in/image-files.ts';
@@ -110,6 +110,7 @@ export const sharedSink = (sink: PipeSink): PipeSink => ({
   readEnd: sink.readEnd,
   write: (text) => sink.write(text),
   file: sink.file,
+  failure: sink.failure,
   isPipe: sink.isPipe,
   isNull: sink.isNull,
   isFull: sink.isFull,
@@ -161,13 +162,16 @@ export function fileSink(
   const error = process.files.write(at, append ? (old ?? '') : '', mode, append ? '' : undefined);
   if (error !== undefined) return errnoMessage(error);
   let size = append ? (old?.length ?? 0) : 0;
+  let last: string | undefined;
   return {
     file: at,
+    failure: () => (isStorageError(last) ? errnoMessage(last) : undefined),
     write(text) {
       // Other writers may have made the file longer.
       if (text.length > pipeCapacity) size = process.files.read(at)?.length ?? 0;
       size = checkLimit(size + text.length, maxFileBytes, 'bytes in one file');
-      return process.files.append(at, text) === undefined;
+      last = process.files.append(at, text);
+      return last === undefined;
     },
     end: () => undefined,
   };

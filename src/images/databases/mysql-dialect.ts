@@ -1,4 +1,5 @@
 /** MySQL's users, variables and error messages. */
+import { errnoMessage, errnoNumber } from '../../host/errno.ts';
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { sha256 } from '../../lib/hashes/sha256.ts';
@@ -137,6 +138,8 @@ const errorMessages: Readonly<Record<SqlErrorKind, (names: readonly string[]) =>
   duplicate: ([value, column, kind]) =>
     `1062 (23000): Duplicate entry '${value}' for key '${kind === 'key' ? 'PRIMARY' : column}'`,
   'no-value': ([name]) => `1364 (HY000): Field '${name}' doesn't have a default value`,
+  storage: ([code = '']) =>
+    `1030 (HY000): Got error ${errnoNumber(code)} - '${errnoMessage(code)}' from storage engine`,
   unsupported: ([what]) => `1235 (42000): ${what} is not simulated in Kubarium`,
   account: ([name, host, verb]) =>
     `1396 (HY000): Operation ${verb} USER failed for '${name}'@'${host}'`,

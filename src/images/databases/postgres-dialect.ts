@@ -1,4 +1,5 @@
 /** PostgreSQL's roles, client authentication and error messages. */
+import { errnoMessage } from '../../host/errno.ts';
 import type { Process } from '../../host/index.ts';
 import { isInCidr } from '../../host/net/address.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
@@ -120,6 +121,8 @@ const errorMessages: Readonly<Partial<Record<SqlErrorKind, (names: readonly stri
     duplicate: ([value, column]) =>
       `duplicate key value violates unique constraint\nDETAIL:  Key (${column})=(${value}) already exists.`,
     'no-value': ([name]) => `null value in column "${name}" violates not-null constraint`,
+    storage: ([code = '']) =>
+      `could not extend file "base/5/16384": ${errnoMessage(code)}\nHINT:  Check free disk space.`,
     unsupported: ([what]) => `${what} is not simulated in Kubarium`,
     account: ([name, , verb]) =>
       `role "${name}" ${verb === 'CREATE' ? 'already exists' : 'does not exist'}`,

@@ -1,5 +1,5 @@
 /** Redis' snapshot (RDB) and append-only file (AOF). Both hold all entries here. */
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage, isStorageError } from '../../host/errno.ts';
 import { normalizePath, parentOf, type Process } from '../../host/index.ts';
 import { creationError, StartError } from '../entry-point.ts';
 import type { RedisStore } from './redis-store.ts';
@@ -24,6 +24,7 @@ export interface PersistentServer {
 export class RedisPersistence {
   /** Whether the last background save failed, after which the server refuses writes. */
   hasFailed = false;
+  private isBehind = false;
   private readonly server: PersistentServer;
   private changes = 0;
   private savedAt: number;
@@ -108,8 +109,18 @@ export class RedisPersistence {
       return false;
     }
     // The new file is renamed over the old one, whoever owns that.
-    server.process.files.remove(path);
-    this.write(path);
+    const { files } = server.process;
+    const old = files.read(path);
+    files.remove(path);
+    const failure = this.write(path);
+    if (isStorageError(failure)) {
+      if (old !== undefined) files.write(path, old, 0o600);
+      server.log(
+        `Write error while saving DB to the disk(rdbSaveRio): ${errnoMessage(failure)}`,
+        '#',
+      );
+      return false;
+    }
     this.changes = 0;
     this.hasFailed = false;
     server.log('DB saved on disk');
@@ -118,7 +129,14 @@ export class RedisPersistence {
 
   recordChange(): void {
     this.changes += 1;
-    this.append();
+    this.isBehind = isStorageError(this.append());
+  }
+
+  /** Tries again to write an append-only file that lacks a change. Returns the error. */
+  catchUp(): string | undefined {
+    const error = this.isBehind ? this.append() : undefined;
+    this.isBehind = isStorageError(error);
+    return error;
   }
 
   /** Returns the time at which a `save` point is reached by the changes so far, or Infinity. */

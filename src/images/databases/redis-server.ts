@@ -230,6 +230,9 @@ export class RedisServer {
       this.saveInBackground();
       return 'Background saving started';
     }
+    const appendError = isWrite(words) ? this.persistence.catchUp() : undefined;
+    if (appendError !== undefined)
+      return `(error) MISCONF Errors writing to the AOF file: ${errnoMessage(appendError)}`;
     const stopsWrites =
       this.setting('stop-writes-on-bgsave-error') === 'yes' && this.setting('save') !== '';
     if (this.persistence.hasFailed && stopsWrites && (isWrite(words) || name === 'ping')) {

@@ -90,7 +90,7 @@ const tee = command(
     if (has('i')) process.trap = (signal) => signal === 'SIGINT';
     const sinks = operands.flatMap((path) => {
       const sink = fileSink(process, path, has('a'));
-      if (typeof sink !== 'string') return [sink];
+      if (typeof sink !== 'string') return [{ path, sink }];
       status = failWith(process, `${path}: ${sink}`);
       return [];
     });
@@ -98,7 +98,10 @@ const tee = command(
       const chunk = yield* take(process.stdin);
       if (chunk === undefined || chunk === '') return status;
       process.print(chunk);
-      for (const sink of sinks) sink.write(chunk);
+      for (const { path, sink } of sinks) {
+        const failure = sink.write(chunk) ? undefined : sink.failure?.();
+        if (failure !== undefined) status = failWith(process, `${path}: ${failure}`);
+      }
     }
   },
 );

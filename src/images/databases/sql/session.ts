@@ -2,6 +2,7 @@
  * A small SQL engine with databases, tables, rows, conditions and groups. It rejects joins,
  * subqueries and transaction isolation as not simulated.
  */
+import { isStorageError } from '../../../host/errno.ts';
 import { isMisspelt } from '../../../lib/language-subset.ts';
 import { type Accounts, changeAccount } from './accounts.ts';
 import { runMetaCommand } from './catalogue.ts';
@@ -101,8 +102,10 @@ export class SqlSession {
     const reader = new SqlParser(tokenizeSql(sql, !this.isMysql), sql, this.isMysql);
     const outcome = this.statement(reader);
     reader.expectEnd();
-    if (outcome.rows === undefined) this.databases.save();
-    return outcome;
+    const error = outcome.rows === undefined ? this.databases.save() : undefined;
+    if (!isStorageError(error)) return outcome;
+    this.databases.rollBack();
+    throw new SqlError('storage', [error]);
   }
 
   private statement(reader: SqlParser): QueryResult {

@@ -16,6 +16,7 @@ export type SqlErrorKind =
   | 'privilege-denied'
   | 'database-denied'
   | 'table-denied'
+  | 'storage'
   | 'unsupported'
   | 'no-function'
   | 'no-parameter';

@@ -2,7 +2,7 @@
  * A server's databases and their storage on disk, so that a volume keeps them after the Pod is
  * gone.
  */
-import type { Files } from '../../../host/index.ts';
+import type { FileError, Files } from '../../../host/index.ts';
 import type { Expression, SqlValue } from './expression.ts';
 
 export interface Column {
@@ -30,21 +30,28 @@ export class Databases {
   readonly all = new Map<string, Database>();
   private readonly files: Files;
   private readonly path: string;
+  private saved: string;
 
   /** @param path the file that stores all databases. */
   constructor(files: Files, path: string) {
     this.files = files;
     this.path = path;
-    const saved = files.read(path);
-    if (saved === undefined) return;
-    for (const [name, tables] of JSON.parse(saved) as [string, [string, Table][]][]) {
-      this.all.set(name, new Map(tables));
-    }
+    this.saved = files.read(path) ?? '[]';
+    this.rollBack();
   }
 
-  save(): void {
-    const all = [...this.all].map(([name, tables]) => [name, [...tables]]);
-    this.files.write(this.path, JSON.stringify(all));
+  save(): FileError | undefined {
+    const text = JSON.stringify([...this.all].map(([name, tables]) => [name, [...tables]]));
+    const error = this.files.write(this.path, text);
+    if (error === undefined) this.saved = text;
+    return error;
+  }
+
+  /** Discards the changes that are not saved. */
+  rollBack(): void {
+    this.all.clear();
+    for (const [name, tables] of JSON.parse(this.saved) as [string, [string, Table][]][])
+      this.all.set(name, new Map(tables));
   }
 }
 
