@@ -45,3 +45,6 @@ export const volumeSourcesOf = (spec: PersistentVolume['spec']): readonly string
   Object.keys(spec).filter(
     (name) => !notSources.has(name) && spec[name as keyof typeof spec] !== undefined,
   );
+
+/** The CSI driver for the disks of the world `cloud`. */
+export const diskDriver = 'disk.csi.kubarium.dev';

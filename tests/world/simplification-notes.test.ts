@@ -35,7 +35,14 @@ const writeKey = (letter: string): string =>
 const metricsServer =
   'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 
-const inCloud: readonly Row[] = [['nodePoolRestored', 'kubectl delete nodepool workers; sleep 2']];
+const inCloud: readonly Row[] = [
+  ['nodePoolRestored', 'kubectl delete nodepool workers; sleep 2'],
+  [
+    'volumeDataSource',
+    `${apply('StorageClass', 'now', 'provisioner: disk.csi.kubarium.dev', 'storage.k8s.io/v1')}${apply('PersistentVolumeClaim', 'copy', 'spec: {storageClassName: now, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, dataSource: {kind: PersistentVolumeClaim, name: data}}')}sleep 20; kubectl describe pvc copy`,
+    'snapshots and clones are not simulated',
+  ],
+];
 
 const simplifications: readonly Row[] = [
   [
@@ -199,15 +206,6 @@ const simplifications: readonly Row[] = [
   [
     'volumeExpansion',
     `${apply('StorageClass', 'grows', 'provisioner: a.io/b, allowVolumeExpansion: true', 'storage.k8s.io/v1')}${volume('grows', 'storageClassName: grows, hostPath: {path: /a}')}${['1Gi', '2Gi'].map((size) => apply('PersistentVolumeClaim', 'grows', `spec: {storageClassName: grows, accessModes: [ReadWriteOnce], resources: {requests: {storage: ${size}}}}`)).join('sleep 20\n')}`,
-  ],
-  [
-    'allowedTopologies',
-    apply(
-      'StorageClass',
-      'zonal',
-      'provisioner: a.io/b, allowedTopologies: [{matchLabelExpressions: [{key: zone, values: [a]}]}]',
-      'storage.k8s.io/v1',
-    ),
   ],
   [
     'localPathSetup',

@@ -1,6 +1,7 @@
 /** Tells a user who writes an object that it will not behave as in a real cluster. */
 import { allContainersOf } from '../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../api/object.ts';
+import { diskDriver } from '../../api/storage.ts';
 import type {
   ConfigMap,
   HorizontalPodAutoscaler,
@@ -9,7 +10,6 @@ import type {
   Pod,
   RuntimeClass,
   Service,
-  StorageClass,
 } from '../../api/types.gen.ts';
 import { isInertParameter } from '../../host/kernel-facts/sysctl.ts';
 import { showNote } from '../../host/not-simulated.ts';
@@ -49,20 +49,17 @@ function* volumeNotes({ metadata, spec = {} }: PersistentVolume): Iterable<Note>
 }
 
 /**
- * Simplified (Volumes; note volumeExpansion): No storage can grow. A claim accepts a larger request if its class allows
- * that, but keeps its capacity, and gets no event ExternalExpanding.
+ * Simplified (Volumes; note volumeExpansion): Only the disks of the world `cloud` can grow. Another claim accepts a
+ * larger request if its class allows that, but keeps its capacity.
  */
 function* claimNotes(
-  { spec }: PersistentVolumeClaim,
+  { metadata, spec }: PersistentVolumeClaim,
   previous: PersistentVolumeClaim | undefined,
 ): Iterable<Note> {
+  if (metadata.annotations?.['volume.kubernetes.io/storage-provisioner'] === diskDriver) return;
   const before = previous?.spec.resources?.requests?.['storage'];
   if (before !== undefined && before !== spec.resources?.requests?.['storage'])
     yield ['volumeExpansion'];
-}
-
-function* storageClassNotes({ allowedTopologies }: StorageClass): Iterable<Note> {
-  if (allowedTopologies?.length) yield ['allowedTopologies'];
 }
 
 function* runtimeClassNotes({ handler }: RuntimeClass): Iterable<Note> {
@@ -90,7 +87,6 @@ const notesByKind: Readonly<Record<string, (next: never, previous: never) => Ite
   Pod: podNotes,
   RuntimeClass: runtimeClassNotes,
   Service: serviceNotes,
-  StorageClass: storageClassNotes,
 };
 
 /** Shows the notes for a valid object that is created, or that replaces `previous`. */

@@ -131,6 +131,18 @@ export interface ReasonArguments {
   'a Pod uses {}': [claim: string];
   'no Pod uses {}': [claim: string];
   'nobody uses {} any more': [name: string];
+  '{} needs {} on {}': [pod: string, volume: string, node: string];
+  '{} is attached to {}': [volume: string, node: string];
+  '{} is not attached to {}': [volume: string, node: string];
+  'no Pod on {} uses {} any more': [node: string, volume: string];
+  '{} is out of service, so {} is detached by force': [node: string, volume: string];
+  '{} has not unmounted {} in six minutes': [node: string, volume: string];
+  '{} must be detached before this object goes': [volume: string];
+  '{} is attached nowhere': [volume: string];
+  '{} needs a disk in {}': [claim: string, zone: string];
+  'the reclaim policy of {} is {}': [volume: string, policy: string];
+  '{} asks for {}': [claim: string, size: string];
+  'the disk of {} has grown to {}': [claim: string, size: string];
   'the claim of {} has another volume': [volume: string];
   'the claim of {} is gone, and its policy is Delete': [volume: string];
   // Owners, namespaces, accounts

@@ -11,6 +11,7 @@ import type {
   ConfigMap,
   ControllerRevision,
   CronJob,
+  CSIDriver,
   DaemonSet,
   Deployment,
   Endpoints,
@@ -38,6 +39,7 @@ import type {
   ServiceCIDR,
   StatefulSet,
   StorageClass,
+  VolumeAttachment,
 } from '../../api/types.gen.ts';
 
 /** The fields of a kind's definition that determine its paths. */
@@ -50,6 +52,7 @@ export interface ObjectsByKind {
   readonly ConfigMap: ConfigMap;
   readonly ControllerRevision: ControllerRevision;
   readonly CronJob: CronJob;
+  readonly CSIDriver: CSIDriver;
   readonly DaemonSet: DaemonSet;
   readonly Deployment: Deployment;
   readonly Endpoints: Endpoints;
@@ -78,6 +81,7 @@ export interface ObjectsByKind {
   readonly ServiceCIDR: ServiceCIDR;
   readonly StatefulSet: StatefulSet;
   readonly StorageClass: StorageClass;
+  readonly VolumeAttachment: VolumeAttachment;
 }
 export type KindName = keyof ObjectsByKind;
 
@@ -107,6 +111,7 @@ export const resources: { readonly [K in KindName]: Resource } = {
   ConfigMap: core('ConfigMap', 'configmaps'),
   ControllerRevision: grouped('apps', 'ControllerRevision', 'controllerrevisions'),
   CronJob: grouped('batch', 'CronJob', 'cronjobs'),
+  CSIDriver: grouped('storage.k8s.io', 'CSIDriver', 'csidrivers', false),
   DaemonSet: grouped('apps', 'DaemonSet', 'daemonsets'),
   Deployment: grouped('apps', 'Deployment', 'deployments'),
   Endpoints: core('Endpoints', 'endpoints'),
@@ -138,6 +143,7 @@ export const resources: { readonly [K in KindName]: Resource } = {
   ServiceCIDR: grouped('networking.k8s.io', 'ServiceCIDR', 'servicecidrs', false),
   StatefulSet: grouped('apps', 'StatefulSet', 'statefulsets'),
   StorageClass: grouped('storage.k8s.io', 'StorageClass', 'storageclasses', false),
+  VolumeAttachment: grouped('storage.k8s.io', 'VolumeAttachment', 'volumeattachments', false),
 };
 
 /** `apps/v1`, or `v1`. */

@@ -20,6 +20,16 @@ export const bindCompleted = 'pv.kubernetes.io/bind-completed';
 export const waitsForConsumer = (storageClass: StorageClass | undefined): boolean =>
   storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
 
+/** Whether a class may provision a volume for a node with these labels. */
+export const allowsTopology = (
+  { allowedTopologies = [] }: StorageClass,
+  labels: Readonly<Record<string, string>> = {},
+): boolean =>
+  allowedTopologies.length === 0 ||
+  allowedTopologies.some(({ matchLabelExpressions = [] }) =>
+    matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? '')),
+  );
+
 const sizeOf = (list: Readonly<Record<string, string>> | undefined): number =>
   quantityValue(list?.['storage'] ?? '0');
 

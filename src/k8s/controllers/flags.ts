@@ -9,7 +9,7 @@ import { electionFlags, servingFlags } from '../client/flag-groups.ts';
 
 export const controllerManagerFlags = componentFlags('kube-controller-manager', {
   simulated: `bool allocate-node-cidrs enable-garbage-collector leader-elect profiling=false
-bool use-service-account-credentials
+bool disable-force-detach-on-timeout use-service-account-credentials
 duration cluster-signing-duration horizontal-pod-autoscaler-downscale-stabilization
 duration horizontal-pod-autoscaler-sync-period leader-elect-lease-duration=15s
 duration leader-elect-renew-deadline=10s leader-elect-retry-period=2s node-monitor-grace-period
@@ -27,7 +27,7 @@ text service-account-private-key-file service-cluster-ip-range`,
   notSimulated: `${servingFlags}
 ${electionFlags}
 bool allow-untagged-cloud configure-cloud-routes disable-attach-detach-reconcile-sync
-bool disable-force-detach-on-timeout enable-dynamic-provisioning enable-hostpath-provisioner
+bool enable-dynamic-provisioning enable-hostpath-provisioner
 bool enable-leader-migration
 duration attach-detach-reconcile-sync-period controller-start-interval
 duration endpoint-updates-batch-period endpointslice-updates-batch-period

@@ -28,7 +28,12 @@ import {
 } from '../client/index.ts';
 import { controllerManagerFiles, controllerManagerFlags, tokenFiles } from './flags.ts';
 import { loops, reconcilers } from './list.ts';
-import { clusterCidrProblem, type ControllerManagerOptions, optionsFrom } from './options.ts';
+import {
+  clusterCidrProblem,
+  type ControllerManagerOptions,
+  optionsFrom,
+  type ReconcilerEntry,
+} from './options.ts';
 import { useServiceAccount } from './service-account-client.ts';
 import { type IsEnabled, namedControllers, parseControllersFlag } from './selection.ts';
 import { controllerNames } from './settings.ts';
@@ -110,15 +115,35 @@ function run(client: ApiClient, options: ControllerManagerOptions, isEnabled: Is
     if (!options.hasOwnAccounts || account === '') run({ client: own, informers });
     else useServiceAccount(client, own, account, () => run({ client: own, informers }));
   };
-  for (const [name, { account, make, isOnRequest = false }] of Object.entries(reconcilers)) {
+  for (const [name, entry] of Object.entries(reconcilers)) {
+    const { account, make, isOnRequest = false, startsWith } = entry;
     const controller = make(options);
     if (controller === undefined || !isEnabled(name, isOnRequest)) continue;
     const kinds = [...Object.keys(controller.watches), ...(controller.reads ?? [])] as KindName[];
     if (!servesAll(options.served, kinds)) continue;
-    startController(account, (context) => new ControllerRunner(context, controller, name).start());
+    const begin = () =>
+      startController(account, (context) =>
+        new ControllerRunner(context, controller, name).start(),
+      );
+    if (startsWith === undefined) begin();
+    else onFirstMatch(informers, startsWith, begin);
   }
   for (const [name, { account, loop, rateFactor }] of Object.entries(loops)) {
     if (isEnabled(name)) startController(account, (context) => loop(context, options), rateFactor);
   }
   informers.start();
+}
+
+function onFirstMatch(
+  informers: InformerFactory,
+  { kind, test }: NonNullable<ReconcilerEntry['startsWith']>,
+  then: () => void,
+): void {
+  let hasMatched = false;
+  const check = (object: object): void => {
+    if (hasMatched || !test(object as never)) return;
+    hasMatched = true;
+    then();
+  };
+  informers.of(kind).on({ added: check, updated: check });
 }

@@ -1,4 +1,6 @@
 /** The control loops of kube-controller-manager, by the names that `--controllers` takes. */
+import type { PersistentVolume } from '../../api/types.gen.ts';
+import { attachDetachController } from './attach-detach/attach-detach.ts';
 import { bootstrapSigner, tokenCleaner } from './bootstrap/bootstrap.ts';
 import { csrApproving, csrCleaner, csrSigning } from './certificates/certificates.ts';
 import { clusterRoleAggregation } from './cluster-role-aggregation.ts';
@@ -19,6 +21,7 @@ import { nodeLifecycle } from './node-lifecycle/node-lifecycle.ts';
 import { taintEviction } from './node-lifecycle/taint-eviction.ts';
 import type { LoopEntry, ReconcilerEntry } from './options.ts';
 import { persistentVolumeBinder } from './persistent-volume/binder.ts';
+import { expandController, wantsExpansion } from './persistent-volume/expand.ts';
 import { claimProtection, volumeProtection } from './persistent-volume/protection.ts';
 import { podGc } from './pod-gc.ts';
 import { replicaSetController, replicationControllerController } from './replicaset/replicaset.ts';
@@ -60,6 +63,16 @@ export const reconcilers: Readonly<Record<string, ReconcilerEntry>> = {
   'persistentvolume-binder-controller': {
     account: 'persistent-volume-binder',
     make: () => persistentVolumeBinder,
+  },
+  'persistentvolume-attach-detach-controller': {
+    account: 'attachdetach-controller',
+    make: attachDetachController,
+    startsWith: { kind: 'PersistentVolume', test: ({ spec }: PersistentVolume) => !!spec.csi },
+  },
+  'persistentvolume-expander-controller': {
+    account: 'expand-controller',
+    make: expandController,
+    startsWith: { kind: 'PersistentVolumeClaim', test: wantsExpansion },
   },
   'persistentvolumeclaim-protection-controller': {
     account: 'pvc-protection-controller',

@@ -4,6 +4,7 @@ import type { Process } from '../../host/index.ts';
 import {
   type Controller,
   type ControllerContext,
+  type KindName,
   type RateLimit,
   rateLimitOf,
   type ServedResource,
@@ -29,6 +30,8 @@ export interface ControllerManagerOptions {
   readonly nodeMonitorGracePeriodMs: number;
   readonly nodeMonitorPeriodMs: number;
   readonly terminatedPodThreshold: number;
+  /** Whether a volume is detached from an unhealthy node that does not unmount it. */
+  readonly forcesDetach: boolean;
   /** The text of `--root-ca-file`, which every namespace gets. */
   readonly rootCa: string | undefined;
   /**
@@ -55,6 +58,8 @@ export interface ReconcilerEntry {
   readonly make: MakeController;
   /** Whether it is disabled by default: `*` does not enable it. */
   readonly isOnRequest?: boolean;
+  /** Delays its start until an object needs it, so that it costs other clusters nothing. */
+  readonly startsWith?: { readonly kind: KindName; readonly test: (object: never) => boolean };
 }
 export interface LoopEntry {
   readonly account: string;
@@ -109,6 +114,7 @@ export function optionsFrom(
     ),
     nodeMonitorPeriodMs: durationMs(flags.get('node-monitor-period'), 5_000),
     terminatedPodThreshold: Number(flags.get('terminated-pod-gc-threshold') ?? 12_500),
+    forcesDetach: flags.get('disable-force-detach-on-timeout') !== 'true',
     signingCa: process.files.read(flags.get('cluster-signing-cert-file') ?? ''),
     tokenSigningKey:
       publicKeyOfPrivateKey(

@@ -14,7 +14,7 @@ import {
   objectPath,
   resources,
 } from '../client/index.ts';
-import { readyCondition } from './node-lifecycle/taints.ts';
+import { isOutOfService, readyCondition } from './node-lifecycle/taints.ts';
 import type { StartController } from './options.ts';
 
 const periodMs = 20_000;
@@ -79,11 +79,7 @@ class PodGc {
   /** Whether an administrator has tainted the unready node as out of service. */
   private isOutOfService(name: string): boolean {
     const node = this.context.informers.of('Node').store.get(name);
-    return (
-      node !== undefined &&
-      readyCondition(node)?.status !== 'True' &&
-      (node.spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') ?? false)
-    );
+    return node !== undefined && readyCondition(node)?.status !== 'True' && isOutOfService(node);
   }
 
   /** Deletes the Pods of a missing node, after a quarantine and a check with the API server. */

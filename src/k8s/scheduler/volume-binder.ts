@@ -31,7 +31,11 @@ export class VolumeBinder {
     this.client = client;
     informers.of('PersistentVolumeClaim').on({
       added: (claim) => this.onClaimUpdate(claim),
-      updated: (claim) => this.onClaimUpdate(claim),
+      updated: (claim, old) =>
+        hasSelectedNode(old) && !hasSelectedNode(claim)
+          ? this.giveUp(claim)
+          : this.onClaimUpdate(claim),
+      deleted: (claim) => this.giveUp(claim),
     });
   }
 
@@ -72,10 +76,18 @@ export class VolumeBinder {
     }
   }
 
+  /** Ends the wait for a claim that is gone, or whose provisioner asks for another node. */
+  private giveUp(claim: PersistentVolumeClaim): void {
+    for (const one of [...this.waiting]) if (one.claims.has(keyOf(claim))) this.end(one, false);
+  }
+
   private end(one: PendingBinding, isBound: boolean): void {
     if (this.waiting.delete(one)) one.done(isBound);
   }
 }
+
+const hasSelectedNode = ({ metadata }: PersistentVolumeClaim): boolean =>
+  metadata.annotations?.[selectedNodeAnnotation] !== undefined;
 
 const reserveVolume = (
   volume: PersistentVolume,

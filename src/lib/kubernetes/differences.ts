@@ -148,6 +148,8 @@ export const differences = {
   mutableSuspendedJobs: '1.36',
   /** A bound PersistentVolumeClaim has the condition Unused. */
   unusedClaimCondition: '1.37',
+  /** The Event of a Pod whose volume is on another node says `Waiting for detach`, not `Multi-Attach error`. */
+  waitingForDetachEvent: '1.37',
   /** An autoscaler reports memory in Ki or Mi. */
   autoscalerBinaryMemory: '1.34',
   /** An autoscaler may have `minReplicas: 0`, and reports the condition ScaledToZero. */

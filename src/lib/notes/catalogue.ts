@@ -39,10 +39,10 @@ export const simplificationNotes = {
     'the reclaim policy Delete removes a hostPath PersistentVolume that you created, but its files stay on the node here.',
   mountOptions:
     "a PersistentVolume's mountOptions are ignored here. A real kubelet applies them to a local volume, and refuses to mount a hostPath volume that has them.",
-  allowedTopologies:
-    "the scheduler ignores a StorageClass's allowedTopologies here. Use node affinity in the Pod.",
+  volumeDataSource:
+    'snapshots, clones and raw block volumes are not simulated, so this claim stays Pending. To copy data, mount both claims in one Pod.',
   volumeExpansion:
-    'the claim keeps its capacity. Only a CSI driver can enlarge a volume, and Kubarium has none.',
+    'the claim keeps its capacity. Only a CSI driver can enlarge a volume: try the class standard of the world cloud.',
   localPathSetup: 'local-path-provisioner ignores setup and helperPod.yaml in its ConfigMap here.',
   appArmorRules:
     'the only AppArmor rules that have an effect here deny writes, such as "deny /data/** w,". The other rules of the profile {name} block nothing.',

@@ -2,6 +2,7 @@
 import type { Image } from '../../host/runtime/index.ts';
 import { flannelObjects } from '../../k8s/flannel/manifest.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import { diskObjects } from '../../programs/cloud/csi-controller/objects.ts';
 import { serverUrlOf } from '../../programs/kubeadm/configuration.ts';
 import { tokenRbacObjects } from '../../programs/kubeadm/phases/bootstrap-token.ts';
 import { dnsObjects } from '../../programs/kubeadm/phases/dns.ts';
@@ -16,6 +17,7 @@ export const cloudObjects = ({ cluster, first }: FinishedCluster): readonly Json
   ...tokenRbacObjects(cluster.kubeadmRelease),
   ...proxyObjects(cluster, serverUrlOf(cluster, first)),
   ...flannelObjects(cluster.networking.podSubnet),
+  ...diskObjects,
 ];
 
 /** Returns the objects that wait until all nodes are Ready, so that their Pods do not all start on the first. */

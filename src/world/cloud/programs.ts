@@ -2,9 +2,11 @@
 import type { Program } from '../../host/index.ts';
 import { cloudControllerManager } from '../../programs/cloud/controller-manager.ts';
 import { nodePoolController } from '../../programs/cloud/node-pool/index.ts';
+import { csiController } from '../../programs/cloud/csi-controller/program.ts';
 
 export const providerPrograms: readonly Program[] = [
   // One on each line.
   cloudControllerManager,
   nodePoolController,
+  csiController,
 ];

@@ -161,6 +161,23 @@ export const messages: ReasonDictionary = {
   'a Pod uses {}': (claim) => `a Pod uses ${claim}`,
   'no Pod uses {}': (claim) => `no Pod uses ${claim}`,
   'nobody uses {} any more': (name) => `${name} is no longer in use`,
+  '{} needs {} on {}': (pod, volume, node) => `${pod} needs the volume ${volume} on ${node}`,
+  '{} is attached to {}': (volume, node) => `${volume} is attached to ${node}`,
+  '{} is not attached to {}': (volume, node) => `${volume} is no longer attached to ${node}`,
+  'no Pod on {} uses {} any more': (node, volume) =>
+    `no Pod on ${node} uses ${volume} any more, and it is not mounted there`,
+  '{} is out of service, so {} is detached by force': (node, volume) =>
+    `${node} has the taint out-of-service, so ${volume} is detached by force`,
+  '{} has not unmounted {} in six minutes': (node, volume) =>
+    `${node} is not Ready and has not unmounted ${volume} in six minutes, so it is detached by force`,
+  '{} must be detached before this object goes': (volume) =>
+    `this object must stay until ${volume} is detached`,
+  '{} is attached nowhere': (volume) => `${volume} is not attached to any node`,
+  '{} needs a disk in {}': (claim, zone) => `${claim} needs a disk in ${zone}`,
+  'the reclaim policy of {} is {}': (volume, policy) =>
+    `the reclaim policy of ${volume} is ${policy}`,
+  '{} asks for {}': (claim, size) => `${claim} requests ${size}`,
+  'the disk of {} has grown to {}': (claim, size) => `the disk of ${claim} has grown to ${size}`,
   'the claim of {} has another volume': (volume) => `the claim of ${volume} has another volume`,
   'the claim of {} is gone, and its policy is Delete': (volume) =>
     `the claim of ${volume} is gone, and its policy is Delete`,

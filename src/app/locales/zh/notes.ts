@@ -34,9 +34,10 @@ export const messages: typeof english = {
       '在这里，回收策略 Delete 会删除你创建的 hostPath 持久卷，但其中的文件仍留在节点上。',
     mountOptions:
       '这里会忽略 PersistentVolume 的 mountOptions。真实的 kubelet 会把它们用于 local 卷，并拒绝挂载带有这些选项的 hostPath 卷。',
-    allowedTopologies:
-      '这里的调度器会忽略 StorageClass 的 allowedTopologies。请在 Pod 中使用节点亲和性。',
-    volumeExpansion: '该申领的容量不会改变。只有 CSI 驱动才能扩容卷，而 Kubarium 没有 CSI 驱动。',
+    volumeDataSource:
+      '快照、克隆和原始块卷没有被模拟，因此该申领会一直处于 Pending。要复制数据，请在一个 Pod 中同时挂载两个申领。',
+    volumeExpansion:
+      '该申领的容量不会改变。只有 CSI 驱动才能扩容卷：请试试 cloud 集群中的存储类 standard。',
     localPathSetup:
       '这里的 local-path-provisioner 会忽略其 ConfigMap 中的 setup 和 helperPod.yaml。',
     appArmorRules:

@@ -138,6 +138,22 @@ export const messages: ReasonDictionary = {
   'a Pod uses {}': (claim) => `有 Pod 在使用 ${claim}`,
   'no Pod uses {}': (claim) => `没有 Pod 在使用 ${claim}`,
   'nobody uses {} any more': (name) => `${name} 已无人使用`,
+  '{} needs {} on {}': (pod, volume, node) => `${pod} 需要在 ${node} 上使用卷 ${volume}`,
+  '{} is attached to {}': (volume, node) => `${volume} 已挂接到 ${node}`,
+  '{} is not attached to {}': (volume, node) => `${volume} 已不再挂接到 ${node}`,
+  'no Pod on {} uses {} any more': (node, volume) =>
+    `${node} 上已没有 Pod 使用 ${volume}，该卷也没有挂载在那里`,
+  '{} is out of service, so {} is detached by force': (node, volume) =>
+    `${node} 带有 out-of-service 污点，因此强制解除 ${volume} 的挂接`,
+  '{} has not unmounted {} in six minutes': (node, volume) =>
+    `${node} 未就绪，六分钟内也没有卸载 ${volume}，因此强制解除挂接`,
+  '{} must be detached before this object goes': (volume) =>
+    `在 ${volume} 解除挂接之前，这个对象必须保留`,
+  '{} is attached nowhere': (volume) => `${volume} 没有挂接到任何节点`,
+  '{} needs a disk in {}': (claim, zone) => `${claim} 需要一块位于 ${zone} 的磁盘`,
+  'the reclaim policy of {} is {}': (volume, policy) => `${volume} 的回收策略是 ${policy}`,
+  '{} asks for {}': (claim, size) => `${claim} 请求 ${size}`,
+  'the disk of {} has grown to {}': (claim, size) => `${claim} 的磁盘已扩容到 ${size}`,
   'the claim of {} has another volume': (volume) => `${volume} 的申领已有另一个卷`,
   'the claim of {} is gone, and its policy is Delete': (volume) =>
     `${volume} 的申领已删除，回收策略是 Delete`,

@@ -109,3 +109,7 @@ export function swapNoExecute(
   if (add === undefined || isThere) return kept;
   return [...kept, { key: add, effect: 'NoExecute', timeAdded: formatTime(nowMs) }];
 }
+
+/** Whether an administrator has declared that the node is shut down. */
+export const isOutOfService = ({ spec }: Node): boolean =>
+  spec.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') ?? false;

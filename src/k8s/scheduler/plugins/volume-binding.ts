@@ -3,12 +3,12 @@
  * waits for its first consumer gets a volume that is usable on the node, or one provisioned for it.
  * Upstream: plugins/volumebinding (volume_binding.go, binder.go).
  *
- * Simplified (Volumes; note allowedTopologies): The scheduler ignores a StorageClass's `allowedTopologies`, and CSI storage
- * capacity.
+ * Simplified (Volumes): The scheduler ignores CSI storage capacity.
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';
 import {
+  allowsTopology,
   findMatchingVolume,
   isFullyBound,
   matchesVolumeAffinity,
@@ -115,10 +115,14 @@ export interface VolumeMatch {
   readonly claim: PersistentVolumeClaim;
 }
 
-/** Whether the claim's StorageClass has a dynamic provisioner. */
-function canProvision(claim: PersistentVolumeClaim, view: ReconcileView): boolean {
-  const provisioner = view.get('StorageClass', storageClassOf(claim))?.provisioner ?? '';
-  return provisioner !== '' && provisioner !== 'kubernetes.io/no-provisioner';
+/** Whether the claim's StorageClass has a dynamic provisioner that may serve the node. */
+function canProvision(claim: PersistentVolumeClaim, node: Node, view: ReconcileView): boolean {
+  const storageClass = view.get('StorageClass', storageClassOf(claim));
+  return (
+    storageClass !== undefined &&
+    storageClass.provisioner !== 'kubernetes.io/no-provisioner' &&
+    allowsTopology(storageClass, node.metadata.labels)
+  );
 }
 
 /** Greedily picks one volume per claim. Returns undefined if a claim cannot be satisfied. */
@@ -135,7 +139,7 @@ function match(
     const selected = claim.metadata.annotations?.[selectedNodeAnnotation];
     if (selected !== undefined && selected !== node.metadata.name) return undefined;
     const volume = findMatchingVolume(claim, volumes, { node, taken });
-    if (volume === undefined && !canProvision(claim, view)) return undefined;
+    if (volume === undefined && !canProvision(claim, node, view)) return undefined;
     if (volume !== undefined) taken.add(volume.metadata.name);
     matches.push({ volume, claim });
   }
