@@ -2,6 +2,8 @@
  * Accessors for volumes and claims, shared by the API server, the controllers and kubectl. Follows
  * pkg/apis/core/v1/helper/helpers.go.
  */
+import { bytesOf } from '../kernel/bytes.ts';
+import { hexDigest } from '../lib/hashes/sha256.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from './types.gen.ts';
 
 /** The legacy annotation for the storage class. It takes precedence over the field. */
@@ -45,6 +47,14 @@ export const volumeSourcesOf = (spec: PersistentVolume['spec']): readonly string
   Object.keys(spec).filter(
     (name) => !notSources.has(name) && spec[name as keyof typeof spec] !== undefined,
   );
+
+/** Returns a CSI volume's name in a Node's status. */
+export const uniqueVolumeName = (csi: { driver: string; volumeHandle: string }): string =>
+  `kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`;
+
+/** Returns the name of the VolumeAttachment of a CSI volume on a node. */
+export const attachmentName = ({ spec: { csi } }: PersistentVolume, node: string): string =>
+  `csi-${hexDigest(bytesOf(`${csi?.volumeHandle}${csi?.driver}${node}`))}`;
 
 /** The CSI driver for the disks of the world `cloud`. */
 export const diskDriver = 'disk.csi.kubarium.dev';

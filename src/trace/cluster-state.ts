@@ -112,7 +112,10 @@ export class ClusterState {
   /** Whether an entry that has not been applied yet deletes the last copy of its cluster's data. */
   isErasedBy(entry: TraceEntry): boolean {
     const record = recordOf(entry);
-    if (record?.type === 'power') return record.isErased === true;
+    if (record?.type === 'power') {
+      const { stores } = this.forCluster(record.clusterName);
+      return record.isErased === true && (stores.size === 0 || stores.has(record.machine));
+    }
     if (record?.type !== 'kubeadm' || !isResetDone(record)) return false;
     const { stores } = this.forCluster(record.clusterName);
     return stores.size === 1 && stores.get(record.machine) === 'emptied';
@@ -136,7 +139,7 @@ export class ClusterState {
         return this.replaced;
       case 'power':
         this.change(record.machine, { isOn: record.isOn });
-        if (record.isErased) this.erase(own);
+        if (this.isErasedBy(entry)) this.erase(own);
         return undefined;
       case 'hollow-power':
         for (const node of record.nodes) this.hollowNodesOff[record.isOn ? 'delete' : 'add'](node);

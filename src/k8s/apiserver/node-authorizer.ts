@@ -206,7 +206,8 @@ function isOwnAttachment(
   node: string,
   { resource, name }: AccessAttributes,
 ): boolean {
-  const stored = resource === 'volumeattachments' ? registry.named(resource) : undefined;
+  if (resource !== 'volumeattachments') return false;
+  const stored = registry.named('volumeattachments.storage.k8s.io');
   const attachment = stored?.cache.get(stored.key('', name))?.object;
   return (attachment as VolumeAttachment | undefined)?.spec.nodeName === node;
 }

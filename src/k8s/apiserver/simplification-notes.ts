@@ -40,7 +40,8 @@ function* serviceNotes({ metadata: { annotations = {} }, spec }: Service): Itera
 
 /** Simplified (Volumes; note mountOptions): The `mountOptions` of a PersistentVolume are ignored. */
 function* volumeNotes({ metadata, spec = {} }: PersistentVolume): Iterable<Note> {
-  if (spec.hostPath === undefined && spec.local === undefined) yield ['volumeType'];
+  const isDisk = spec.csi?.driver === diskDriver;
+  if (spec.hostPath === undefined && spec.local === undefined && !isDisk) yield ['volumeType'];
   else if (spec.mountOptions?.length) yield ['mountOptions'];
   // A provisioner deletes the files of its own volumes.
   if (metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined) return;

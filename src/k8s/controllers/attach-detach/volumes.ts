@@ -1,8 +1,7 @@
 /** The names of CSI volumes and their attachments, and which Pods want a volume on which node. */
 import { isPodFinished } from '../../../api/kinds/pod/queries.ts';
 import type { Node, PersistentVolume, Pod } from '../../../api/types.gen.ts';
-import { bytesOf } from '../../../kernel/bytes.ts';
-import { hexDigest } from '../../../lib/hashes/sha256.ts';
+import { attachmentName, uniqueVolumeName } from '../../../api/storage.ts';
 import type { ReconcileView } from '../../client/index.ts';
 import { isTerminating } from '../owner.ts';
 import { claimsOf } from '../persistent-volume/protection.ts';
@@ -12,11 +11,10 @@ const managedAnnotation = 'volumes.kubernetes.io/controller-managed-attach-detac
 /** Returns a volume's name in a Node's status, in a list that is empty unless it is a CSI volume. */
 export const uniqueNamesOf = (volume: PersistentVolume | undefined): string[] => {
   const csi = volume?.spec.csi;
-  return csi === undefined ? [] : [`kubernetes.io/csi/${csi.driver}^${csi.volumeHandle}`];
+  return csi === undefined ? [] : [uniqueVolumeName(csi)];
 };
 
-export const attachmentName = ({ spec: { csi } }: PersistentVolume, node: string): string =>
-  `csi-${hexDigest(bytesOf(`${csi?.volumeHandle}${csi?.driver}${node}`))}`;
+export { attachmentName };
 
 /** Returns the volume of a claim that is bound. */
 export function volumeOfClaim(view: ReconcileView, key: string): PersistentVolume | undefined {

@@ -3,6 +3,7 @@
  * `volumesInUse`, which keeps the attach-detach controller from detaching it, and is mounted when
  * `volumesAttached` lists it. Upstream: pkg/kubelet/volumemanager, pkg/volume/csi/csi_attacher.go.
  */
+import { attachmentName, uniqueVolumeName } from '../../../api/storage.ts';
 import type {
   CSIDriver,
   Node,
@@ -11,10 +12,8 @@ import type {
   VolumeAttachment,
 } from '../../../api/types.gen.ts';
 import type { Files } from '../../../host/index.ts';
-import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { goQuote } from '../../../lib/go/text.ts';
-import { hexDigest } from '../../../lib/hashes/sha256.ts';
 import type { ApiClient } from '../../client/api-client.ts';
 import { MountError, NotAttachedError, readObject } from '../claims.ts';
 import { applyFsGroup } from '../fs-group.ts';
@@ -35,9 +34,6 @@ export interface CsiMount {
 }
 
 const storageApi = '/apis/storage.k8s.io/v1';
-
-const uniqueName = ({ driver, volumeHandle }: CsiSource): string =>
-  `kubernetes.io/csi/${driver}^${volumeHandle}`;
 
 export class CsiVolumeManager {
   private readonly kubelet: ManagerContext;
@@ -72,7 +68,7 @@ export class CsiVolumeManager {
     isClaimReadOnly: boolean,
   ): Coroutine<CsiMount> {
     const { uid } = pod.metadata;
-    const name = uniqueName(source);
+    const name = uniqueVolumeName(source);
     const isReadOnly =
       isClaimReadOnly ||
       source.readOnly === true ||
@@ -144,7 +140,7 @@ export class CsiVolumeManager {
   /** Marks a volume as wanted, and throws unless it may be mounted now. */
   private *requireAttachment(pod: Pod, volume: PersistentVolume, source: CsiSource): Coroutine {
     const { kubelet } = this;
-    const name = uniqueName(source);
+    const name = uniqueVolumeName(source);
     this.waiting.set(name, (this.waiting.get(name) ?? new Set<string>()).add(pod.metadata.uid));
     if (!this.reported.has(name)) throw new NotAttachedError();
     if (!isAttached(kubelet.watchedNode, name)) {
@@ -159,15 +155,14 @@ export class CsiVolumeManager {
       );
       throw new NotAttachedError();
     }
-    const { volumeHandle, driver } = source;
-    const id = `csi-${hexDigest(bytesOf(volumeHandle + driver + kubelet.config.nodeName))}`;
+    const id = attachmentName(volume, kubelet.config.nodeName);
     const found = yield* readObject<VolumeAttachment>(
       this.client,
       `${storageApi}/volumeattachments/${id}`,
     );
     const problem =
       typeof found === 'string'
-        ? `volume ${volumeHandle} has GET error for volume attachment ${id}: ${found}`
+        ? `volume ${source.volumeHandle} has GET error for volume attachment ${id}: ${found}`
         : found.metadata.deletionTimestamp && 'volume attachment is being deleted';
     if (problem)
       throw new MountError(

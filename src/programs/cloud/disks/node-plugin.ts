@@ -4,13 +4,13 @@
  * Simplified (Volumes): In the world `cloud`, the CSI node plugin is a systemd service of each node. A real
  * one is a DaemonSet.
  */
+import { diskDriver as driver } from '../../../api/storage.ts';
 import { attachedDisksOf } from '../../../host/block-devices/block-devices.ts';
 import { zoneLabel } from '../../../host/fleet.ts';
 import { endOnSignal, type Machine, type Program } from '../../../host/index.ts';
 import type { Unit } from '../../../host/systemd.ts';
 import { type CsiNodePlugin, registerCsiPlugin } from '../../../k8s/kubelet/csi/plugins.ts';
 
-const driver = 'disk.csi.kubarium.dev';
 const fileSystemTypes = ['ext4', 'ext3', 'ext2', 'xfs'];
 
 const noDevice = (id: string): string =>
