@@ -38,6 +38,8 @@ export interface NodeReport {
   readonly until?: string;
   /** For `Unneeded`: what sets `until`, if it is not the usual unneeded time. */
   readonly delayedBy?: 'ScaleUp' | 'Failure' | 'Unready';
+  /** For `Removing`: whether it had no Pod to move. */
+  readonly wasEmpty?: boolean;
 }
 
 /** Whether an unschedulable Pod gets a node, or why not. */

@@ -91,3 +91,6 @@ export interface NodePool extends ApiObject {
 /** Returns the wanted number of nodes in all zones. */
 export const totalSizeOf = ({ sizes }: Pick<NodePoolSpec, 'sizes'>): number =>
   Object.values(sizes).reduce((sum, size) => sum + size, 0);
+
+export const isNodePool = ({ kind, apiVersion }: ApiObject): boolean =>
+  kind === nodePools.kind && apiVersion.startsWith(nodePools.group);

@@ -105,6 +105,20 @@ export interface ReasonArguments {
   'the machine of {} is about to be deleted': [node: string];
   'the provider has no machine {}': [node: string];
   'the provider keeps the node pool {}': [pool: string];
+  // Cluster autoscaler
+  '{} needs a new node: {} grows from {} to {}': [
+    pod: string,
+    zone: string,
+    from: number,
+    to: number,
+  ];
+  '{} is unneeded at {}%': [node: string, utilization: number];
+  '{} has been unneeded for long enough': [node: string];
+  '{} stays after all': [node: string];
+  'the autoscaler removes the unneeded node {}': [node: string];
+  '{} is drained: the pool shrinks to {}': [nodes: string, size: number];
+  '{} did not start: the pool shrinks to {}': [nodes: string, size: number];
+  'the autoscaler reports its decisions': [];
   // Services
   'the Service {} is gone': [service: string];
   'the Pods behind {} changed': [service: string];

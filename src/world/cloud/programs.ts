@@ -1,5 +1,6 @@
 /** The provider's own programs. Each gets a systemd unit and a kubeconfig on the provider's machine. */
 import type { Program } from '../../host/index.ts';
+import { clusterAutoscaler } from '../../programs/cloud/autoscaler/program.ts';
 import { cloudControllerManager } from '../../programs/cloud/controller-manager.ts';
 import { nodePoolController } from '../../programs/cloud/node-pool/index.ts';
 import { csiController } from '../../programs/cloud/csi-controller/program.ts';
@@ -9,4 +10,5 @@ export const providerPrograms: readonly Program[] = [
   cloudControllerManager,
   nodePoolController,
   csiController,
+  clusterAutoscaler,
 ];

@@ -130,6 +130,21 @@ export const messages: ReasonDictionary = {
   'the provider has no machine {}': (node) => `the provider has no machine named ${node}`,
   'the provider keeps the node pool {}': (pool) =>
     `the provider keeps the NodePool ${pool} and its definition in the cluster`,
+  // Cluster autoscaler
+  '{} needs a new node: {} grows from {} to {}': (pod, zone, from, to) =>
+    `the Pod ${pod} fits no node, but would fit a new one: ${zone} grows from ${from} to ${to}`,
+  '{} is unneeded at {}%': (node, utilization) =>
+    `${node} is unneeded: its Pods request only ${utilization}% of it, and would fit on other nodes`,
+  '{} has been unneeded for long enough': (node) =>
+    `${node} has been unneeded for long enough, and is drained`,
+  '{} stays after all': (node) => `${node} is no longer to be removed`,
+  'the autoscaler removes the unneeded node {}': (node) =>
+    `the cluster autoscaler removes the unneeded node ${node}`,
+  '{} is drained: the pool shrinks to {}': (nodes, size) =>
+    `no Pod needs ${nodes} any more: the pool shrinks to ${size}`,
+  '{} did not start: the pool shrinks to {}': (nodes, size) =>
+    `${nodes} did not become ready in 15 minutes: the pool shrinks to ${size}`,
+  'the autoscaler reports its decisions': () => 'the cluster autoscaler reports its decisions',
   // Services
   'the Service {} is gone': (service) => `the Service ${service} is gone`,
   'the Pods behind {} changed': (service) => `the Pods behind ${service} changed`,
