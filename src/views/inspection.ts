@@ -1,6 +1,7 @@
 /** The inspector's view of an object, a machine or a component. */
 import type { Reason } from '../k8s/client/reason.ts';
 import type { ActingProgram } from './acting-program.ts';
+import type { Diagnosis } from './diagnosis/diagnosis.ts';
 
 /** The inspector's subject: an object by uid, a machine, or a machine's component. */
 export type InspectorSubject =
@@ -34,11 +35,15 @@ export interface Inspection {
   readonly subject: InspectorSubject;
   readonly title: string;
   readonly kind: string;
+  /** Set for a node that its pool has removed. */
+  readonly isGone?: boolean;
   readonly yaml: string;
   readonly events: readonly EventLine[];
   /** Whether the statechart diagram has something to show for it. */
   readonly hasCharts: boolean;
   readonly why: readonly ChangeCause[];
+  /** What the cluster autoscaler has decided about it. This also explains why nothing happens. */
+  readonly verdicts?: readonly Pick<Diagnosis, 'cause' | 'chain'>[];
   /** Tables, such as a machine's processes and routes, or a scheduling decision's scores. */
   readonly tables: readonly {
     readonly title: string;

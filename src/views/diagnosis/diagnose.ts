@@ -1,6 +1,7 @@
 /** Finds the causes of what does not work, from the present state of a world. */
 import type { ObservedWorld } from '../observed-world.ts';
 import { isInfrastructureNamespace } from '../reference-views.ts';
+import { autoscalerRules } from './autoscaler/rules.ts';
 import { clusterRules } from './cluster/rules.ts';
 import type { ChainLink, Diagnosis, RootCause } from './diagnosis.ts';
 import { Examination } from './examination.ts';
@@ -9,7 +10,7 @@ import { networkRules } from './network/rules.ts';
 import { workloadRules } from './workloads/rules.ts';
 
 /** A dead node explains more than its Pods' own state does, so the cluster's rules come first. */
-const rules = [clusterRules, networkRules, workloadRules];
+const rules = [clusterRules, networkRules, workloadRules, autoscalerRules];
 /** An object counts as new for this many simulated ms. */
 const newMs = 4_000;
 /** At most this many of the objects that a cause affects keep a chain of their own. */

@@ -1,10 +1,11 @@
 /** The result of a diagnosis, as the page receives it. */
+import type { AutoscalerCauses } from './autoscaler/causes.ts';
 import type { ClusterCauses } from './cluster/causes.ts';
 import type { NetworkCauses } from './network/causes.ts';
 import type { RequestCauses } from './requests/causes.ts';
 import type { WorkloadCauses } from './workloads/causes.ts';
 
-export type { ClusterCauses, NetworkCauses, RequestCauses, WorkloadCauses };
+export type { AutoscalerCauses, ClusterCauses, NetworkCauses, RequestCauses, WorkloadCauses };
 
 /** The causes that objects of any kind can have. */
 export interface GeneralCauses {
@@ -13,7 +14,12 @@ export interface GeneralCauses {
 }
 
 /** The values that each cause's text needs, by the cause's name. */
-export type Causes = GeneralCauses & WorkloadCauses & NetworkCauses & RequestCauses & ClusterCauses;
+export type Causes = GeneralCauses &
+  AutoscalerCauses &
+  WorkloadCauses &
+  NetworkCauses &
+  RequestCauses &
+  ClusterCauses;
 
 export type Cause = { [Is in keyof Causes]: { readonly is: Is } & Causes[Is] }[keyof Causes];
 

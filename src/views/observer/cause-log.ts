@@ -32,11 +32,14 @@ export class CauseLog {
     const { uid } = object.metadata;
     const causes = this.byUid.get(uid) ?? [];
     this.byUid.set(uid, causes);
+    const because = fields['because'] as Reason | undefined;
+    // The inspector shows the latest report itself.
+    if (because?.[0] === 'the autoscaler reports its decisions' && causes.length > 0) return;
     causes.push({
       at,
       by: String(fields['user'] ?? ''),
       what: String(fields['verb'] ?? ''),
-      because: fields['because'] as Reason | undefined,
+      because,
       ...attribution,
     });
     if (causes.length > maxCauses) causes.splice(1, 1);

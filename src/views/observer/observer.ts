@@ -38,6 +38,7 @@ import { ObjectViews } from './object-views.ts';
 import { OpenFiles } from './open-files.ts';
 import { podView } from './pod-view.ts';
 import { ProgramExceptions } from './program-exceptions.ts';
+import { PoolCauses } from './pool-causes.ts';
 import type { ProviderObserver } from './provider.ts';
 import { RuntimeObserver } from './runtime.ts';
 import { keyIn } from './service-slices.ts';
@@ -86,6 +87,7 @@ export class Observer {
   readonly clusterName: string | undefined;
   readonly actors = new Actors(this.state);
   readonly causes = new CauseLog();
+  readonly poolCauses = new PoolCauses();
   /** The scheduler's last decision about each Pod, by `keyIn`. */
   private readonly decisions = new Map<string, DecisionFacts>();
   /** The machines that exist. The world's definition also has the spare ones. */
@@ -202,6 +204,7 @@ export class Observer {
     this.incident = new IncidentLog(at, solvedAt, this.traffic);
     this.ticks.conceal();
     this.causes.conceal();
+    this.poolCauses.conceal();
   }
 
   /** Processes one trace entry. */
@@ -417,6 +420,7 @@ export class Observer {
     const { uid } = object.metadata;
     const isGone = fields['verb'] === 'delete';
     this.causes.record(at, fields, attribution);
+    if (this.provider) this.poolCauses.takeWrite(this, object, isGone);
     if (isGone) this.causes.forgetLater(uid, this.objects);
     this.objectViews.written(object, isGone, cluster);
     this.machineObserver.objectWritten(object, isGone);

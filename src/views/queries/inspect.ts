@@ -3,11 +3,14 @@
  * machine (`machine-query.ts`), in whichever thread that runs.
  */
 import { since } from '../../api/kinds/columns.ts';
+import { isNodePool } from '../../api/node-pool.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { chartOwnerOf } from '../diagrams/statechart/owners.ts';
+import { verdictsOn } from '../diagnosis/autoscaler/verdicts.ts';
+import { linkTo } from '../diagnosis/examination.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import { helmReleaseTables } from './inspect/helm-release.ts';
 import { objectTables } from './inspect/object-tables.ts';
@@ -89,9 +92,26 @@ function inspectObject(
     yaml: yamlOf(object),
     events: eventsOf(context, object),
     hasCharts: chartOwnerOf({ kind: object.kind, name, object }, observer) !== undefined,
-    why: causesOf(observer, object),
+    why: whyOf(observer, object),
+    ...verdictsOf(context, object),
     tables: [...(details?.tables ?? tables), ...helmReleaseTables(object, observer.objects)],
   };
+}
+
+/** Continues a Node's causes with the changes of its pool, and a pool's with the Pod that it last grew for. */
+function whyOf(observer: Observer, object: ApiObject): Inspection['why'] {
+  const { poolCauses } = observer;
+  const further = object.kind === 'Node' ? poolCauses.of(object.metadata.name) : [];
+  return [...causesOf(observer, object), ...(isNodePool(object) ? poolCauses.trigger : further)];
+}
+
+function verdictsOf(
+  { observer, clock }: InspectContext,
+  object: ApiObject,
+): Pick<Inspection, 'verdicts'> {
+  const found = verdictsOn(object, observer.cluster, clock);
+  if (found.length === 0) return {};
+  return { verdicts: found.map(({ about, cause }) => ({ cause, chain: [linkTo(about)] })) };
 }
 
 /** As `kubectl get -o yaml` prints it: without managedFields. */
@@ -141,6 +161,8 @@ function inspectMachine(
   const { observer } = context;
   const node = observer.nodeOn(subject.name);
   if (!observer.machines.has(subject.name)) {
+    const removed = observer.poolCauses.deletedNodeOf(subject.name);
+    if (removed !== undefined) return inspectRemovedNode(context, subject, removed);
     // A hollow node is only an object.
     const found =
       node && inspectObject(context, { type: 'object', uid: node.metadata.uid }, undefined);
@@ -153,10 +175,27 @@ function inspectMachine(
     yaml: node === undefined ? '' : yamlOf(node),
     events: node === undefined ? [] : eventsOf(context, node),
     hasCharts: true,
-    why: node === undefined ? [] : causesOf(observer, node),
+    why: node ? whyOf(observer, node) : observer.poolCauses.of(subject.name),
+    ...(node && verdictsOf(context, node)),
     tables: details?.tables ?? [],
   };
 }
+
+const inspectRemovedNode = (
+  context: InspectContext,
+  subject: InspectorSubject,
+  node: ApiObject,
+): Inspection => ({
+  subject,
+  title: node.metadata.name,
+  kind: node.kind,
+  isGone: true,
+  yaml: '',
+  events: eventsOf(context, node),
+  hasCharts: false,
+  why: whyOf(context.observer, node),
+  tables: [],
+});
 
 function inspectComponent(
   context: InspectContext,

@@ -1,4 +1,5 @@
 /** Joins all the texts that a help message can have. */
+import { messages as autoscaler } from './causes-autoscaler.ts';
 import { messages as cluster } from './causes-cluster.ts';
 import { messages as network } from './causes-network.ts';
 import { messages as requests } from './causes-requests.ts';
@@ -13,5 +14,5 @@ export const messages = {
   command,
   yaml,
   diagnosis,
-  causes: { ...cluster, ...network, ...requests, ...workloads },
+  causes: { ...autoscaler, ...cluster, ...network, ...requests, ...workloads },
 };

@@ -1,3 +1,4 @@
+import { messages as autoscaler } from './causes-autoscaler.ts';
 import { messages as cluster } from './causes-cluster.ts';
 import { messages as network } from './causes-network.ts';
 import { messages as requests } from './causes-requests.ts';
@@ -12,5 +13,5 @@ export const messages = {
   command,
   yaml,
   diagnosis,
-  causes: { ...cluster, ...network, ...requests, ...workloads },
+  causes: { ...autoscaler, ...cluster, ...network, ...requests, ...workloads },
 };

@@ -56,7 +56,7 @@
         const answer = await director.inspect(subjectOf(asked));
         // A deleted object keeps its last details.
         const last = query.last?.key === asked ? query.last.found : undefined;
-        return { key: asked, found: answer ?? last, isGone: answer === undefined };
+        return { key: asked, found: answer ?? last, isGone: answer?.isGone ?? !answer };
       },
       follows: 'objects',
     });
@@ -207,6 +207,12 @@
     {:else if shown === 'summary'}
       <Summary {key} tables={current?.tables ?? []} events={current?.events ?? []} />
     {:else if shown === 'why'}
+      {#if found?.verdicts}
+        <!-- The causes' texts are large, and most worlds have no autoscaler. -->
+        {#await import('./Verdicts.svelte') then { default: Verdicts }}
+          <Verdicts verdicts={found.verdicts} />
+        {/await}
+      {/if}
       <Causes causes={found?.why ?? []} />
     {:else if shown === 'events'}
       <ul class="events">

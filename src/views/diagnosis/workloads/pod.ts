@@ -4,6 +4,7 @@ import { unpulledImagesOf } from '../../../api/kinds/pod/unpulled-images.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
 import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
 import { requirementsOf } from '../../observer/references.ts';
+import { withScaleUpVerdict } from '../autoscaler/rules.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
 import { isOutdated, networkPlugins, workloadOf } from '../objects.ts';
@@ -95,7 +96,8 @@ async function checkActivePod(pod: Pod, examination: Examination): Promise<Findi
   const requirements = requirementsOf(pod);
   const broken = checkReferences(pod, requirements, examination);
   if (broken.length > 0) return isBeingInstalled(pod, examination) ? [] : broken;
-  if (!pod.spec.nodeName) return checkScheduling(pod, examination);
+  if (!pod.spec.nodeName)
+    return withScaleUpVerdict(pod, await checkScheduling(pod, examination), examination);
   const findings = await checkContainers(pod, examination);
   const facts = checkCapabilities(pod, examination);
   if (facts.length > 0 && findings.some(isProgramFailure)) return [...facts, ...findings];

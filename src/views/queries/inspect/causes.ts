@@ -1,7 +1,14 @@
 /** Answers "Why did this happen?" with the writes to an object and to its owners. */
 import type { ApiObject } from '../../../api/object.ts';
-import type { Observer } from '../../observer/observer.ts';
+import type { CauseLog } from '../../observer/cause-log.ts';
 import type { ChangeCause } from '../../views.ts';
+
+/** The parts of the observer that hold the causes. */
+export interface CauseSource {
+  readonly causes: CauseLog;
+  readonly objects: ReadonlyMap<string, ApiObject>;
+  find(kind: string, key: string): ApiObject | undefined;
+}
 
 /** The maximum depth of owners, and the maximum number of writes listed for each. */
 const maxDepth = 6;
@@ -11,7 +18,7 @@ const maxCausesPerOwner = 5;
  * Returns an object's causes, newest first: its own writes, then its owner's writes from before it
  * was created, and so on up to the user's command.
  */
-export function causesOf(observer: Observer, object: ApiObject): ChangeCause[] {
+export function causesOf(observer: CauseSource, object: ApiObject): ChangeCause[] {
   const chain: ChangeCause[] = [];
   let at: { readonly uid: string; readonly name: string } | undefined = {
     uid: object.metadata.uid,
