@@ -42,7 +42,7 @@ export interface Inspection {
   /** Whether the statechart diagram has something to show for it. */
   readonly hasCharts: boolean;
   readonly why: readonly ChangeCause[];
-  /** What the cluster autoscaler has decided about it. This also explains why nothing happens. */
+  /** The cluster autoscaler's decisions about it. They also explain why nothing happens. */
   readonly verdicts?: readonly Pick<Diagnosis, 'cause' | 'chain'>[];
   /** Tables, such as a machine's processes and routes, or a scheduling decision's scores. */
   readonly tables: readonly {

@@ -1,5 +1,5 @@
 /**
- * What the cluster autoscaler makes of one Pod. The rules are those of cluster-autoscaler/FAQ.md in
+ * The cluster autoscaler's rules for single Pods. They are those of its FAQ in
  * github.com/kubernetes/autoscaler.
  *
  * Simplified (Metrics and autoscaling): A Pod in kube-system without a budget keeps its node for ever. Newer cluster

@@ -49,7 +49,7 @@ export function withScaleUpVerdict(
   return own.mayBeIntended ? [...findings, own] : [own, ...findings];
 }
 
-/** It goes without saying that a pool with one node for each zone does not shrink. */
+/** Whether a verdict is news. Nobody asks why a pool with one node for each zone does not shrink. */
 function isWorthSaying({ cause }: Verdict, { cluster }: Examination): boolean {
   const pool = autoscaledPoolOf(cluster);
   if (cause.is === 'scaleUpVerdict' || !/^(AtMinimum|AutoscalingOff)$/.test(cause.verdict))
