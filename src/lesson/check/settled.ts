@@ -1,9 +1,11 @@
 /**
  * Detects when a cluster has settled, so that nothing that a lesson can see will change by itself.
  */
+import { type NodePool, totalSizeOf } from '../../api/node-pool.ts';
+import { quantityValue } from '../../api/quantity.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
-import type { Container, Pod } from '../../api/types.gen.ts';
+import type { Container, PersistentVolumeClaim, Pod } from '../../api/types.gen.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import {
@@ -42,9 +44,11 @@ export function busyUntil(state: ClusterState, epoch: number, world: WorldDefini
     const isOff = state.hardware.get(endpoint?.name ?? '')?.isOn === false;
     if (isOff && endpoint?.role === 'control-plane') continue;
     for (const object of cluster.objects.values()) {
-      const end = endpoint?.isStandalone
-        ? endWithoutNodes(object, cluster, world)
-        : endOf(object, cluster, epoch);
+      const end = endpoint?.isManaged
+        ? Math.max(endOf(object, cluster, epoch), endAtProvider(object, epoch))
+        : endpoint?.isStandalone
+          ? endWithoutNodes(object, cluster, world)
+          : endOf(object, cluster, epoch);
       latest = Math.max(latest, end);
       if (latest === Infinity) return latest;
     }
@@ -58,6 +62,31 @@ function endWithoutNodes(object: ApiObject, cluster: ClusterState, world: WorldD
   const member = kind === 'Cluster' ? apiEndpointMachine(world, metadata.name) : undefined;
   const isSettled = member === undefined || isNodeSettled(object, cluster, member.name);
   return isSettled && metadata.deletionTimestamp === undefined ? 0 : Infinity;
+}
+
+/** The autoscaler has seen a Pod without a node after this time. */
+const autoscalerMs = 30_000;
+
+/** Returns the time until which the provider may still work on an object. */
+function endAtProvider(object: ApiObject, epoch: number): Ms {
+  switch (object.kind) {
+    case 'Pod':
+      return (object as Pod).spec.nodeName === undefined
+        ? Date.parse(object.metadata.creationTimestamp ?? '') - epoch + autoscalerMs
+        : 0;
+    case 'NodePool': {
+      const { spec, status } = object as NodePool;
+      const mayShrink = spec.autoscaling.enabled && totalSizeOf(spec) > spec.autoscaling.min;
+      return status?.phase === 'Stable' && !mayShrink ? 0 : Infinity;
+    }
+    case 'PersistentVolumeClaim': {
+      const { spec, status } = object as PersistentVolumeClaim;
+      const wanted = quantityValue(spec.resources?.requests?.['storage'] ?? '0');
+      return wanted > quantityValue(status?.capacity?.['storage'] ?? '1Ei') ? Infinity : 0;
+    }
+    default:
+      return 0;
+  }
 }
 
 function endOf(object: ApiObject, cluster: ClusterState, epoch: number): Ms {
