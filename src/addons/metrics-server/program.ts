@@ -14,6 +14,7 @@ import { httpResponse } from '../../host/net/http.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { ApiClient, InformerFactory, isOk, klog } from '../../k8s/client/index.ts';
+import { credentialPaths } from '../../k8s/client/kubelet-credentials.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import type { ClientMessage, Credential } from '../../k8s/client/wire.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
@@ -75,8 +76,9 @@ function start(process: Process, version: string): Daemon {
     return exitingDaemon(process, 0);
   }
   reportNotSimulated(process, metricsServerFlags, flags);
+  const isSelfSigned = process.machine.files.stat(`${credentialPaths.folder}/kubelet.crt`);
   // The real add-on of minikube has the flag.
-  if (!flags.has('kubelet-insecure-tls') && process.machine.name !== 'minikube')
+  if (isSelfSigned && !flags.has('kubelet-insecure-tls') && process.machine.name !== 'minikube')
     showNote(process, 'kubeletCertificates');
   const config = inClusterConfig(process);
   if (typeof config === 'string') {
