@@ -12,6 +12,7 @@ import { playParallel } from '../../src/worker/shards/play-parallel.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { replay } from '../../src/session/replay.ts';
+import { cloudSession, cloudSessionOutput } from './cloud-session.ts';
 import { nodeSession, nodeSessionOutput } from './node-session.ts';
 import { session } from './session.ts';
 
@@ -65,18 +66,17 @@ describe('the history hash', () => {
     },
     60_000,
   );
-  it('is the same in worker threads for Pods that run Node.js', async () => {
-    const { until, world } = nodeSession;
+  it.each([
+    ['Pods that run Node.js', nodeSession, nodeSessionOutput, 2],
+    ['a disk that moves to a new machine', cloudSession, cloudSessionOutput, 4],
+  ])('is the same in worker threads for %s', async (_, played, output, shards) => {
+    const { until, world } = played;
     const log = new ConsoleLog();
     const definition = worldByName(world)!;
-    const engine = new HeadlessEngine({
-      ...nodeSession,
-      definition,
-      sink: (entry) => log.take(entry),
-    });
+    const engine = new HeadlessEngine({ ...played, definition, sink: (entry) => log.take(entry) });
     engine.advance(until);
-    expect(log.text).toMatch(nodeSessionOutput);
-    expect(await playParallel(nodeSession, until, 2, startShard)).toBe(engine.world.hash);
+    expect(log.text).toMatch(output);
+    expect(await playParallel(played, until, shards, startShard)).toBe(engine.world.hash);
   });
   it.each([
     [1, 121_000],

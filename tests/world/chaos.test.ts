@@ -27,6 +27,7 @@ describe.each<[string, keyof typeof kinds, number[]]>([
   ['three-nodes', 'user actions and faults', [11]],
   ['three-nodes', 'swarm', [1, 5]],
   ['ha', 'swarm', [1]],
+  ['cloud@latest', 'user actions and faults', [2]],
 ])('%s, %s', (world, kind, seeds) => {
   it.each(SEED === undefined ? seeds : [Number(SEED)])(
     'seed %i breaks no invariant, and the cluster recovers',

@@ -110,6 +110,13 @@ export const slowChecks = [
     steps: (share, seeds = [1, 500]) => shareOf(chaosSteps(seeds), share),
   },
   {
+    name: 'cloud-chaos',
+    turns: 1,
+    // A disk takes half a minute to move, so these runs are longer.
+    steps: () =>
+      [1, 21].map((seed) => kubarium(`chaos --world cloud@latest --for 6m --seed ${seed} --seeds 20`)),
+  },
+  {
     name: 'raft',
     turns: 1,
     steps: () => [

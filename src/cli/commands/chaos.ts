@@ -2,6 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { parseDurationMs } from '../../shell/command.ts';
 import { type ChaosOptions, runChaos } from '../../verify/chaos/chaos.ts';
+import { cloudSetUpMs } from '../../verify/chaos/cloud.ts';
 import type { Input } from '../../world/index.ts';
 import { formatViolation } from '../../verify/invariants/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
@@ -18,7 +19,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   const withFaults = args.flags['calm'] !== true;
   const options = { definition, seed, epoch: defaultEpoch, forMs, withFaults, isSwarm: true };
   if (textFlag(args, 'seeds') !== undefined) return sweep(args, options);
-  const calmAt = definition.openAt + forMs;
+  const calmAt = definition.openAt + (definition.isCloud ? cloudSetUpMs : 0) + forMs;
   const { violations, hash, session, unsettled, world } = runChaos({
     ...options,
     sink: ({ at, record }) => {

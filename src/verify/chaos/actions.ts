@@ -196,21 +196,25 @@ export const userActions: readonly ChaosAction[] = [
   },
 ];
 
-export function randomWorker({ random, view }: ChaosContext): string | undefined {
-  const names = [...view.machines.values()]
-    .filter(({ description }) => description.role === 'worker')
+/** Returns the names of the machines of a role that exist, and that a user can reach. */
+export const machinesOf = ({ view }: ChaosContext, role: string): string[] =>
+  [...view.machines.values()]
+    .filter(
+      ({ description, exists }) => exists && description.role === role && !description.isManaged,
+    )
     .map(({ name }) => name);
-  return names.length === 0 ? undefined : random.pick(names);
+
+export function randomWorker(context: ChaosContext): string | undefined {
+  const names = machinesOf(context, 'worker');
+  return names.length === 0 ? undefined : context.random.pick(names);
 }
 
-/** Returns the names of all control planes. */
-export const controlPlanes = ({ view }: ChaosContext): string[] =>
-  [...view.machines.values()]
-    .filter(({ description }) => description.role === 'control-plane')
-    .map(({ name }) => name);
+/** Returns the names of all control planes, except a provider's. */
+export const controlPlanes = (context: ChaosContext): string[] =>
+  machinesOf(context, 'control-plane');
 
 /** Returns a random control plane. With only one, it draws no random number. */
-export function randomControlPlane(context: ChaosContext): string {
+export function randomControlPlane(context: ChaosContext): string | undefined {
   const all = controlPlanes(context);
-  return all.length > 1 ? context.random.pick(all) : (all[0] ?? '');
+  return all.length > 1 ? context.random.pick(all) : all[0];
 }

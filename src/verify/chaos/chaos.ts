@@ -32,6 +32,7 @@ import {
   controlPlanes,
   scriptSteps,
 } from './actions.ts';
+import { cloudActions, cloudRepairSteps, cloudSetUpMs, cloudSetUpSteps } from './cloud.ts';
 import { faultActions, repairSteps } from './faults.ts';
 import { federationActions, federationRepairSteps } from './federation.ts';
 import { hollowActions, hollowRepairSteps } from './hollow-nodes.ts';
@@ -123,6 +124,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   const choice = [...enabledActions(options, random), ...(triesQuorum ? quorumFaults : [])];
   const { fleet } = definition;
   if (fleet) choice.push(...hollowActions(fleet, options.withFaults !== false));
+  if (definition.isCloud) choice.push(...cloudActions(options.withFaults !== false));
   const targets = [
     ...contexts.map((context) => ({ context, actions: choice })),
     ...federation.map((context) => ({
@@ -137,12 +139,18 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     if (!definition.isDesktop && machines.every(({ description }) => description.role !== 'worker'))
       enter(scriptSteps(one, 'kubectl taint nodes --all node-role.kubernetes.io/control-plane-'));
   }
+  if (definition.isCloud) {
+    enter(contexts.flatMap(cloudSetUpSteps));
+    pending = play(world, pending, world.now + cloudSetUpMs, note);
+  }
+  // Moving a disk takes half a minute. With more frequent actions, its writer would hardly ever run.
+  const everyMs = options.everyMs ?? (definition.isCloud ? 24_000 : 8_000);
   const end = world.now + forMs;
   while (world.now < end) {
     // With one cluster, no random number is drawn for it.
     const target = targets.length > 1 ? random.pick(targets) : targets[0];
     if (target) enter(draw(random, target.actions).steps(target.context));
-    const next = Math.min(end, world.now + roundTime(random.between(50, options.everyMs ?? 8_000)));
+    const next = Math.min(end, world.now + roundTime(random.between(50, everyMs)));
     pending = play(world, pending, next, note);
   }
   pending = [];
@@ -150,6 +158,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
     enter([...repairSteps(one), ...(options.isSwarm === true ? cleanUpOutages(one) : [])]);
   enter(federation.flatMap(federationRepairSteps));
   if (fleet) enter(hollowRepairSteps(fleet));
+  if (definition.isCloud) enter(contexts.flatMap(cloudRepairSteps));
   if (triesQuorum) enter(contexts.flatMap(quorumRepairSteps));
   const healedAt = world.now + healMs;
   for (let calm = 0; world.now < healedAt && calm < (options.calmMs ?? Infinity);) {

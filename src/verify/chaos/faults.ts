@@ -92,7 +92,8 @@ export const faultActions: readonly ChaosAction[] = [
 
 /** Returns the steps that repair everything that these faults can break. */
 export const repairSteps = ({ view }: ChaosContext): readonly ChaosStep[] =>
-  [...view.machines.values()].flatMap(({ name: machine, description }) => {
+  [...view.machines.values()].flatMap(({ name: machine, description, exists }) => {
+    if (!exists || description.isManaged) return [];
     const repair = [
       faultStep({ do: 'power-on', machine }),
       faultStep({ do: 'mend-cable', machine }),

@@ -7,6 +7,7 @@ import {
   type ChaosStep,
   randomControlPlane,
   controlPlanes,
+  machinesOf,
   scriptSteps,
   randomWorker,
 } from './actions.ts';
@@ -32,6 +33,7 @@ const seconds = ({ random }: ChaosContext): number => random.pick([5, 20, 90]);
 function killDaemon({ random, view }: ChaosContext): readonly ChaosStep[] {
   const found: (readonly [machine: string, process: Process])[] = [];
   for (const machine of view.machines.values()) {
+    if (machine.description.isManaged) continue;
     for (const process of machine.processes.values()) {
       if (daemons.has(process.program.name)) found.push([machine.name, process]);
     }
@@ -41,11 +43,14 @@ function killDaemon({ random, view }: ChaosContext): readonly ChaosStep[] {
   return [{ afterMs: 0, input: { type: 'fault', fault: { do: 'kill-process', machine, pid } } }];
 }
 
-/** Powers off every machine but the laptop, and powers them on again at different times. */
+/** Powers off every machine but the laptop and a provider's, and powers them on again at different times. */
 function blackout({ random, view }: ChaosContext): readonly ChaosStep[] {
   const backMs = random.pick([1_000, 30_000, 400_000]);
   return [...view.machines.values()]
-    .filter(({ description }) => description.role !== 'workstation')
+    .filter(
+      ({ description, exists }) =>
+        exists && description.role !== 'workstation' && !description.isManaged,
+    )
     .flatMap(({ name: machine }) => {
       const fault = (what: 'power-off' | 'power-on', afterMs: Ms): ChaosStep => ({
         afterMs,
@@ -73,7 +78,8 @@ export const outageActions: readonly ChaosAction[] = [
       const file = `${context.random.pick(manifests)}.yaml`;
       const there = `${manifestFolder}/${file}`;
       const gone = `mv ${there} /root/; sleep ${seconds(context)}; mv /root/${file} ${there}`;
-      return scriptSteps(context, `ssh ${randomControlPlane(context)} '${gone}'`);
+      const machine = randomControlPlane(context);
+      return machine === undefined ? [] : scriptSteps(context, `ssh ${machine} '${gone}'`);
     },
   },
   {
@@ -103,10 +109,7 @@ export const outageActions: readonly ChaosAction[] = [
  * Returns a script that undoes what the scripts above left unfinished when a machine lost power.
  */
 export const cleanUpOutages = (context: ChaosContext): readonly ChaosStep[] => {
-  const nodes = [...context.view.machines.values()]
-    .filter(({ description }) => description.role === 'worker')
-    .map(({ name }) => name)
-    .join(' ');
+  const nodes = machinesOf(context, 'worker').join(' ');
   const text = `sleep 30
 for node in ${controlPlanes(context).join(' ')}; do ssh $node 'for f in ${manifests.join(' ')}; do
   test -e /root/$f.yaml && mv /root/$f.yaml ${manifestFolder}/

@@ -18,7 +18,7 @@ function victim(context: ChaosContext): string {
   const leader = context.view.raft.furthest?.machine;
   return leader !== undefined && context.random.below(2) === 0
     ? leader
-    : randomControlPlane(context);
+    : (randomControlPlane(context) ?? '');
 }
 
 function killMember(context: ChaosContext): readonly ChaosStep[] {

@@ -7,7 +7,7 @@ import type { InvariantView } from '../invariants/index.ts';
 /** Returns a script for the laptop that prints each node that cannot reach a Service. */
 export function reachScript(view: InvariantView): string {
   const nodes = [...view.machines.values()]
-    .filter(({ description }) => isNode(description))
+    .filter(({ description, exists }) => exists && isNode(description))
     .map(({ name }) => name);
   return [...view.of<Service>('Service').values()]
     .filter(({ metadata, spec }) => metadata.namespace === 'default' && hasReadyPods(view, spec))

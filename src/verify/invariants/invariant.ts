@@ -1,7 +1,7 @@
 /** The types of invariants, which must hold in every world whatever is done to it. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms } from '../../kernel/index.ts';
-import type { RaftRecord } from '../../trace/records.ts';
+import type { ContainerRecord, DiskRecord, RaftRecord } from '../../trace/records.ts';
 import type { InvariantView } from './view.ts';
 
 /** A property that must hold at all times. It is checked after every change. */
@@ -25,7 +25,7 @@ export interface LivenessInvariant {
 
 export type Invariant = SafetyInvariant | LivenessInvariant;
 
-/** A change that triggers safety checks: a write, a Raft status, or a sandbox event. */
+/** A change that triggers safety checks: a write, a Raft status, or an event of a sandbox, a container or a disk. */
 export type Change =
   | {
       readonly type: 'write';
@@ -40,7 +40,10 @@ export type Change =
       readonly before: ApiObject | undefined;
     }
   | { readonly type: 'raft'; readonly record: RaftRecord; readonly before: RaftRecord | undefined }
-  | { readonly type: 'sandbox' };
+  | { readonly type: 'sandbox' }
+  | { readonly type: 'container-start'; readonly record: ContainerRecord }
+  | { readonly type: 'disk'; readonly record: DiskRecord }
+  | { readonly type: 'disk-write'; readonly id: string; readonly machine: string };
 
 /** Returns an object's kind and name: `Pod default/web`. */
 export const nameOf = ({ kind, metadata: { namespace, name } }: ApiObject): string =>

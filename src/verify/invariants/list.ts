@@ -1,5 +1,6 @@
 /** The invariants that hold in every cluster with nodes. */
 import { deletionsComplete, finalizersHold } from './deletions.ts';
+import { diskDataKept, disksFollowClaims, oneDiskWriter } from './disks.ts';
 import { endpointsMatchPods } from './endpoints.ts';
 import { podsFitNodes } from './fits.ts';
 import type { Invariant } from './invariant.ts';
@@ -44,6 +45,9 @@ export const invariants: readonly Invariant[] = [
   containersStopBeforeRemoval,
   processesHaveSandboxes,
   sandboxesHavePods,
+  oneDiskWriter,
+  diskDataKept,
+  disksFollowClaims,
   ownersExist,
   namespacesExist,
   leasesFresh,

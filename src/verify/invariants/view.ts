@@ -6,6 +6,7 @@ import { stackOf } from '../../host/net/stack.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type WriteRecord, recordOf } from '../../trace/records.ts';
+import { DiskLedger } from './disk-ledger.ts';
 import type { Change } from './invariant.ts';
 import { RaftLedger } from './raft-ledger.ts';
 
@@ -42,6 +43,7 @@ export class InvariantView extends ClusterState {
   /** The uids of StatefulSets that lost a Pod through a label change. */
   readonly relabelled = new Set<string>();
   readonly raft = new RaftLedger();
+  readonly disks = new DiskLedger();
   /** The last time at which a fault was active. */
   brokenAt: Ms = 0;
   /** The requests in progress, by their server's site and their id. */
@@ -67,6 +69,11 @@ export class InvariantView extends ClusterState {
     const before = this.apply(entry);
     const { at, site, record } = entry;
     if (record.type === 'sandbox') return { type: 'sandbox' };
+    if (record.type === 'disk-write') {
+      const [id, machine] = [String(record['id']), String(record['machine'])];
+      this.disks.noteWrite(id, this.machines.get(machine), String(record['path']));
+      return { type: 'disk-write', id, machine };
+    }
     // Health is checked once a second, but even a faster restart of the server ends all watches.
     const isServer = record.type === 'daemon' && record['name'] === 'kube-apiserver';
     if (record.type === 'cable' || isServer) this.brokenAt = at;
@@ -82,6 +89,12 @@ export class InvariantView extends ClusterState {
     if (written?.type === 'raft') {
       return { type: 'raft', record: written, before: this.raft.add(written) };
     }
+    if (written?.type === 'disk') {
+      this.disks.records.set(written.id, written);
+      return { type: 'disk', record: written };
+    }
+    if (written?.type === 'container' && written.state === 'running' && this.disks.records.size > 0)
+      return { type: 'container-start', record: written };
     return written?.type === 'write' ? this.changeOf(site, written, before) : undefined;
   }
 
@@ -107,13 +120,15 @@ export class InvariantView extends ClusterState {
   get isHealthy(): boolean {
     if ([...this.hardware.values()].some(({ isCableCut }) => isCableCut)) return false;
     for (const machine of this.machines.values()) {
-      const { role, isStandalone } = machine.description;
+      const { role, isStandalone, zone } = machine.description;
+      if (!machine.exists) continue;
       if (!machine.isOn || machine.fsyncMs > 1) return false;
       if (machine.hollowPower?.isAnyOff) return false;
       if (stackOf({ machine }).nic.blocked.size > 0) return false;
       const running = new Set([...machine.processes.values()].map(programOf));
       if (!(isStandalone ? standaloneDaemons : daemons[role]).every((name) => running.has(name)))
         return false;
+      if (zone !== undefined && !running.has('csi-disk-node')) return false;
       const { conditions = [] } = this.find<Node>('Node', machine.name)?.status ?? {};
       if (conditions.some(({ type, status }) => type.endsWith('Pressure') && status === 'True'))
         return false;

@@ -27,7 +27,8 @@ export class WorldWatchdog {
   constructor(definition: WorldDefinition) {
     this.definition = definition;
     this.clusters = (definition.clusters ? clusterNamesOf(definition) : [undefined]).map((name) => {
-      const isFederation = apiEndpointMachine(definition, name)?.isStandalone === true;
+      const isFederation =
+        !definition.isCloud && apiEndpointMachine(definition, name)?.isStandalone === true;
       const own = isFederation ? federationInvariants : invariants;
       const watchdog = new Watchdog({ invariants: own, from: definition.openAt });
       return { name, isFederation, invariants: own, watchdog };

@@ -21,11 +21,10 @@ const migratedPlugins = (): string =>
     .map((plugin) => `kubernetes.io/${plugin}`)
     .join();
 
-const driverOf = ({ driver, nodeId, topology, maxVolumes }: CsiNodePlugin): Json => ({
+const driverOf = ({ driver, nodeId, topology }: CsiNodePlugin): Json => ({
   name: driver,
   nodeID: nodeId,
   topologyKeys: Object.keys(topology).toSorted(),
-  ...(maxVolumes === undefined ? {} : { allocatable: { count: maxVolumes } }),
 });
 
 export class CsiNodePublisher {

@@ -16,7 +16,6 @@ export interface CsiNodePlugin {
   readonly nodeId: string;
   /** The node's labels that say which volumes it can reach. */
   readonly topology: Readonly<Record<string, string>>;
-  readonly maxVolumes?: number;
   /** Returns a volume's file system, or an error. It may be called again for a staged volume. */
   stage(source: CsiSource): Files | string;
   /** Grows a volume's file system to the size of its device. Returns an error, if any. */
