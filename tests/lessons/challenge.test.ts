@@ -23,6 +23,11 @@ it("the manual's example challenge is valid and includes its manifests", () => {
   });
 });
 
+it('a challenge runs in three-nodes unless it names another world', () => {
+  expect(read(example).value?.lesson.world.name).toMatch(/^three-nodes@/);
+  expect(read(`world: cloud\n${example}`).value?.lesson.world.name).toMatch(/^cloud@/);
+});
+
 it("a Deployment's manifest spells out its labels, without YAML anchors", () => {
   const { value } = readLesson(readShipped, 'data-lost-on-every-restart');
   const manifest = value?.lesson.setup.apply.find(({ path }) => path === 'carts.yaml');

@@ -65,6 +65,7 @@ class ChallengeParser {
       ['minutes', 'title', 'complaint', 'symptom', 'goals', 'mended', 'repairs'],
       [
         ...syllabusKeys,
+        'world',
         ...worldKeys,
         'hints',
         'wrong',
@@ -79,7 +80,8 @@ class ChallengeParser {
     );
     const onlyLanguage = (this.onlyLanguage = onlyLanguageOf(fields.title));
     const at = (key: string, { place }: YamlPart): void => void this.places.set(key, place);
-    for (const key of ['id', 'world', step]) at(key, whole);
+    for (const key of ['id', step]) at(key, whole);
+    at('world', fields.world ?? whole);
     at('until', fields.symptom);
     at('solutions', fields.repairs);
     at('rejects', fields.wrong ?? whole);
@@ -116,7 +118,7 @@ class ChallengeParser {
       kind: 'challenge',
       ...readSyllabus(fields, this.places),
       minutes: fields.minutes.count(),
-      world: readWorld('three-nodes', 1, fields),
+      world: readWorld(fields.world?.text() ?? 'three-nodes', 1, fields),
       setup: {
         apply: this.files(fields.apply?.items() ?? []),
         ...(fields.run === undefined ? {} : { run: readSetupRun(fields.run) }),
