@@ -10,8 +10,11 @@ const manual = readFileSync('lessons/FORMAT.md', 'utf8');
 const [, example = ''] = /^```yaml\n(minutes: .*?)^```/ms.exec(manual) ?? [];
 const readShipped = readerOf('lessons');
 
-const read = (text: string) =>
-  readLesson((path) => (path === `challenges/${id}.yaml` ? bytesOf(text) : readShipped(path)), id);
+const read = (text: string, name: string = id) =>
+  readLesson(
+    (path) => (path === `challenges/${name}.yaml` ? bytesOf(text) : readShipped(path)),
+    name,
+  );
 
 it("the manual's example challenge is valid and includes its manifests", () => {
   const { value, problems } = read(example);
@@ -25,7 +28,9 @@ it("the manual's example challenge is valid and includes its manifests", () => {
 
 it('a challenge runs in three-nodes unless it names another world', () => {
   expect(read(example).value?.lesson.world.name).toMatch(/^three-nodes@/);
-  expect(read(`world: cloud\n${example}`).value?.lesson.world.name).toMatch(/^cloud@/);
+  expect(read(`world: cloud\n${example}`, 'unreleased').value?.lesson.world.name).toMatch(
+    /^cloud@/,
+  );
 });
 
 it("a Deployment's manifest spells out its labels, without YAML anchors", () => {
