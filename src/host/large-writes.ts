@@ -1,5 +1,6 @@
 /** Writes of many bytes, which take time and can fill a file system. */
 import { AttachedDisk } from './block-devices/attached-disk.ts';
+import { attachedDisksOf } from './block-devices/block-devices.ts';
 import type { Process } from './process.ts';
 import { select, sleep } from './program.ts';
 import { largeFileText } from './large-files.ts';
@@ -34,6 +35,13 @@ const mountAt = (process: Process, path: string): MountInfo | undefined =>
   mountsOf(process, runtimeOf(process.machine))
     .filter(({ at }) => at === '/' || `${path}/`.startsWith(`${at}/`))
     .toSorted((a, b) => b.at.length - a.at.length)[0];
+
+/** Moves a file with `move`. Within one attached disk, that also works if the disk is full. */
+export function moveFile<T>(process: Process, source: string, target: string, move: () => T): T {
+  if (attachedDisksOf(process.machine).size === 0) return move();
+  const [from, to] = [source, target].map((path) => mountAt(process, path)?.files);
+  return from === to && from instanceof AttachedDisk ? from.rename(move) : move();
+}
 
 /** Returns the bytes to write at once. In a tmpfs, the first byte above the memory limit is the last. */
 function stepBytes(process: Process, path: string): number {

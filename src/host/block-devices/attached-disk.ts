@@ -2,7 +2,7 @@
  * A provider's disk on a machine: a block device, and the files of its file system.
  *
  * Simplified (Volumes): A write to a disk is stored at once, so a power cut loses nothing. A disk has no
- * limit on its speed, and no reserved blocks.
+ * limit on its speed, and no reserved blocks. After a detach, writes fail with an I/O error, but reads find no files.
  */
 import type { FileError } from '../files.ts';
 import { allocatedBytes } from '../large-files.ts';
@@ -24,6 +24,7 @@ export class AttachedDisk extends Replica {
   bytes: number;
   fileSystem: FileSystem | undefined;
   readonly send: (message: DiskReply) => void;
+  private isRenaming = false;
 
   constructor(
     { site, name: machine }: Machine,
@@ -63,6 +64,16 @@ export class AttachedDisk extends Replica {
     if (this.fileSystem !== undefined) this.setFileSystem(this.fileSystem.type);
   }
 
+  /** Runs a copy and a removal that stand for a rename, which needs no space. */
+  rename<T>(move: () => T): T {
+    this.isRenaming = true;
+    try {
+      return move();
+    } finally {
+      this.isRenaming = false;
+    }
+  }
+
   override write(
     path: string,
     text: string,
@@ -71,7 +82,8 @@ export class AttachedDisk extends Replica {
   ): FileError | undefined {
     const { total, used } = this.space;
     const added = allocatedBytes(text) - allocatedBytes(this.read(path) ?? '');
-    const isFull = added > 0 && used + added > total && this.failure === undefined;
+    const isFull =
+      added > 0 && used + added > total && this.failure === undefined && !this.isRenaming;
     return isFull ? 'ENOSPC' : super.write(path, text, mode, appended);
   }
 

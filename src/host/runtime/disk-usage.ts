@@ -3,7 +3,7 @@
  * layers and the Pods' volumes. `df` and the kubelet both report it.
  *
  * Simplified (Linux): Container logs take no disk space, and an image takes its download size. On a
- * full disk, only `dd`, `fallocate` and `head` fail.
+ * full system disk, only `dd`, `fallocate` and `head` fail.
  */
 import type { Files } from '../files.ts';
 import type { Machine } from '../machine.ts';

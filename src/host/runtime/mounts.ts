@@ -91,7 +91,7 @@ export function mountsOf(
   { container, files, machine }: Process,
   runtime: RuntimeRecords | undefined,
 ): readonly MountInfo[] {
-  // The Pods' directories are on the machine's only disk.
+  // The Pods' directories are on the machine's system disk.
   if (container === undefined) {
     const type = machine.files.stat(`${cgroupRoot}/devices`) === undefined ? 'cgroup2' : 'tmpfs';
     return [

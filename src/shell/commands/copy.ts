@@ -5,6 +5,7 @@
  * `ln` without `-s` makes a copy, not a hard link.
  */
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
+import { moveFile } from '../../host/large-writes.ts';
 import { command, usageError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
@@ -181,7 +182,9 @@ function rename(process: Process, { source, target }: CopyPaths): string | undef
       isUnchecked,
       keepsWriter: true,
     }) ?? (isUnchecked ? process.machine.files : files).remove(source);
-  return process.cgroup === undefined ? move() : process.cgroup.memory.atOnce(move);
+  return moveFile(process, source, target, () =>
+    process.cgroup === undefined ? move() : process.cgroup.memory.atOnce(move),
+  );
 }
 
 const mv = command(
