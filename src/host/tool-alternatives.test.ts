@@ -36,6 +36,8 @@ test.each([
   ['https://prometheus-community.github.io/helm-charts/index.yaml', 'kubectl top'],
   ['https://projectcontour.io/quickstart/contour.yaml', 'ingress-nginx'],
   ['https://helm.cilium.io/index.yaml', 'Calico'],
+  ['https://kubernetes.github.io/autoscaler/index.yaml', 'the world cloud'],
+  ['karpenter.sh/v1', 'the world cloud'],
   ['kyverno.io/v1', 'ValidatingAdmissionPolicy'],
   ['networking.istio.io/v1', 'HTTPRoute'],
   ['https://falcosecurity.github.io/charts/index.yaml', 'no substitute'],

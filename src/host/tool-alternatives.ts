@@ -134,7 +134,7 @@ const table: Readonly<Record<Substitute, string>> = {
   useHpa: `KEDA | | keda kedacore
     Knative | kn | knative`,
   useSetResources: `Vertical Pod Autoscaler | | vertical-pod-autoscaler autoscaling.k8s.io`,
-  useJoin: `Cluster Autoscaler | | cluster-autoscaler kubernetes.github.io/autoscaler
+  useCloudAutoscaler: `Installing Cluster Autoscaler | | cluster-autoscaler kubernetes.github.io/autoscaler
     Karpenter | | karpenter`,
   useTlsSecret: `cert-manager | cmctl | cert-manager jetstack
     Certbot | certbot |

@@ -36,6 +36,10 @@ const metricsServer =
   'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 
 const inCloud: readonly Row[] = [
+  [
+    'nodeAutoscaler',
+    'standin example.org/cluster-autoscaler:v1; kubectl run ca --image=example.org/cluster-autoscaler:v1; sleep 10',
+  ],
   ['nodePoolRestored', 'kubectl delete nodepool workers; sleep 2'],
   [
     'volumeDataSource',

@@ -102,7 +102,7 @@ function healthResponse(process: Process, proxier: Proxier, path: string): HttpR
   if (!path.startsWith('/healthz') && !path.startsWith('/livez'))
     return httpResponse(404, '404 page not found\n');
   const now = JSON.stringify(goTime(process));
-  // Only a cluster autoscaler makes a node ineligible, and there is none.
+  // The real one reports a node with the cluster autoscaler's taint as ineligible. Nothing here asks.
   const more = path.startsWith('/healthz') ? ', "nodeEligible": true' : '';
   const body = `{"lastUpdated": ${now},"currentTime": ${now}${more}}`;
   return httpResponse(proxier.isHealthy ? 200 : 503, body);

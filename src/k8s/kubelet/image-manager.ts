@@ -33,6 +33,9 @@ import { formatGoDuration } from '../../lib/go/duration.ts';
 import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { addonOfImage } from '../../host/runtime/addon-releases.ts';
 
+/** These cannot work here, not even with a stand-in. */
+const nodeAutoscalerImage = /\/(cluster-autoscaler|karpenter\/controller)([:@]|$)/;
+
 type Done = (outcome: RuntimeResult<PullResult>) => void;
 
 interface ImagePull {
@@ -85,6 +88,7 @@ export class ImageManager {
     pullSecrets: readonly Secret[] = [],
   ): Coroutine<StartFailure | undefined> {
     const { image = '', imagePullPolicy } = container;
+    if (nodeAutoscalerImage.test(image)) showNote(this.runtime.machine, 'nodeAutoscaler');
     const key = `${pod.metadata.uid}_${image}`;
     const { event, failure, pull } = this.classify(key, image, imagePullPolicy);
     recordEvent(event);

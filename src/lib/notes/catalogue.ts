@@ -134,6 +134,8 @@ const limitNotes = {
 /** Notes about the user's settings, images and files. They may reveal the fault in an exercise. */
 const causeNotes = {
   noEffect: 'Kubarium does not simulate the {kind} {setting} of {program}. It has no effect here.',
+  nodeAutoscaler:
+    'an autoscaler that you install cannot add nodes here. In the world cloud, the provider runs a cluster autoscaler. "nodepool status" shows its limits.',
   lackingImage:
     'Kubarium does not have the image {image}, so its Pods cannot start. If the name is right, "standin --all-tags {image}" starts them without the real program. "standin --auto" does so for every such image.',
   addedStandIns: 'stand-ins created, as with "{command}". The real programs do not run.',
@@ -277,8 +279,8 @@ export const substituteNotes = {
   useHpa: 'Scale on CPU or memory with a HorizontalPodAutoscaler: kubectl autoscale.',
   useSetResources:
     'Read the usage with kubectl top, and change the requests with kubectl set resources.',
-  useJoin:
-    'No node is added automatically. To add one yourself, use kubeadm join in the world prepared.',
+  useCloudAutoscaler:
+    'In the world cloud, the provider runs a cluster autoscaler, with nothing to install. "nodepool status" shows its limits.',
   useTlsSecret: 'Create a certificate with openssl, and store it with kubectl create secret tls.',
   useOpenssl: 'Use openssl or cfssl.',
   useSecrets: 'Use Secrets, and encrypt them at rest with an EncryptionConfiguration.',

@@ -116,6 +116,8 @@ export const messages: typeof english = {
     unitLimit: '{machine} 上的服务 {unit} 遇到了 Kubarium 自身的限制：{message}',
 
     noEffect: 'Kubarium 没有模拟 {program} 的{kind} {setting}，它在这里不起作用。',
+    nodeAutoscaler:
+      '你自己安装的自动扩缩器在这里无法添加节点。在集群环境 cloud 中，云服务商已在运行集群自动扩缩器。"nodepool status" 会显示它的上下限。',
     lackingImage:
       'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，可以运行 "standin --all-tags {image}" 让 Pod 启动，但其中不会运行真实的程序。"standin --auto" 对所有这类镜像生效。',
     addedStandIns: '已创建替身镜像，相当于运行 "{command}"。真实的程序不会运行。',
@@ -240,7 +242,8 @@ export const messages: typeof english = {
       '要查看 CPU 和内存，请安装 metrics-server 并使用 kubectl top。这里没有查询、仪表盘和告警。',
     useHpa: '请用 HorizontalPodAutoscaler 按 CPU 或内存扩缩容：kubectl autoscale。',
     useSetResources: '请用 kubectl top 查看用量，再用 kubectl set resources 修改资源请求。',
-    useJoin: '这里不会自动添加节点。要手动添加，请在世界 prepared 中使用 kubeadm join。',
+    useCloudAutoscaler:
+      '在集群环境 cloud 中，云服务商已在运行集群自动扩缩器，无需安装。"nodepool status" 会显示它的上下限。',
     useTlsSecret: '请用 openssl 创建证书，再用 kubectl create secret tls 保存。',
     useOpenssl: '请使用 openssl 或 cfssl。',
     useSecrets: '请使用 Secret，并通过 EncryptionConfiguration 对其进行静态加密。',
