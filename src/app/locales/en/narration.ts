@@ -130,6 +130,10 @@ function because(activity: Activity): Pick<Sentence, 'why'> {
   return reason(shared ?? (!hasMixedReasons && reasonText(given, 'en')));
 }
 
+/** The cluster autoscaler's reason says more than the effect of its taint or cordon does. */
+const autoscalersReason = (activity: Activity): Pick<Sentence, 'why'> =>
+  activity.by.endsWith('cluster-autoscaler') ? because(activity) : {};
+
 /** Compares a ReplicaSet's desired and actual number of Pods. */
 function counted(activity: Activity): Pick<Sentence, 'why'> {
   const { owner, wanted = 0, had } = activity.facts;
@@ -441,6 +445,7 @@ const sentences: NarrationSentences = {
         ? 'only Pods that tolerate it can be scheduled there'
         : 'the scheduler prefers other nodes',
     ],
+    ...autoscalersReason(activity),
   }),
   evicting: (activity) => ({
     what: say`${who(activity)} added a NoExecute taint to ${what(activity)}`,
@@ -469,6 +474,7 @@ const sentences: NarrationSentences = {
   cordoned: (activity) => ({
     what: say`${who(activity)} cordoned ${what(activity)}`,
     why: ['no new Pods are scheduled there'],
+    ...autoscalersReason(activity),
   }),
   uncordoned: (activity) => ({
     what: say`${who(activity)} uncordoned ${what(activity)}`,

@@ -132,18 +132,18 @@ export const messages: ReasonDictionary = {
     `the provider keeps the NodePool ${pool} and its definition in the cluster`,
   // Cluster autoscaler
   '{} needs a new node: {} grows from {} to {}': (pod, zone, from, to) =>
-    `the Pod ${pod} fits no node, but would fit a new one: ${zone} grows from ${from} to ${to}`,
+    `the Pod ${pod} fits no node, but would fit a new one, so ${zone} grows from ${from} to ${to}`,
   '{} is unneeded at {}%': (node, utilization) =>
-    `${node} is unneeded: its Pods request only ${utilization}% of it, and would fit on other nodes`,
+    `${node} is unneeded, since its Pods request only ${utilization}% of it and would fit elsewhere`,
   '{} has been unneeded for long enough': (node) =>
     `${node} has been unneeded for long enough, and is drained`,
   '{} stays after all': (node) => `${node} is no longer to be removed`,
   'the autoscaler removes the unneeded node {}': (node) =>
-    `the cluster autoscaler removes the unneeded node ${node}`,
+    `the unneeded node ${node} is being removed`,
   '{} is drained: the pool shrinks to {}': (nodes, size) =>
-    `no Pod needs ${nodes} any more: the pool shrinks to ${size}`,
+    `no Pod needs ${nodes} any more, so the pool shrinks to ${size}`,
   '{} did not start: the pool shrinks to {}': (nodes, size) =>
-    `${nodes} did not become ready in 15 minutes: the pool shrinks to ${size}`,
+    `${nodes} did not become ready in 15 minutes, so the pool shrinks to ${size}`,
   'the autoscaler reports its decisions': () => 'the cluster autoscaler reports its decisions',
   // Services
   'the Service {} is gone': (service) => `the Service ${service} is gone`,

@@ -109,6 +109,10 @@ function because(activity: Activity): Pick<Sentence, 'why'> {
   return reason(shared ?? (!hasMixedReasons && reasonText(given, 'zh')));
 }
 
+/** The cluster autoscaler's reason says more than the effect of its taint or cordon does. */
+const autoscalersReason = (activity: Activity): Pick<Sentence, 'why'> =>
+  activity.by.endsWith('cluster-autoscaler') ? because(activity) : {};
+
 function counted(activity: Activity): Pick<Sentence, 'why'> {
   const { facts } = activity;
   const [had, wanted] = [Number(facts['had']), Number(facts['wanted'])];
@@ -377,6 +381,7 @@ const sentences: NarrationSentences = {
         ? '只有能容忍它的 Pod 才会被调度到这个节点'
         : '调度器会优先选择其他节点',
     ],
+    ...autoscalersReason(activity),
   }),
   evicting: (activity) => ({
     what: say`${who(activity)}给 ${what(activity)} 添加了 NoExecute 污点`,
@@ -402,6 +407,7 @@ const sentences: NarrationSentences = {
   cordoned: (activity) => ({
     what: say`${who(activity)}把 ${what(activity)} 设为不可调度`,
     why: ['新的 Pod 不会调度到这个节点'],
+    ...autoscalersReason(activity),
   }),
   uncordoned: (activity) => ({
     what: say`${who(activity)}恢复了 ${what(activity)} 的调度`,

@@ -114,18 +114,17 @@ export const messages: ReasonDictionary = {
   'the provider keeps the node pool {}': (pool) => `云厂商在集群中维护 NodePool ${pool} 及其定义`,
   // Cluster autoscaler
   '{} needs a new node: {} grows from {} to {}': (pod, zone, from, to) =>
-    `Pod ${pod} 没有合适的节点，但新节点能容纳它：${zone} 从 ${from} 个节点增加到 ${to} 个`,
+    `Pod ${pod} 没有合适的节点，但新节点能容纳它，所以 ${zone} 从 ${from} 个节点增加到 ${to} 个`,
   '{} is unneeded at {}%': (node, utilization) =>
-    `不再需要 ${node}：它的 Pod 只请求了 ${utilization}% 的资源，且其他节点能容纳它们`,
+    `不再需要 ${node}，因为它的 Pod 只请求了 ${utilization}% 的资源，且其他节点能容纳它们`,
   '{} has been unneeded for long enough': (node) => `${node} 处于不再需要的状态已足够久，开始腾空`,
   '{} stays after all': (node) => `不再打算移除 ${node}`,
-  'the autoscaler removes the unneeded node {}': (node) =>
-    `Cluster Autoscaler 正在移除不再需要的节点 ${node}`,
+  'the autoscaler removes the unneeded node {}': (node) => `正在移除不再需要的节点 ${node}`,
   '{} is drained: the pool shrinks to {}': (nodes, size) =>
-    `已没有 Pod 需要 ${nodes}：节点池缩减到 ${size} 个节点`,
+    `已没有 Pod 需要 ${nodes}，所以节点池缩减到 ${size} 个节点`,
   '{} did not start: the pool shrinks to {}': (nodes, size) =>
-    `${nodes} 在 15 分钟内没有就绪：节点池缩减到 ${size} 个节点`,
-  'the autoscaler reports its decisions': () => 'Cluster Autoscaler 报告它的决定',
+    `${nodes} 在 15 分钟内没有就绪，所以节点池缩减到 ${size} 个节点`,
+  'the autoscaler reports its decisions': () => '集群自动扩缩器报告它的决定',
   // Services
   'the Service {} is gone': (service) => `Service ${service} 已不存在`,
   'the Pods behind {} changed': (service) => `${service} 背后的 Pod 有变化`,

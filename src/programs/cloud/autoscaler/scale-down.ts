@@ -6,7 +6,8 @@
  * - It is removed after ten such minutes, or twenty if it is not ready, but not within ten minutes
  *   of a scale-up or three of a failed removal. Only one node with Pods is drained at a time.
  * - A drain fails if its evictions are refused for two minutes. The node then stays for five.
- * - The pool keeps its minimum. Unready nodes go first, then those of the largest zone.
+ * - The pool keeps its minimum. Unready nodes go first, then those of the largest zone, and there an
+ *   empty one or else the newest.
  */
 import type { NodeReport } from '../../../api/autoscaler-report.ts';
 import { amountOf, isPodActive, podRequests } from '../../../api/kinds/pod/queries.ts';
@@ -100,7 +101,7 @@ function judgeMembers(
     Number(a.isReady) - Number(b.isReady) ||
     (sizes[b.zone] ?? 0) - (sizes[a.zone] ?? 0) ||
     Number(isMarked(b)) - Number(isMarked(a)) ||
-    (shares.get(a) ?? 0) - (shares.get(b) ?? 0) ||
+    Number(isEmpty(b)) - Number(isEmpty(a)) ||
     members.indexOf(b) - members.indexOf(a);
   let isDraining = leaving.some((name) => podsOn(state, name).some(mustMove));
   const open = members.filter((member) => !verdicts.has(member));
