@@ -24,6 +24,18 @@ const remedies = {
   load: 'Copy it to the node with `minikube image load`.',
 };
 
+const zoneProblems = {
+  noNode: 'The zone has no node. Add one there.',
+  placement: 'The Pod’s `nodeName`, `nodeSelector` or node affinity allows no node of that zone.',
+  otherDisk: 'Another volume of the Pod is in a different zone, so no node can have both.',
+  cordoned:
+    'The nodes there are cordoned. The Pod waits until you uncordon one, or the zone gets another.',
+  full: 'The nodes there have no room for the Pod. It waits until one has, or the zone gets another.',
+};
+
+const outOfService =
+  'If you are sure that the machine is off, give its Node the taint `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.';
+
 export const messages: CauseTexts<WorkloadCauses> = {
   imageNameInvalid: ({ image }) =>
     `\`${image}\` is not a valid image name. A name has the form \`repository:tag\`, with a lowercase repository and no spaces.`,
@@ -137,6 +149,20 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `${the(at)} needs a volume of its own. The PersistentVolume \`${volume}\` already belongs to the claim \`${claim}\`.`,
   provisioningFails: ({ message }, at) =>
     `The provisioner could not create a volume for the claim \`${at.name}\`: \`${message}\``,
+  diskInOtherZone: ({ claim, zone, why }) =>
+    `The disk of the claim \`${claim}\` is in \`${zone}\`, and only a node of that zone can attach it. ${zoneProblems[why]}`,
+  diskHeldByOldPod: ({ claim, node, pod, owner }) =>
+    `The disk of the claim \`${claim}\` can be attached to only one node at a time (a Multi-Attach error). The old Pod \`${pod}\` has it on \`${node}\`, and the rolling update keeps that Pod until the new one is ready. Give the Deployment \`${owner}\` the strategy \`Recreate\`.`,
+  diskHeldByOtherPod: ({ claim, node, pod }, at) =>
+    `The disk of the claim \`${claim}\` can be attached to only one node at a time (a Multi-Attach error). The Pod \`${pod}\` has it on \`${node}\`, so \`${at.name}\` waits. Give each Pod its own claim, as a StatefulSet does, or use a \`ReadWriteMany\` volume.`,
+  diskOnDeadNode: ({ claim, node, pod, isDeleted }) =>
+    `The disk of the claim \`${claim}\` is still attached to \`${node}\`, ${isDeleted ? 'whose Node was deleted before it had unmounted the disk' : 'which is not Ready and may still write to it'}. Kubernetes detaches it by force six minutes after ${pod ? `the Pod \`${pod}\` is gone${isDeleted ? '' : ', but that Pod stays until its kubelet answers'}` : 'its last Pod there was deleted'}.${isDeleted ? '' : ` ${outOfService}`}`,
+  statefulPodOnDeadNode: ({ claim, node, pod }, at) =>
+    `The Pod \`${pod}\` stays Terminating: \`${node}\` is not Ready, so it cannot confirm that the Pod has stopped. Until then, the StatefulSet \`${at.name}\` creates no replacement, and the disk of \`${claim}\` stays attached. ${outOfService}`,
+  diskAttachFails: ({ claim, message }) =>
+    `The CSI driver cannot attach the disk of the claim \`${claim}\`: \`${message}\``,
+  diskWithoutAttacher: ({ claim, driver }) =>
+    `The volume of the claim \`${claim}\` needs the CSI driver \`${driver}\`, but no such driver attaches it. Check the driver’s name in the PersistentVolume.`,
   quotaExceeded: ({ quota, resource, hard, used, wanted }, at) =>
     `The ResourceQuota \`${quota}\` allows \`${resource}: ${hard}\`, with \`${used}\` in use. ${the(at)} needs \`${wanted}\` more for its next Pod, so the API server refuses it.`,
   quotaNeedsResources: ({ quota, resources, ownerKind, owner }) =>

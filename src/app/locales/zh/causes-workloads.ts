@@ -24,6 +24,18 @@ const remedies = {
   load: '可以用 `minikube image load` 把它复制到节点。',
 };
 
+const zoneProblems = {
+  noNode: '该可用区没有节点，请在那里添加一个。',
+  placement: 'Pod 的 `nodeName`、`nodeSelector` 或节点亲和性排除了该可用区的所有节点。',
+  otherDisk: 'Pod 的另一个卷位于其他可用区，没有节点能同时使用两者。',
+  cordoned:
+    '那里的节点都被标记为不可调度。Pod 会一直等待，直到你对其中一个执行 uncordon，或者该可用区增加节点。',
+  full: '那里的节点都容纳不下这个 Pod。它会一直等待，直到有节点空出资源，或者该可用区增加节点。',
+};
+
+const outOfService =
+  '如果你确定机器已经关机，请给它的 Node 加上污点 `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`。';
+
 export const messages: CauseTexts<WorkloadCauses> = {
   imageNameInvalid: ({ image }) =>
     `\`${image}\` 不是合法的镜像名称。格式应为 \`仓库:标签\`，仓库名只能小写，且不能有空格。`,
@@ -135,6 +147,20 @@ export const messages: CauseTexts<WorkloadCauses> = {
   claimVolumeTaken: ({ volume, claim }, at) =>
     `${the(at)} 需要单独的卷。PersistentVolume \`${volume}\` 已经属于申领 \`${claim}\`。`,
   provisioningFails: ({ message }, at) => `制备器没能为申领 \`${at.name}\` 创建卷：\`${message}\``,
+  diskInOtherZone: ({ claim, zone, why }) =>
+    `申领 \`${claim}\` 的磁盘位于 \`${zone}\`，只有该可用区的节点才能挂接它。${zoneProblems[why]}`,
+  diskHeldByOldPod: ({ claim, node, pod, owner }) =>
+    `申领 \`${claim}\` 的磁盘同一时间只能挂接到一个节点（Multi-Attach 错误）。旧 Pod \`${pod}\` 正在 \`${node}\` 上使用它，而滚动更新要等新 Pod 就绪才会删除旧 Pod。请把 Deployment \`${owner}\` 的策略改为 \`Recreate\`。`,
+  diskHeldByOtherPod: ({ claim, node, pod }, at) =>
+    `申领 \`${claim}\` 的磁盘同一时间只能挂接到一个节点（Multi-Attach 错误）。Pod \`${pod}\` 正在 \`${node}\` 上使用它，所以 \`${at.name}\` 只能等待。请像 StatefulSet 那样给每个 Pod 单独的申领，或者改用 \`ReadWriteMany\` 卷。`,
+  diskOnDeadNode: ({ claim, node, pod, isDeleted }) =>
+    `申领 \`${claim}\` 的磁盘仍挂接在 \`${node}\` 上，${isDeleted ? '该 Node 还没卸载磁盘就被删除了' : '该节点未就绪，可能还在写入'}。${pod ? `Pod \`${pod}\` 消失` : '那里的最后一个 Pod 被删除'}六分钟后，Kubernetes 才会强制解除挂接${pod && !isDeleted ? '，但在 kubelet 回应之前，这个 Pod 不会消失' : ''}。${isDeleted ? '' : outOfService}`,
+  statefulPodOnDeadNode: ({ claim, node, pod }, at) =>
+    `Pod \`${pod}\` 一直处于 Terminating：\`${node}\` 未就绪，无法确认该 Pod 已经停止。在此之前，StatefulSet \`${at.name}\` 不会创建替代的 Pod，\`${claim}\` 的磁盘也不会解除挂接。${outOfService}`,
+  diskAttachFails: ({ claim, message }) =>
+    `CSI 驱动无法挂接申领 \`${claim}\` 的磁盘：\`${message}\``,
+  diskWithoutAttacher: ({ claim, driver }) =>
+    `申领 \`${claim}\` 的卷需要 CSI 驱动 \`${driver}\`，但没有这样的驱动来挂接它。请检查 PersistentVolume 中的驱动名称。`,
   quotaExceeded: ({ quota, resource, hard, used, wanted }, at) =>
     `ResourceQuota \`${quota}\` 的上限是 \`${resource}: ${hard}\`，已用 \`${used}\`。${the(at)} 的下一个 Pod 还需要 \`${wanted}\`，因此被 API 服务器拒绝。`,
   quotaNeedsResources: ({ quota, resources, ownerKind, owner }) =>

@@ -15,9 +15,9 @@ import { followComponent } from './waiting.ts';
 const reactionMs = 3_000;
 /** The simulated ms that a cleanup takes, if it waits for the default grace period of Pods. */
 const cleanupMs = 40_000;
-/** The finalizers that Kubernetes' own controllers remove. */
+/** The finalizers that Kubernetes' own controllers and CSI's sidecars remove. */
 const ownFinalizers =
-  /^(orphan|foregroundDeletion|(batch\.)?kubernetes\.io\/(job-tracking|pvc?-protection)|.*\.k8s\.io(\/.*)?)$/;
+  /^(orphan|foregroundDeletion|(batch\.)?kubernetes\.io\/(job-tracking|pvc?-protection)|.*\.k8s\.io(\/.*)?|external-(attacher|provisioner\.volume\.kubernetes\.io)\/.*)$/;
 
 const isDeleted = ({ metadata }: ApiObject): boolean => metadata.deletionTimestamp !== undefined;
 const deletedObjects = ({ cluster }: Examination): ApiObject[] =>

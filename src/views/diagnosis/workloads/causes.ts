@@ -70,6 +70,15 @@ export interface WorkloadCauses {
   claimVolumeReleased: Texts<'volume'>;
   claimVolumeTaken: Texts<'volume' | 'claim'>;
   provisioningFails: Texts<'message'>;
+  diskInOtherZone: Texts<'claim' | 'zone'> & {
+    readonly why: 'noNode' | 'placement' | 'otherDisk' | 'cordoned' | 'full';
+  };
+  diskHeldByOldPod: Texts<'claim' | 'node' | 'pod' | 'owner'>;
+  diskHeldByOtherPod: Texts<'claim' | 'node' | 'pod'>;
+  diskOnDeadNode: Texts<'claim' | 'node' | 'pod'> & { readonly isDeleted: boolean };
+  statefulPodOnDeadNode: Texts<'claim' | 'node' | 'pod'>;
+  diskAttachFails: Texts<'claim' | 'message'>;
+  diskWithoutAttacher: Texts<'claim' | 'driver'>;
 
   quotaExceeded: Texts<'quota' | 'resource' | 'wanted' | 'used' | 'hard'>;
   quotaNeedsResources: Origin & Texts<'quota' | 'resources'>;

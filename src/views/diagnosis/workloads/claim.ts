@@ -1,6 +1,6 @@
 /** The rule for PersistentVolumeClaims. */
 import { formatLabels, formatLabelSelector } from '../../../api/selectors.ts';
-import { storageClassOf } from '../../../api/storage.ts';
+import { diskDriver, storageClassOf } from '../../../api/storage.ts';
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
@@ -120,7 +120,10 @@ async function checkProvisioner(
       is: 'provisioningFails',
       message: quote(event.message?.replace(/^failed to provision[^:]*: /, '')),
     });
-  if (sources.length > 0 || event?.type === 'Normal')
+  const isProviders =
+    provisioner === diskDriver &&
+    examination.world.definition.machines.some(({ isManaged }) => isManaged);
+  if (sources.length > 0 || isProviders || event?.type === 'Normal')
     return followFirst(
       sources.map(({ owner }) => owner),
       examination,

@@ -19,6 +19,7 @@ import { type Examination, type Findings, isCertain } from '../examination.ts';
 import { via } from '../findings.ts';
 import { listAll, workloadOf } from '../objects.ts';
 import { checkAdmission } from './admission.ts';
+import { checkStrandedPods } from './disks.ts';
 import {
   asFacts,
   dependentsOf,
@@ -113,6 +114,7 @@ export async function examineSet(
   if (isManaged && currentSetOf(workload as Deployment, examination) !== set) return [];
   return [
     ...(await checkPods(set, set.spec.replicas ?? 1, examination)),
+    ...(set.kind === 'StatefulSet' ? checkStrandedPods(set, examination) : []),
     ...(isManaged ? [] : checkReplicas(set)),
   ];
 }

@@ -11,6 +11,7 @@ import { isOutdated, networkPlugins, workloadOf } from '../objects.ts';
 import { checkCapabilities } from './capabilities.ts';
 import { checkDataPath, checkSettings } from './configuration.ts';
 import { checkContainer, referenceError } from './containers.ts';
+import { checkAttachments } from './disks.ts';
 import {
   asFacts,
   dependentsOf,
@@ -98,6 +99,8 @@ async function checkActivePod(pod: Pod, examination: Examination): Promise<Findi
   if (broken.length > 0) return isBeingInstalled(pod, examination) ? [] : broken;
   if (!pod.spec.nodeName)
     return withScaleUpVerdict(pod, await checkScheduling(pod, examination), examination);
+  const unattached = checkAttachments(pod, examination);
+  if (unattached !== undefined) return unattached;
   const findings = await checkContainers(pod, examination);
   const facts = checkCapabilities(pod, examination);
   if (facts.length > 0 && findings.some(isProgramFailure)) return [...facts, ...findings];

@@ -2,7 +2,7 @@
 import { podCondition } from '../../../api/kinds/pod/queries.ts';
 import { formatQuantity, quantityOfMillis } from '../../../api/quantity.ts';
 import { formatLabels } from '../../../api/selectors.ts';
-import type { Node, Pod, Taint } from '../../../api/types.gen.ts';
+import type { Node, PersistentVolume, Pod, Taint } from '../../../api/types.gen.ts';
 import {
   hardEffects,
   matchesRequiredAffinity,
@@ -20,6 +20,7 @@ import type { Cause, RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst, listOf } from '../findings.ts';
 import { activePods, isOutdated, listAll, nameOf, workloadOf } from '../objects.ts';
+import { zoneFinding, zoneOfDisk } from './disks.ts';
 import { described, fieldFinding, patienceMs, placementView, unknownCause } from './objects.ts';
 
 function takeSnapshot(examination: Examination): SchedulerSnapshot {
@@ -86,17 +87,44 @@ export async function checkScheduling(pod: Pod, examination: Examination): Promi
   if (podCondition(pod, 'PodScheduled')?.status !== 'False' || status?.nominatedNodeName) return [];
   const rejected = rejectionsOf(pod, examination);
   if (rejected.length === 0 || rejected[0]?.isFromPreFilter) return [];
-  let candidates = rejected.filter(({ node }) => matchesRequiredAffinity(spec, node.node));
-  if (candidates.length === 0) return [labelFinding(pod, rejected)];
-  for (const volume of claims.flatMap(
+  const volumes = claims.flatMap(
     (claim) => view.get('PersistentVolume', claim.spec.volumeName ?? '') ?? [],
-  )) {
-    candidates = candidates.filter(({ node }) => matchesVolumeAffinity(volume, node.node));
-    if (candidates.length === 0)
-      return described(volume, { is: 'volumeOnOtherNode', volume: nameOf(volume) });
-  }
-  return explainRejections(pod, candidates, examination);
+  );
+  return checkPlacement(pod, volumes, rejected, examination);
 }
+
+/** Narrows the nodes down by the Pod's own rules and then by its volumes, and explains the rest. */
+async function checkPlacement(
+  pod: Pod,
+  volumes: readonly PersistentVolume[],
+  rejected: readonly RejectedNode[],
+  examination: Examination,
+): Promise<Findings> {
+  const allowed = rejected.filter(({ node }) => matchesRequiredAffinity(pod.spec, node.node));
+  if (allowed.length === 0) return [labelFinding(pod, rejected)];
+  let candidates = allowed;
+  for (const volume of volumes) {
+    const reaches = ({ node }: RejectedNode): boolean => matchesVolumeAffinity(volume, node.node);
+    candidates = candidates.filter(reaches);
+    if (candidates.length > 0) continue;
+    if (zoneOfDisk(volume) === undefined)
+      return described(volume, { is: 'volumeOnOtherNode', volume: nameOf(volume) });
+    if (allowed.some(reaches)) return zoneFinding(volume, 'otherDisk');
+    return zoneFinding(volume, rejected.some(reaches) ? 'placement' : 'noNode');
+  }
+  const findings = await explainRejections(pod, candidates, examination);
+  const disk = volumes.find(zoneOfDisk);
+  const why = zoneProblems[findings[0]?.cause.is ?? 'unknown'];
+  const fitsElsewhere = allowed.some(({ plugin }) => plugin === 'VolumeBinding');
+  return disk && why && fitsElsewhere ? zoneFinding(disk, why) : findings;
+}
+
+/** The causes that would not stop a Pod without a disk, which could go to another zone. */
+const zoneProblems: Partial<Record<Cause['is'], 'cordoned' | 'full'>> = {
+  suitableNodesCordoned: 'cordoned',
+  requestTooLarge: 'full',
+  nodesFull: 'full',
+};
 
 async function checkSchedulerName(pod: Pod, examination: Examination): Promise<Findings> {
   const { schedulerName: name = defaultSchedulerName } = pod.spec;
