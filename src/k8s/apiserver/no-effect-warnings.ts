@@ -6,11 +6,13 @@
  * stored with a warning. They have no effect, and most of their values are not validated.
  */
 import type { ApiObject } from '../../api/object.ts';
+import { diskDriver } from '../../api/storage.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { addOnWarning } from './add-on-warnings.ts';
 import type { RequestContext } from './request-context.ts';
 
 interface Spec {
+  readonly attacher?: string;
   readonly volumeAttributesClassName?: string;
   readonly conversion?: { readonly strategy?: string };
   readonly persistentVolumeReclaimPolicy?: string;
@@ -28,10 +30,12 @@ function missingFeatureOf(object: ApiObject, release: string): string | false {
       return 'API Priority and Fairness';
     case 'CSIDriver':
     case 'CSINode':
-    case 'CSIStorageCapacity':
     case 'VolumeAttachment':
+      return (spec.attacher ?? object.metadata.name) !== diskDriver && 'CSI drivers of your own';
+    case 'CSIStorageCapacity':
+      return 'storage capacity tracking';
     case 'VolumeAttributesClass':
-      return 'CSI drivers';
+      return 'VolumeAttributesClasses';
     case 'DeviceClass':
     case 'DeviceTaintRule':
     case 'ResourceClaim':

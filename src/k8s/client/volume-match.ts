@@ -85,6 +85,7 @@ export interface MatchOptions {
 
 /**
  * Returns a volume that is pre-bound to the claim, or else the smallest available one that fits.
+ * The binder, unlike the scheduler, first prefers the volumes with the fewest access modes.
  */
 export function findMatchingVolume(
   claim: PersistentVolumeClaim,
@@ -111,8 +112,11 @@ export function findMatchingVolume(
       (volume) =>
         isPossible(volume) && isSelected(volume.metadata.labels) && !volumeMismatch(volume, claim),
     );
-  const sizes = fitting.map(({ spec }) => sizeOf(spec.capacity));
-  return fitting[sizes.indexOf(sizes.reduce((a, b) => Math.min(a, b), Infinity))];
+  const modesOf = ({ spec }: PersistentVolume): number =>
+    node === undefined ? (spec.accessModes?.length ?? 0) : 0;
+  return fitting.sort(
+    (a, b) => modesOf(a) - modesOf(b) || sizeOf(a.spec.capacity) - sizeOf(b.spec.capacity),
+  )[0];
 }
 
 /** Returns the volume with its claimRef set to the claim. */

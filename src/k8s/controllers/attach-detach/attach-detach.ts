@@ -62,7 +62,9 @@ export function attachDetachController({
     const pods = needsAttaching(view, volume) ? volumes.flatMap((one) => podsUsing(view, one)) : [];
     const placements = placementsOf(view, volume, [...volumes, volume], pods);
     const facts = new Facts(memory?.facts, view.nowMs);
-    const holders = placements.filter(({ attachment }) => attachment !== undefined);
+    const holders = placements.filter(
+      ({ attachment }) => attachment && !attachment.status?.attachError,
+    );
     const state = { uniqueName, volume, holders, facts, forcesDetach, release: view.release };
     const results = placements.map((placement) => planPlacement(placement, state));
     if (placements.length === 0) memories.delete(uniqueName);

@@ -13,7 +13,9 @@ import type { Facts } from './facts.ts';
 import { allowsManyNodes, attachmentName } from './volumes.ts';
 
 /** How long an unhealthy node may keep a volume that no Pod needs there. */
-export const maxWaitForUnmountMs = 360_000;
+const maxWaitForUnmountMs = 360_000;
+/** Upstream's loop notices a conflict within this time, so its Event follows `Scheduled`. */
+const loopPeriodMs = 100;
 const attachTimeoutMs = 120_000;
 const firstRetryMs = 500;
 const maxRetryMs = 122_000;
@@ -29,7 +31,7 @@ export interface Placement {
 export interface VolumeState {
   readonly uniqueName: string;
   readonly volume: PersistentVolume;
-  /** The placements that have an attachment, or that get one in this reconcile. */
+  /** The placements with an attachment that has not failed, or that get one in this reconcile. */
   readonly holders: Placement[];
   readonly facts: Facts;
   readonly release: string;
@@ -47,9 +49,10 @@ export function planPlacement(placement: Placement, state: VolumeState): Reconci
   if (attachment === undefined || isTerminating(attachment)) {
     const because: Reason = ['{} is not attached to {}', state.volume.metadata.name, nodeName];
     const writes = reportInStatus(placement, state, false, because);
-    return writes.length > 0 || attachment || pods.length === 0
-      ? { writes }
-      : attach(placement, state);
+    if (writes.length > 0 || pods.length === 0) return { writes };
+    if (attachment === undefined) return attach(placement, state);
+    // A detach that works is awaited in silence.
+    return attachment.status?.detachError ? reportFailure(placement, state) : nothingToDo;
   }
   if (pods.length === 0) return detach(placement, state, isInUse);
   return attachment.status?.attached
@@ -62,7 +65,9 @@ function attach(placement: Placement, state: VolumeState): ReconcileResult {
   const { volume, holders, facts, release } = state;
   if (holders.length > 0 && !allowsManyNodes(volume)) {
     const users = holders.flatMap((holder) => holder.pods);
-    const told = facts.isNew(`${nodeName} waits for another node`) ? pods : [];
+    const leftMs = loopPeriodMs - facts.state(`${nodeName} waits for another node`);
+    if (leftMs > 0) return { writes: [], requeueAfterMs: leftMs + 1 };
+    const told = facts.isNew(`${nodeName} was told to wait`) ? pods : [];
     return { writes: [], events: told.map((pod) => multiAttachError(pod, volume, users, release)) };
   }
   holders.push(placement);
@@ -93,7 +98,9 @@ function reportFailure(
   { nodeName, pods, attachment }: Placement,
   { volume, facts }: VolumeState,
 ): ReconcileResult {
-  const error = attachment?.status?.attachError?.message;
+  const error = attachment?.metadata.deletionTimestamp
+    ? 'volume attachment is being deleted'
+    : attachment?.status?.attachError?.message;
   const ageMs = facts.state(`${nodeName} ${error === undefined ? 'waits' : 'fails'}`);
   let reports = 0;
   let nextMs = error === undefined ? attachTimeoutMs : 0;

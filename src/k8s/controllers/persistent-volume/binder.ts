@@ -203,13 +203,19 @@ function lose(claim: PersistentVolumeClaim, reason: string, message: string): Re
   return { writes, events: [objectEvent(claim, 'Warning', reason, message)] };
 }
 
-/** Makes a volume Bound if its claim names it, and Available if no claim wants it. */
+/** Makes a volume Bound if its claim names it, and Available or Released if no claim wants it. */
 function followClaim(view: ReconcileView, volume: PersistentVolume): ReconcileResult {
   const { uid, namespace, name } = volume.spec.claimRef ?? {};
   const claim = uid ? view.get('PersistentVolumeClaim', `${namespace}/${name}`) : undefined;
   if (uid && claim?.metadata.uid !== uid) return reclaimVolume(volume, view.nowMs);
   if (claim && !claim.spec.volumeName) return nothingToDo;
   const isWanted = claim?.spec.volumeName === volume.metadata.name;
+  const isSurplus =
+    claim !== undefined &&
+    !isWanted &&
+    volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined &&
+    volume.spec.persistentVolumeReclaimPolicy === 'Delete';
+  if (isSurplus) return reclaimVolume(volume, view.nowMs);
   const writes = setVolumePhase(view, volume, isWanted ? 'Bound' : 'Available');
   if (isWanted || !claim) return { writes };
   // The claim has another volume. The phase changes first, and then the reference.

@@ -14,7 +14,8 @@ export function reclaimVolume(volume: PersistentVolume, nowMs: number): Reconcil
   const { persistentVolumeReclaimPolicy: policy } = volume.spec;
   if (policy !== 'Delete' || volume.metadata.deletionTimestamp !== undefined) return nothingToDo;
   const { name, annotations } = volume.metadata;
-  // An external provisioner deletes the volumes that it created.
+  // An external provisioner deletes the volumes that it created, and those of its CSI driver.
+  if (volume.spec.csi !== undefined) return nothingToDo;
   const provisioner = annotations?.['pv.kubernetes.io/provisioned-by'];
   if (provisioner !== undefined && !provisioner.startsWith('kubernetes.io/')) return nothingToDo;
   const problem = deletionProblem(volume);

@@ -105,11 +105,11 @@ function cells(
 ): readonly string[] {
   const metadata = (row.object?.['metadata'] ?? {}) as unknown as Partial<ObjectMeta>;
   const labels = metadata.labels ?? {};
+  const nameAt = columns.findIndex(({ format, type }) => format === 'name' && type === 'string');
   const shown = columns.flatMap((column, i) => {
     if (!isShown(column, options)) return [];
-    const isName = column.format === 'name' && column.type === 'string';
     const text = cellText(row.cells[i]);
-    return [isName && options.withKind !== undefined ? `${options.withKind}/${text}` : text];
+    return [i === nameAt && options.withKind !== undefined ? `${options.withKind}/${text}` : text];
   });
   return [
     ...(options.event === undefined ? [] : [options.event.padEnd(8)]),
