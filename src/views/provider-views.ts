@@ -2,6 +2,8 @@
 import type { PoolMachinePhase } from '../api/node-pool.ts';
 import type { DiskRecord } from '../trace/records.ts';
 
+export type { NodeVerdict, PodVerdict } from '../api/autoscaler-report.ts';
+
 /** What the provider runs apart from machines. It is a part of its control plane's view. */
 export interface ProviderView {
   readonly disks: readonly DiskView[];
@@ -44,3 +46,5 @@ export function nodeHoursIn(counts: readonly NodeCount[], from: number, until: n
 /** Returns a disk's size as a claim would ask for it: `10Gi`. */
 export const diskSizeText = (bytes: number): string =>
   bytes % 2 ** 30 === 0 ? `${bytes / 2 ** 30}Gi` : `${Math.ceil(bytes / 2 ** 20)}Mi`;
+
+export const nodeHoursText = (hours: number): string => hours.toFixed(hours < 10 ? 2 : 1);

@@ -1,3 +1,4 @@
+import { cloud } from './forms/cloud.ts';
 import { compare } from './forms/compare.ts';
 import { exchange } from './forms/exchange.ts';
 import { files } from './forms/files.ts';
@@ -32,5 +33,6 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   routes,
   policy,
   traffic,
+  cloud,
   overlay,
 };

@@ -20,6 +20,7 @@ export type FormName =
   | 'routes'
   | 'policy'
   | 'traffic'
+  | 'cloud'
   | 'overlay';
 
 /** The words that a lesson may use with a form. */

@@ -179,8 +179,8 @@ export class MachineObserver {
     return this.podsOn(machine);
   }
 
-  disk(record: DiskRecord): void {
-    this.provider?.takeDisk(record);
+  disk(at: Ms, record: DiskRecord): void {
+    this.provider?.takeDisk(at, record);
     if (this.provider) this.changed.add(this.provider.machine);
   }
 

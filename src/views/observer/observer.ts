@@ -272,7 +272,7 @@ export class Observer {
       case 'instance':
         return this.objectViews.markChanged(this.machineObserver.instance(entry.at, record));
       case 'disk':
-        return this.machineObserver.disk(record);
+        return this.machineObserver.disk(entry.at, record);
       case 'hollow-power':
         return this.hollow?.power(record);
       case 'cable':

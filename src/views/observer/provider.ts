@@ -6,12 +6,36 @@ import type { Ms } from '../../kernel/index.ts';
 import type { DiskRecord } from '../../trace/records.ts';
 import type { DiskView, NodeCount, PoolMembership, ProviderView } from '../provider-views.ts';
 
+export interface DiskChange {
+  readonly at: Ms;
+  readonly change: `disk-${'created' | 'attached' | 'detached' | 'resized' | 'deleted'}`;
+  readonly record: DiskRecord;
+  readonly before: DiskRecord | undefined;
+}
+
+const maxDiskChanges = 200;
+
+/** Returns what has happened to a disk. A step that has only begun is not narrated. */
+export function diskChangeOf(
+  before: DiskRecord | undefined,
+  { state, bytes }: DiskRecord,
+): DiskChange['change'] | undefined {
+  if (state === 'deleted') return 'disk-deleted';
+  if (before === undefined) return 'disk-created';
+  if (bytes !== before.bytes) return 'disk-resized';
+  if (state === 'attached') return before.state === 'attaching' ? 'disk-attached' : undefined;
+  return state === 'detached' && /^(attached|detaching)$/.test(before.state)
+    ? 'disk-detached'
+    : undefined;
+}
+
 export class ProviderObserver {
   /** The name of the provider's machine. */
   readonly machine: string;
   pool: NodePool | undefined;
   nodeCounts: readonly NodeCount[];
   private readonly records = new Map<string, DiskRecord>();
+  private diskChanges: readonly DiskChange[] = [];
   /** By `volumeHandle`. */
   private readonly volumes = new Map<string, PersistentVolume>();
 
@@ -45,7 +69,18 @@ export class ProviderObserver {
     return { phase, revision, isOutdated: revision < (this.pool?.spec.revision ?? 0) };
   }
 
-  takeDisk(record: DiskRecord): void {
+  diskChangesSince(start: Ms): DiskChange[] {
+    return this.diskChanges.filter(({ at }) => at >= start);
+  }
+
+  takeDisk(at: Ms, record: DiskRecord): void {
+    const before = this.records.get(record.id);
+    const change = diskChangeOf(before, record);
+    if (change !== undefined)
+      this.diskChanges = [
+        ...this.diskChanges.slice(-maxDiskChanges),
+        { at, change, record, before },
+      ];
     if (record.state === 'deleted') this.records.delete(record.id);
     else this.records.set(record.id, record);
   }

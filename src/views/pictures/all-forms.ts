@@ -1,5 +1,6 @@
 import type { FormName } from '../../lesson/subject/subject.ts';
 import type { Form } from './form.ts';
+import { cloud } from './forms/cloud/index.ts';
 import { compare } from './forms/compare/index.ts';
 import { exchange } from './forms/exchange/index.ts';
 import { files } from './forms/files/index.ts';
@@ -37,6 +38,7 @@ export const forms: Readonly<Record<FormName, Form>> = {
   compare,
   overlay,
   placement,
+  cloud,
   machines,
   objects,
 };

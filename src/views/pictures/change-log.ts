@@ -21,7 +21,6 @@ const keptTypes: ReadonlySet<string> = new Set([
   'fault',
   'power',
   'instance',
-  'disk',
   'cable',
   'kubeadm',
 ]);

@@ -1,4 +1,5 @@
 import { messages as common } from './picture-all-forms.ts';
+import { messages as cloud } from './picture-cloud.ts';
 import { messages as compare } from './picture-compare.ts';
 import { messages as exchange } from './picture-exchange.ts';
 import { messages as files } from './picture-files.ts';
@@ -30,4 +31,5 @@ export const messages = {
   files,
   network,
   overlay,
+  cloud,
 };

@@ -1,5 +1,6 @@
 /** Finds the fields that a form would not draw, because of the subject's path or its other fields. */
 import type { FormName } from '../subject.ts';
+import { providerFields } from './cloud.ts';
 import { fitFields, placementLayout } from './placement.ts';
 import { tunnelFields } from './overlay.ts';
 
@@ -10,6 +11,13 @@ type Rule = (
 ) => string | false;
 
 const rules: Partial<Record<FormName, Rule>> = {
+  cloud(field, fields, path) {
+    if (path === 'provider')
+      return !providerFields.includes(field) && 'cannot be drawn with "path: provider"';
+    if (field === 'control-plane') return 'needs "path: provider"';
+    if (field === 'rate') return !fields.has('visitors') && 'needs the field "visitors"';
+    return field === 'claims' && !fields.has('disks') && 'needs the field "disks"';
+  },
   objects(field, _, path) {
     if (field === 'nesting') return path !== undefined && `cannot be drawn with "path: ${path}"`;
     if (field === 'stored' || field === 'providers') return path !== 'etcd' && 'needs "path: etcd"';

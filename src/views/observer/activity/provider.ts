@@ -3,8 +3,8 @@ import type { PersistentVolume } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { DiskRecord, InstanceRecord } from '../../../trace/records.ts';
 import { diskSizeText } from '../../provider-views.ts';
-import type { ActivityType } from '../../views.ts';
 import type { MachineFactsByName } from '../machine-view.ts';
+import { diskChangeOf } from '../provider.ts';
 import { type ActivityDraft, draft, learner, narratedMachine } from './draft.ts';
 
 const provider = 'provider';
@@ -26,7 +26,7 @@ export class DiskActivities {
 
   activityOf(at: number, record: DiskRecord, cluster: ClusterState): ActivityDraft | undefined {
     const before = this.known.get(record.id);
-    const did = changeOf(before, record);
+    const did = diskChangeOf(before, record);
     if (did === undefined) return undefined;
     const volume = [...cluster.of<PersistentVolume>('PersistentVolume').values()].find(
       ({ spec }) => spec?.csi?.volumeHandle === record.id,
@@ -44,18 +44,4 @@ export class DiskActivities {
     if (record.state === 'deleted') this.known.delete(record.id);
     else this.known.set(record.id, record);
   }
-}
-
-/** Returns what has happened to a disk. A step that has only begun is not narrated. */
-export function changeOf(
-  before: DiskRecord | undefined,
-  { state, bytes }: DiskRecord,
-): Extract<ActivityType, `disk-${string}`> | undefined {
-  if (state === 'deleted') return 'disk-deleted';
-  if (before === undefined) return 'disk-created';
-  if (bytes !== before.bytes) return 'disk-resized';
-  if (state === 'attached') return before.state === 'attaching' ? 'disk-attached' : undefined;
-  return state === 'detached' && /^(attached|detaching)$/.test(before.state)
-    ? 'disk-detached'
-    : undefined;
 }

@@ -1,0 +1,67 @@
+import { phrasesOf } from '../phrase.ts';
+
+export interface CloudWords {
+  title: [];
+  yours: [];
+  providers: [];
+  controlPlane: [];
+  noLogin: [];
+  loadBalancer: [];
+  pool: [];
+  nodes: [];
+  limits: [min: number, max: number];
+  fixedSize: [];
+  revision: [revision: number];
+  replaced: [count: number, total: number];
+  nodeHours: [hours: string];
+  cost: [];
+  wantedPods: [];
+  noNodes: [];
+  requested: [];
+  creating: [];
+  readyAfter: [seconds: number];
+  draining: [];
+  deleting: [];
+  offFor: [seconds: number];
+  cpuRequested: [requested: string, allocatable: string];
+  /** The verdicts are those of `api/autoscaler-report.ts`. The detail is a Pod's name, or a percentage. */
+  nodeVerdict: [verdict: string, detail: string];
+  removedIn: [seconds: number];
+  podVerdict: [verdict: string];
+  waiting: [];
+  waitedFor: [seconds: number];
+  waited: [];
+  forTime: [seconds: number];
+  waitsForDisk: [];
+  diskIsIn: [zone: string];
+  started: [];
+  startedAfter: [seconds: number];
+  disk: [];
+  claim: [];
+  noClaim: [];
+  notAttached: [];
+  attaching: [node: string];
+  attachedTo: [node: string];
+  detaching: [node: string];
+  detachedFrom: [node: string];
+  podWaits: [pod: string];
+  moreDisks: [count: number];
+  sharedVolume: [];
+  mountedOn: [nodes: number];
+  objectWasCreated: [kind: string, name: string];
+  addressWasGiven: [service: string, address: string];
+  addressWasReleased: [service: string];
+  hpaScaled: [count: number];
+  podFoundNoNode: [pod: string];
+  nodeWasRequested: [node: string, zone: string];
+  nodeJoined: [node: string];
+  nodeIsUnneeded: [node: string];
+  nodeWasRemoved: [node: string];
+  diskWasCreated: [zone: string];
+  diskWasAttached: [node: string];
+  diskWasDetached: [node: string];
+  diskWasResized: [size: string];
+  diskWasDeleted: [];
+}
+
+export const say = phrasesOf<CloudWords>('cloud');

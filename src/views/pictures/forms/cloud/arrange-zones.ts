@@ -1,0 +1,169 @@
+/** The zones as columns with their nodes and disks, beside the Pods that wait, and below the cards. */
+import { poolZones } from '../../../../api/node-pool.ts';
+import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
+import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import { say } from '../../../../lib/picture/words/cloud.ts';
+import { say as placement } from '../../../../lib/picture/words/placement.ts';
+import { cardsOf } from './cards.ts';
+import type { CloudFacts } from './facts.ts';
+import type { Moments } from './moments.ts';
+import { nodeBox, nodeId } from './node-box.ts';
+import type { PoolNode } from './node-facts.ts';
+import { waitingBox } from './pod-boxes.ts';
+import { type Density, isBrief, type Sheet } from './sheet.ts';
+import { diskBox, diskLinks, nodesUsing, shareBox, shareId } from './volume-boxes.ts';
+import type { DiskFacts } from './volume-facts.ts';
+
+const all = Infinity;
+
+const acrossDensities: readonly Density[] = [
+  { isAcross: true, detail: 'full', podColumns: 1, maxNodes: all },
+  { isAcross: true, detail: 'full', podColumns: 1, maxNodes: all, hasCardsBeside: true },
+  { isAcross: true, detail: 'full', podColumns: 1, maxNodes: all, isCounted: true },
+  { isAcross: true, detail: 'narrow', podColumns: 1, maxNodes: all, isCounted: true },
+];
+
+const counted = (detail: Density['detail'], maxNodes: number): Density[] =>
+  [false, true].map((hasCardsBeside) => ({
+    ...{ detail, maxNodes, hasCardsBeside },
+    isCounted: true,
+    podColumns: detail === 'narrow' ? 1 : 2,
+  }));
+
+const stackedDensities: readonly Density[] = [
+  { detail: 'full', podColumns: 1, maxNodes: all },
+  { detail: 'full', podColumns: 2, maxNodes: all },
+  ...counted('full', all),
+  ...counted('flat', all),
+  ...counted('least', all),
+  ...counted('narrow', all),
+  ...counted('least', 3),
+  ...counted('least', 2),
+  ...counted('narrow', 2),
+  ...counted('narrow', 1),
+];
+
+export const arrangeZones = (facts: CloudFacts, moments: Moments): Arrangement[] =>
+  [...(facts.disks.length > 0 ? acrossDensities : []), ...stackedDensities].map((density) =>
+    arrange({ ...facts, moments, density }),
+  );
+
+/** Returns the items with the highest ranks, in their own order. */
+function keep<T>(items: readonly T[], count: number, rankOf: (item: T) => number): T[] {
+  const kept = items.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, count);
+  return items.filter((item) => kept.includes(item));
+}
+
+interface ZoneContents {
+  readonly zone: string;
+  readonly nodes: readonly PoolNode[];
+  readonly disks: readonly DiskFacts[];
+}
+
+/** Chooses a zone's nodes and disks. Those with a number stay longest, and deleted ones go first. */
+function contentsOf(zone: string, sheet: Sheet): ZoneContents {
+  const { moments, pods, context, density } = sheet;
+  const hasNumber = (node: PoolNode): boolean =>
+    moments.isOwner(node) ||
+    pods.some((each) => each.machine === node.name && moments.isOwner(each));
+  const disks = keep(
+    sheet.disks.filter((disk) => disk.zone === zone),
+    isBrief(sheet) ? 1 : 2,
+    (disk) => (moments.isOwner(disk) ? 2 : Math.min(1, disk.users.length)),
+  );
+  const rankOf = (node: PoolNode): number => {
+    if (hasNumber(node) || context.machines.includes(node.name)) return 4;
+    if (node.phase === 'Gone') return 0;
+    if (node.phase !== 'Running' || !node.state?.isReady || node.state.fault) return 3;
+    return disks.some(({ machine }) => machine === node.name) ? 2 : 1;
+  };
+  const nodes = sheet.nodes.filter(
+    (node) => node.zone === zone && (rankOf(node) > 0 || !isBrief(sheet)),
+  );
+  return { zone, disks, nodes: keep(nodes, density.maxNodes, rankOf) };
+}
+
+function zoneBox({ zone, nodes, disks }: ZoneContents, sheet: Sheet): Group {
+  const { isAcross, detail } = sheet.density;
+  const isHiddenNode = (node: PoolNode): boolean =>
+    node.zone === zone && node.phase !== 'Gone' && !nodes.includes(node);
+  const moreNodes = sheet.nodes.filter(isHiddenNode).length;
+  const moreDisks = sheet.disks.filter((each) => each.zone === zone).length - disks.length;
+  const nodeItems = [
+    ...nodes.map((node) => ({ ...nodeBox(node, sheet), grows: isAcross })),
+    moreNodes > 0 && text('caption', placement('moreNodes', moreNodes)),
+    nodes.length === 0 && text('caption', say('noNodes')),
+  ];
+  const diskItems = [
+    ...disks.map((disk) => diskBox(disk, sheet)),
+    moreDisks > 0 && text('caption', say('moreDisks', moreDisks)),
+  ];
+  const [along, across] = isAcross ? [row, column] : [column, row];
+  const body = across(
+    [
+      along(nodeItems, { gap: isAcross ? 10 : 6, grows: !isAcross }),
+      disks.length > 0 && along(diskItems, { gap: 8 }),
+    ],
+    { gap: 30 },
+  );
+  return box(
+    'area',
+    [
+      row([detail !== 'narrow' && text('caption', placement('zone')), text('name', zone)]),
+      body,
+      column([space()], { grows: true }),
+    ],
+    {
+      id: `zone/${zone}`,
+      names: [zone, 'zone'],
+      padding: [detail === 'full' ? 12 : 6, 4],
+      gap: 3,
+      minWidth: detail === 'full' && !isAcross ? 210 : undefined,
+    },
+  );
+}
+
+function arrange(sheet: Sheet): Arrangement {
+  const { isAcross, hasCardsBeside, detail } = sheet.density;
+  const zones = poolZones.map((zone) => contentsOf(zone, sheet));
+  const shares = sheet.shares.slice(0, 1);
+  const isNarrow = detail === 'narrow';
+  const gap = detail === 'full' ? 12 : 6;
+  const cluster = column(
+    [
+      row(
+        zones.map((each) => zoneBox(each, sheet)),
+        { gap },
+      ),
+      ...shares.map((share) => shareBox(share, sheet, true)),
+    ],
+    { id: 'zones', gap: 22, keepsSize: true },
+  );
+  const cards = cardsOf(sheet);
+  const isWaitingBelow = isNarrow && !hasCardsBeside;
+  const waiting = waitingBox(sheet, isWaitingBelow);
+  const root = hasCardsBeside
+    ? row([column([...cards, waiting], { gap: 6, keepsSize: true }), cluster], { gap: 14 })
+    : column(
+        [
+          cards.length > 0 && row(cards, { gap, keepsSize: true }),
+          grid(isWaitingBelow ? 1 : 2, [waiting, cluster], { gap: [14, 6] }),
+        ],
+        { gap: 8 },
+      );
+  const drawn = new Set(zones.flatMap(({ nodes }) => nodes.map(({ name }) => nodeId(name))));
+  const diskWays = zones
+    .flatMap(({ disks }) => disks.flatMap((disk) => diskLinks(disk, isAcross ? 'y' : 'x', sheet)))
+    .filter(({ to }) => drawn.has(to));
+  const shareWays = shares.flatMap((share) => {
+    const users = sheet.nodes.filter(({ name }) => nodesUsing(share).includes(name));
+    return [...new Set(users.map(({ zone }) => zone))].map((zone): Link => ({
+      from: shareId(share),
+      to: `zone/${zone}`,
+      style: 'path',
+      tone: 'node',
+      axis: 'y',
+    }));
+  });
+  return { root, links: [...diskWays, ...shareWays] };
+}

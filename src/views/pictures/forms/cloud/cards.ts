@@ -1,0 +1,158 @@
+/** Draws what stands beside the zones: the visitors, the load balancer, the autoscalers and the budget. */
+import { metricText } from '../../../../api/kinds/autoscaler-metrics.ts';
+import { totalSizeOf } from '../../../../api/node-pool.ts';
+import type { Service } from '../../../../api/types.gen.ts';
+import {
+  box,
+  changedValue,
+  type GroupOptions,
+  type Items,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
+import type { Group } from '../../../../lib/picture/picture.ts';
+import { say as common } from '../../../../lib/picture/words/all-forms.ts';
+import { say } from '../../../../lib/picture/words/cloud.ts';
+import { say as network } from '../../../../lib/picture/words/network.ts';
+import { say as service } from '../../../../lib/picture/words/service.ts';
+import { nodeHoursIn, nodeHoursText } from '../../../provider-views.ts';
+import { partOf } from '../../object-items.ts';
+import { namedOf, stepStartOf, verdictText } from '../network/shared.ts';
+import { sumOf } from '../network/traffic-pods.ts';
+import { budgetItem } from '../placement/budget.ts';
+import type { BalancerFacts, HpaFacts } from './facts.ts';
+import { isBrief, type Sheet } from './sheet.ts';
+
+const card = (items: Items, options: GroupOptions): Group =>
+  box('card', items, { padding: [10, 4], gap: 0, ...options });
+
+/** What the step has cost, and what its visitors got for it. */
+function visitorsCard(sheet: Sheet): Group | false {
+  const { context } = sheet;
+  const { fields, observer, world, since } = context;
+  const hours = nodeHoursIn(observer.provider?.nodeCounts ?? [], stepStartOf(context), world.now);
+  const cost =
+    fields.has('node-hours') &&
+    text('title', say('nodeHours', nodeHoursText(hours)), { names: ['node-hours'] });
+  if (!fields.has('visitors'))
+    return cost && card([text('caption', say('cost')), cost], { id: 'visitors' });
+  const [target] = namedOf<Service>('Service', context);
+  const { tallies } = observer.serviceCalls.trafficOf(target?.metadata.uid ?? '', world.now, since);
+  const { answered, failed } = sumOf(tallies.values());
+  const rate = [...observer.traffic.streams.values()].reduce((sum, each) => sum + each.rate, 0);
+  const failures = text('title', service('failures', failed), {
+    tone: failed > 0 ? 'failed' : 'quiet',
+  });
+  const isNarrow = sheet.density.hasCardsBeside || sheet.density.detail === 'narrow';
+  return card(
+    [
+      row([
+        text('title', service('visitors')),
+        fields.has('rate') &&
+          text('caption', isBrief(sheet) ? `${rate}/s` : network('rate', rate), { tone: 'accent' }),
+      ]),
+      verdictText(true, network('answers', answered)),
+      ...(isNarrow ? [failures, cost] : [row([failures, cost], { gap: 14 })]),
+    ],
+    { id: 'visitors', names: ['visitors'] },
+  );
+}
+
+export const balancerId = ({ service: { metadata } }: BalancerFacts): string =>
+  `balancer/${metadata.namespace}/${metadata.name}`;
+
+export function balancerCard(facts: BalancerFacts, { moments }: Sheet): Group {
+  const { address, addressAt, releasedAt } = facts;
+  return card(
+    [
+      text('title', say('loadBalancer')),
+      text('name', address ?? '<pending>', { tone: address ? 'network' : 'waiting' }),
+      releasedAt !== undefined &&
+        text('caption', common('deleted'), moments.marks('released', releasedAt, facts)),
+    ],
+    {
+      id: balancerId(facts),
+      frame: address ? 'card' : 'outline',
+      names: ['load-balancer', 'LoadBalancer', 'EXTERNAL-IP', ...(address ? [address] : [])],
+      tone: 'network',
+      ...moments.marks('address', addressAt, facts),
+      removedIn: moments.badge('released', facts) ?? moments.at(releasedAt),
+    },
+  );
+}
+
+function hpaCard(facts: HpaFacts, sheet: Sheet): Group {
+  const { hpa, countBefore } = facts;
+  const { spec, status } = hpa;
+  const count = text('name', String(status?.desiredReplicas || (status?.currentReplicas ?? '?')));
+  const [metric] = spec?.metrics ?? [];
+  const before = sheet.moments.badge('scaled', facts) && String(countBefore);
+  return card(
+    [
+      row([
+        text('title', 'HPA'),
+        metric && text('caption', metricText(metric, status?.currentMetrics?.[0])),
+      ]),
+      row([changedValue(count, before, 'scaled'), text('caption', say('wantedPods'))]),
+      !isBrief(sheet) &&
+        text('caption', say('limits', spec?.minReplicas ?? 1, spec?.maxReplicas ?? 1)),
+    ],
+    { ...partOf(hpa, sheet.context), names: [hpa.kind, 'HPA'] },
+  );
+}
+
+export function poolLimitsText({ pool }: Sheet): Items[number] {
+  const { enabled, min = 0, max = 0 } = pool?.spec.autoscaling ?? {};
+  return pool && text('caption', enabled ? say('limits', min, max) : say('fixedSize'));
+}
+
+function poolCard(sheet: Sheet): Group | false {
+  const { pool, context, nodes, moments } = sheet;
+  if (pool === undefined || !context.fields.has('pool')) return false;
+  const size = totalSizeOf(pool.spec);
+  const before = totalSizeOf((context.changes.before(pool) ?? pool).spec);
+  const changedAt = context.changes
+    .writesOf(pool)
+    .find(({ record }) => totalSizeOf((record.object as typeof pool).spec) !== before)?.at;
+  // The pool's size changes just before a node comes or goes.
+  const moment = moments.all.find(({ at }) => at >= (changedAt ?? Infinity))?.id;
+  const count = text('name', String(size));
+  const updated = nodes.filter(
+    ({ phase, revision }) => phase === 'Running' && revision === pool.spec.revision,
+  );
+  const hasRevisions = context.fields.has('revisions');
+  return card(
+    [
+      row([
+        text('title', say('pool')),
+        hasRevisions && text('caption', say('revision', pool.spec.revision)),
+      ]),
+      row([
+        ...(before === size || moment === undefined
+          ? [count]
+          : [
+              text('name', String(before), { removedIn: moment }),
+              text('name', `→ ${size}`, { tone: 'accent', addedIn: moment }),
+            ]),
+        text('caption', say('nodes')),
+      ]),
+      hasRevisions && pool.status?.phase === 'Replacing'
+        ? text('caption', say('replaced', Math.min(size, updated.length), size), { tone: 'accent' })
+        : poolLimitsText(sheet),
+    ],
+    { ...partOf(pool, context), names: [pool.metadata.name, pool.kind, 'node-pool'] },
+  );
+}
+
+/** Returns the cards from cause to effect. */
+export function cardsOf(sheet: Sheet): Group[] {
+  const { context, balancers, hpas } = sheet;
+  const budget = { maxNodes: 0, maxPods: 0, podColumns: 0, detail: 'tight' } as const;
+  return [
+    visitorsCard(sheet),
+    ...balancers.map((each) => balancerCard(each, sheet)),
+    ...hpas.map((each) => hpaCard(each, sheet)),
+    context.fields.has('budget') && budgetItem(context, budget),
+    poolCard(sheet),
+  ].filter((each) => typeof each === 'object');
+}
