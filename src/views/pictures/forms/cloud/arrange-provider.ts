@@ -158,7 +158,7 @@ function arrange(sheet: Sheet): Arrangement {
       .map((claim) => [claim.metadata.uid, claim]),
   );
   const services = objects.filter((each): each is Service => each.kind === 'Service');
-  const [pool, drawnNodes] = fields.has('pool') ? poolBox(sheet, pods) : [undefined, []];
+  const [pool, drawnNodes = []] = fields.has('pool') ? poolBox(sheet, pods) : [];
   const gap = isBrief(sheet) ? 6 : 14;
   const hasControlPlane = fields.has('control-plane');
   const yours = [
