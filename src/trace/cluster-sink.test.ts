@@ -54,6 +54,12 @@ describe('the state of two clusters', () => {
     expect(uids()).toEqual(['of-a', '', 'of-a']);
   });
 
+  test('loses nothing with the disk of a machine that has no etcd', () => {
+    const { trace, uids } = twoClusters();
+    trace(1, { type: 'power', machine: 'worker', isOn: false, isErased: true });
+    expect(uids()).toEqual(['of-a', 'of-b', 'of-a,of-b']);
+  });
+
   test('keeps an object that a copy of its snapshot has lost', () => {
     const { trace, uids } = twoClusters();
     const kvs = [{ key, modRevision: 2, value: { object: configMap('of-a') } }];
