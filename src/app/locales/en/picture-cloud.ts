@@ -50,6 +50,8 @@ export const messages: Wording<CloudWords> = {
   nodeHours: (hours) => `${hours} node-hours`,
   cost: 'you pay for',
   wantedPods: 'Pods',
+  zone: (name) => name,
+  budget: 'disruption budget',
   noNodes: 'no nodes',
   requested: 'new',
   creating: 'being created',

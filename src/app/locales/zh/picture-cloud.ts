@@ -50,6 +50,8 @@ export const messages: Wording<CloudWords> = {
   nodeHours: (hours) => `${hours} 节点小时`,
   cost: '你要付费的是',
   wantedPods: '个 Pod',
+  zone: (name) => `可用区 ${name}`,
+  budget: '干扰预算',
   noNodes: '没有节点',
   requested: '新增',
   creating: '创建中',

@@ -16,6 +16,8 @@ export interface CloudWords {
   nodeHours: [hours: string];
   cost: [];
   wantedPods: [];
+  zone: [name: string];
+  budget: [];
   noNodes: [];
   requested: [];
   creating: [];

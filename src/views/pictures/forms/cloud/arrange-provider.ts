@@ -6,7 +6,7 @@ import { box, column, grid, type Items, row, text } from '../../../../lib/pictur
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
-import { heading, isDeleted, partOf, shortName } from '../../object-items.ts';
+import { isDeleted, partOf, shortName } from '../../object-items.ts';
 import { moreText } from '../placement/folding.ts';
 import type { PlacedPod } from '../placement/pod-facts.ts';
 import { balancerCard, balancerId } from './cards.ts';
@@ -35,10 +35,11 @@ function objectBox(object: ApiObject, items: Items, sheet: Sheet): Group {
   const [first, last] = [0, -1].map((index) => context.changes.writesOf(object).at(index)?.at);
   const isNew = context.changes.hasCreated(object.metadata.uid);
   const kind = object.kind === 'PersistentVolumeClaim' ? say('claim') : object.kind;
-  const title = row([text('caption', kind), text('name', shortName(object, 16))]);
+  const name = text('name', shortName(object, 16));
+  const title = grid(isBrief(sheet) ? 1 : 2, [text('caption', kind), name], { gap: [7, 0] });
   return box(
     'card',
-    [isBrief(sheet) || kind !== object.kind ? title : heading(object, 16), ...items],
+    [title, ...items],
     {
       ...partOf(object, context),
       names: [object.metadata.name, object.kind],
@@ -62,12 +63,17 @@ function controlPlaneBox(sheet: Sheet): Group {
     'machine',
     [
       text('title', say('controlPlane')),
-      ...(isBrief(sheet) ? [] : running).map((each) =>
-        text('value', each.replace('kube-controller', 'controller').replace('kube-', ''), {
-          key: `component/${name}/${each}`,
-          names: [each],
-        }),
-      ),
+      !isBrief(sheet) &&
+        grid(
+          2,
+          running.map((each) =>
+            text('value', each.replace('-controller-manager', '-controllers').replace('kube-', ''), {
+              key: `component/${name}/${each}`,
+              names: [each],
+            }),
+          ),
+          { gap: [12, 2] },
+        ),
       !isBrief(sheet) && text('caption', say('noLogin')),
     ],
     {
@@ -75,7 +81,8 @@ function controlPlaneBox(sheet: Sheet): Group {
       key: nodeId(name),
       names: [name, 'control-plane'],
       padding: [10, 5],
-      gap: 0,
+      gap: 2,
+      keepsSize: true,
     },
   );
 }
@@ -161,8 +168,9 @@ function arrange(sheet: Sheet): Arrangement {
   const [pool, drawnNodes = []] = fields.has('pool') ? poolBox(sheet, pods) : [];
   const gap = isBrief(sheet) ? 6 : 14;
   const hasControlPlane = fields.has('control-plane');
+  const hasKubectl = hasControlPlane && density.detail !== 'narrow';
   const yours = [
-    hasControlPlane &&
+    hasKubectl &&
       box('card', [text('name', 'kubectl')], {
         id: 'kubectl',
         names: ['kubectl'],
@@ -210,8 +218,8 @@ function arrange(sheet: Sheet): Arrangement {
       [
         box(
           'area',
-          [text('title', say('yours'), { tone: 'accent' }), row(yours, { gap: 2 * gap })],
-          { id: 'yours', tone: 'accent', padding, gap: 6 },
+          [text('title', say('yours')), row(yours, { gap: 2 * gap })],
+          { id: 'yours', padding, gap: 6 },
         ),
         box(
           'area',
@@ -231,7 +239,7 @@ function arrange(sheet: Sheet): Arrangement {
       { gap: 26 },
     ),
     links: [
-      ...(hasControlPlane
+      ...(hasKubectl
         ? [link('kubectl', nodeId(context.observer.provider?.machine ?? ''), 'plain')]
         : []),
       ...balancers.map((each) => link(idOf(each.service), balancerId(each), 'network')),

@@ -109,7 +109,7 @@ function zoneBox({ zone, nodes, disks }: ZoneContents, sheet: Sheet): Group {
   return box(
     'area',
     [
-      row([detail !== 'narrow' && text('caption', placement('zone')), text('name', zone)]),
+      text('title', say('zone', zone), { tone: 'quiet' }),
       body,
       column([space()], { grows: true }),
     ],

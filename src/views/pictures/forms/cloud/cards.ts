@@ -1,7 +1,7 @@
 /** Draws what stands beside the zones: the visitors, the load balancer, the autoscalers and the budget. */
 import { metricText } from '../../../../api/kinds/autoscaler-metrics.ts';
 import { totalSizeOf } from '../../../../api/node-pool.ts';
-import type { Service } from '../../../../api/types.gen.ts';
+import type { PodDisruptionBudget, Service } from '../../../../api/types.gen.ts';
 import {
   box,
   changedValue,
@@ -14,12 +14,12 @@ import type { Group } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as network } from '../../../../lib/picture/words/network.ts';
+import { say as placement } from '../../../../lib/picture/words/placement.ts';
 import { say as service } from '../../../../lib/picture/words/service.ts';
 import { nodeHoursIn, nodeHoursText } from '../../../provider-views.ts';
 import { partOf } from '../../object-items.ts';
 import { namedOf, stepStartOf, verdictText } from '../network/shared.ts';
 import { sumOf } from '../network/traffic-pods.ts';
-import { budgetItem } from '../placement/budget.ts';
 import type { BalancerFacts, HpaFacts } from './facts.ts';
 import { isBrief, type Sheet } from './sheet.ts';
 
@@ -101,7 +101,24 @@ function hpaCard(facts: HpaFacts, sheet: Sheet): Group {
   );
 }
 
-export function poolLimitsText({ pool }: Sheet): Items[number] {
+function budgetCards(sheet: Sheet): Group[] {
+  const { context } = sheet;
+  return namedOf<PodDisruptionBudget>('PodDisruptionBudget', context).map((budget) => {
+    const { currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = budget.status ?? {};
+    return card(
+      [
+        text('title', say('budget')),
+        !isBrief(sheet) && text('caption', placement('budgetCounts', currentHealthy, desiredHealthy)),
+        text('caption', placement('evictionsAllowed', disruptionsAllowed), {
+          tone: disruptionsAllowed > 0 ? 'ready' : 'warning',
+        }),
+      ],
+      { ...partOf(budget, context), names: [budget.kind, 'PDB'] },
+    );
+  });
+}
+
+function poolLimitsText({ pool }: Sheet): Items[number] {
   const { enabled, min = 0, max = 0 } = pool?.spec.autoscaling ?? {};
   return pool && text('caption', enabled ? say('limits', min, max) : say('fixedSize'));
 }
@@ -147,12 +164,11 @@ function poolCard(sheet: Sheet): Group | false {
 /** Returns the cards from cause to effect. */
 export function cardsOf(sheet: Sheet): Group[] {
   const { context, balancers, hpas } = sheet;
-  const budget = { maxNodes: 0, maxPods: 0, podColumns: 0, detail: 'tight' } as const;
   return [
     visitorsCard(sheet),
     ...balancers.map((each) => balancerCard(each, sheet)),
     ...hpas.map((each) => hpaCard(each, sheet)),
-    context.fields.has('budget') && budgetItem(context, budget),
+    ...(context.fields.has('budget') ? budgetCards(sheet) : []),
     poolCard(sheet),
   ].filter((each) => typeof each === 'object');
 }

@@ -146,7 +146,9 @@ export function nodeBox(node: PoolNode, sheet: Sheet): Group {
   const name = [text('name', node.name), revisionText(node, sheet)];
   const states = stateTexts(node, sheet);
   const pods = podsOnNode(node, sheet).filter(Boolean);
-  const podGrid = pods.length > 0 && grid(podColumns, pods, { gap: [10, 5], keepsSize: true });
+  // A number on a Pod's corner must not cover the line above it.
+  const padding = [0, pods.some((each) => each && each.badge) ? 4 : 1] as const;
+  const podGrid = pods.length > 0 && grid(podColumns, pods, { gap: [10, 5], padding, keepsSize: true });
   const [requests, verdict] = [requestsItem(node, sheet), verdictText(node, sheet)];
   const stateColumns = detail === 'narrow' || isAcross ? 1 : 3;
   const isInHead = stateColumns > 1 && states.length + name.filter(Boolean).length <= 3;
