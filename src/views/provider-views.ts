@@ -4,7 +4,7 @@ import type { DiskRecord } from '../trace/records.ts';
 
 export type { NodeVerdict, PodVerdict } from '../api/autoscaler-report.ts';
 
-/** What the provider runs apart from machines. It is a part of its control plane's view. */
+/** The provider's disks and bill. They are a part of its control plane's view. */
 export interface ProviderView {
   readonly disks: readonly DiskView[];
   /** Each change of the number of nodes, oldest first. The first is from the world's opening. */

@@ -16,7 +16,7 @@ export async function drawForm(
   context: FormContext,
   numbers?: readonly string[],
 ): Promise<Picture> {
-  const { arrangements, moments } = await forms[name].draw(context);
+  const { arrangements, moments } = await forms[name].draw({ ...context, numbers });
   const order = numbers ?? moments.toSorted((a, b) => a.at - b.at).map(({ id }) => id);
   const byTime = moments.filter(({ id }) => order.includes(id)).toSorted((a, b) => a.at - b.at);
   const numbered = order.flatMap((id, index) => {

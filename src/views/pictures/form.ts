@@ -47,6 +47,8 @@ export interface FormContext {
   readonly comparison?: Comparison | undefined;
   /** The changes since the last action; in a step with `numbers`, since the step began. */
   readonly changes: Changes;
+  /** The moments that get a number. Without it, all do. */
+  readonly numbers?: readonly string[] | undefined;
   /** In a figure: when its step began. Earlier requests are left out. */
   readonly since?: Ms | undefined;
   readonly outlines: readonly Outline[];

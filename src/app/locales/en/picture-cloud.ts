@@ -5,23 +5,23 @@ import type { NodeVerdict, PodVerdict } from '../../../worker/protocol.ts';
 const time = (seconds: number): string =>
   seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
 
-const nodeVerdicts = (detail: string): Record<NodeVerdict, string> => ({
+const nodeVerdicts: Record<NodeVerdict, string> = {
   AutoscalingOff: 'stays: autoscaling is off',
   ClusterUnhealthy: 'stays: too many unready nodes',
   Replacing: 'stays: a replacement runs',
   AtMinimum: 'stays: pool at its minimum',
   ScaleDownDisabled: 'stays: scale-down disabled',
   RemovalFailed: 'stays: its removal failed',
-  HighUtilization: `needed: ${detail} requested`,
-  NotSafeToEvict: `stays: ${detail} must not move`,
-  NoController: `stays: ${detail} has no owner`,
-  SystemPod: 'stays: runs a system Pod',
-  LocalStorage: `stays: ${detail} has local files`,
-  Budget: `stays: a budget protects ${detail}`,
-  NoOtherNode: `stays: ${detail} fits nowhere else`,
+  HighUtilization: 'stays: well used',
+  NotSafeToEvict: 'stays: not safe to evict',
+  NoController: 'stays: Pod without owner',
+  SystemPod: 'stays: system Pod',
+  LocalStorage: 'stays: Pod with local files',
+  Budget: 'stays: disruption budget',
+  NoOtherNode: 'stays: no other node fits',
   Unneeded: 'unneeded',
   Removing: 'unneeded',
-});
+};
 
 const podVerdicts: Record<PodVerdict, string> = {
   NodeComing: 'a node is coming',
@@ -52,6 +52,7 @@ export const messages: Wording<CloudWords> = {
   wantedPods: 'Pods',
   zone: (name) => name,
   budget: 'disruption budget',
+  inOtherZones: (nodes) => `+${nodes} ${nodes === 1 ? 'node' : 'nodes'} in other zones`,
   noNodes: 'no nodes',
   requested: 'new',
   creating: 'being created',
@@ -59,8 +60,9 @@ export const messages: Wording<CloudWords> = {
   draining: 'draining',
   deleting: 'being deleted',
   offFor: (seconds) => `power off for ${time(seconds)}`,
-  cpuRequested: (requested, allocatable) => `${requested} of ${allocatable} CPUs`,
-  nodeVerdict: (verdict, detail) => nodeVerdicts(detail)[verdict as NodeVerdict],
+  shareRequested: (percent) => `${percent}% requested`,
+  cpuRequested: (requested, allocatable) => `${requested}/${allocatable} CPUs requested`,
+  nodeVerdict: (verdict) => nodeVerdicts[verdict as NodeVerdict],
   removedIn: (seconds) => `unneeded, removal in ${time(seconds)}`,
   podVerdict: (verdict) => podVerdicts[verdict as PodVerdict],
   waiting: 'no node yet',

@@ -5,23 +5,23 @@ import type { NodeVerdict, PodVerdict } from '../../../worker/protocol.ts';
 const time = (seconds: number): string =>
   seconds < 120 ? `${seconds} 秒` : `${Math.round(seconds / 60)} 分钟`;
 
-const nodeVerdicts = (detail: string): Record<NodeVerdict, string> => ({
+const nodeVerdicts: Record<NodeVerdict, string> = {
   AutoscalingOff: '保留：自动扩缩已关闭',
   ClusterUnhealthy: '保留：未就绪的节点太多',
   Replacing: '保留：正在替换节点',
   AtMinimum: '保留：节点池已到下限',
   ScaleDownDisabled: '保留：已禁止缩容',
   RemovalFailed: '保留：上次移除失败',
-  HighUtilization: `仍需要：已请求 ${detail}`,
-  NotSafeToEvict: `保留：${detail} 不可驱逐`,
-  NoController: `保留：${detail} 没有属主`,
+  HighUtilization: '保留：利用率足够高',
+  NotSafeToEvict: '保留：Pod 不可驱逐',
+  NoController: '保留：Pod 没有属主',
   SystemPod: '保留：运行着系统 Pod',
-  LocalStorage: `保留：${detail} 有本地文件`,
-  Budget: `保留：干扰预算保护 ${detail}`,
-  NoOtherNode: `保留：${detail} 无处可去`,
+  LocalStorage: '保留：Pod 有本地文件',
+  Budget: '保留：受干扰预算限制',
+  NoOtherNode: '保留：没有别的节点可用',
   Unneeded: '不再需要',
   Removing: '不再需要',
-});
+};
 
 const podVerdicts: Record<PodVerdict, string> = {
   NodeComing: '新节点正在创建',
@@ -42,16 +42,17 @@ export const messages: Wording<CloudWords> = {
   noLogin: '不是节点，不能登录',
   loadBalancer: '负载均衡器',
   pool: '节点池',
-  nodes: '个节点',
+  nodes: '节点数',
   limits: (min, max) => `最少 ${min}，最多 ${max}`,
   fixedSize: '不自动扩缩',
   revision: (revision) => `版本 ${revision}`,
   replaced: (count, total) => `已替换 ${count}/${total}`,
   nodeHours: (hours) => `${hours} 节点小时`,
   cost: '你要付费的是',
-  wantedPods: '个 Pod',
+  wantedPods: 'Pod 数',
   zone: (name) => `可用区 ${name}`,
   budget: '干扰预算',
+  inOtherZones: (nodes) => `其他可用区另有 ${nodes} 个节点`,
   noNodes: '没有节点',
   requested: '新增',
   creating: '创建中',
@@ -59,8 +60,9 @@ export const messages: Wording<CloudWords> = {
   draining: '腾空中',
   deleting: '删除中',
   offFor: (seconds) => `已断电 ${time(seconds)}`,
-  cpuRequested: (requested, allocatable) => `CPU ${requested}/${allocatable}`,
-  nodeVerdict: (verdict, detail) => nodeVerdicts(detail)[verdict as NodeVerdict],
+  shareRequested: (percent) => `已请求 ${percent}%`,
+  cpuRequested: (requested, allocatable) => `已请求 CPU ${requested}/${allocatable}`,
+  nodeVerdict: (verdict) => nodeVerdicts[verdict as NodeVerdict],
   removedIn: (seconds) => `不再需要，${time(seconds)}后移除`,
   podVerdict: (verdict) => podVerdicts[verdict as PodVerdict],
   waiting: '还没有节点',

@@ -19,15 +19,17 @@ export interface CloudWords {
   zone: [name: string];
   budget: [];
   noNodes: [];
+  inOtherZones: [nodes: number];
   requested: [];
   creating: [];
   readyAfter: [seconds: number];
   draining: [];
   deleting: [];
   offFor: [seconds: number];
+  shareRequested: [percent: number];
   cpuRequested: [requested: string, allocatable: string];
-  /** The verdicts are those of `api/autoscaler-report.ts`. The detail is a Pod's name, or a percentage. */
-  nodeVerdict: [verdict: string, detail: string];
+  /** The verdicts are those of `api/autoscaler-report.ts`. */
+  nodeVerdict: [verdict: string];
   removedIn: [seconds: number];
   podVerdict: [verdict: string];
   waiting: [];

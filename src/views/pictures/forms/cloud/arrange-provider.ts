@@ -36,20 +36,18 @@ function objectBox(object: ApiObject, items: Items, sheet: Sheet): Group {
   const isNew = context.changes.hasCreated(object.metadata.uid);
   const kind = object.kind === 'PersistentVolumeClaim' ? say('claim') : object.kind;
   const name = text('name', shortName(object, 16));
-  const title = grid(isBrief(sheet) ? 1 : 2, [text('caption', kind), name], { gap: [7, 0] });
-  return box(
-    'card',
-    [title, ...items],
-    {
-      ...partOf(object, context),
-      names: [object.metadata.name, object.kind],
-      ...moments.marks('created', isNew ? first : undefined, object),
-      removedIn: isDeleted(object, context) ? (moments.at(last) ?? 'deleted') : undefined,
-      padding: [10, 5],
-      gap: 5,
-      keepsSize: true,
-    },
-  );
+  const title = grid(isBrief(sheet) && !isWorkload(object) ? 1 : 2, [text('caption', kind), name], {
+    gap: [7, 0],
+  });
+  return box('card', [title, ...items], {
+    ...partOf(object, context),
+    names: [object.metadata.name, object.kind],
+    ...moments.marks('created', isNew ? first : undefined, object),
+    removedIn: isDeleted(object, context) ? moments.at(last ?? 0) : undefined,
+    padding: [10, 5],
+    gap: 5,
+    keepsSize: true,
+  });
 }
 
 function controlPlaneBox(sheet: Sheet): Group {
@@ -67,10 +65,14 @@ function controlPlaneBox(sheet: Sheet): Group {
         grid(
           2,
           running.map((each) =>
-            text('value', each.replace('-controller-manager', '-controllers').replace('kube-', ''), {
-              key: `component/${name}/${each}`,
-              names: [each],
-            }),
+            text(
+              'value',
+              each.replace('-controller-manager', '-controllers').replace('kube-', ''),
+              {
+                key: `component/${name}/${each}`,
+                names: [each],
+              },
+            ),
           ),
           { gap: [12, 2] },
         ),
@@ -216,11 +218,11 @@ function arrange(sheet: Sheet): Arrangement {
   return {
     root: column(
       [
-        box(
-          'area',
-          [text('title', say('yours')), row(yours, { gap: 2 * gap })],
-          { id: 'yours', padding, gap: 6 },
-        ),
+        box('area', [text('title', say('yours')), row(yours, { gap: 2 * gap })], {
+          id: 'yours',
+          padding,
+          gap: 6,
+        }),
         box(
           'area',
           [

@@ -40,6 +40,13 @@ const stackedDensities: readonly Density[] = [
   ...counted('least', 3),
   ...counted('least', 2),
   ...counted('narrow', 2),
+  ...[true, false].flatMap((isAcross) =>
+    counted(isAcross ? 'narrow' : 'least', 2).map((each) => ({
+      ...each,
+      isAcross,
+      isOneZone: true,
+    })),
+  ),
   ...counted('narrow', 1),
 ];
 
@@ -60,19 +67,19 @@ interface ZoneContents {
   readonly disks: readonly DiskFacts[];
 }
 
+const hasNumber = (node: PoolNode, { moments, pods }: Sheet): boolean =>
+  moments.isOwner(node) || pods.some((each) => each.machine === node.name && moments.isOwner(each));
+
 /** Chooses a zone's nodes and disks. Those with a number stay longest, and deleted ones go first. */
 function contentsOf(zone: string, sheet: Sheet): ZoneContents {
-  const { moments, pods, context, density } = sheet;
-  const hasNumber = (node: PoolNode): boolean =>
-    moments.isOwner(node) ||
-    pods.some((each) => each.machine === node.name && moments.isOwner(each));
+  const { moments, context, density } = sheet;
   const disks = keep(
     sheet.disks.filter((disk) => disk.zone === zone),
     isBrief(sheet) ? 1 : 2,
     (disk) => (moments.isOwner(disk) ? 2 : Math.min(1, disk.users.length)),
   );
   const rankOf = (node: PoolNode): number => {
-    if (hasNumber(node) || context.machines.includes(node.name)) return 4;
+    if (hasNumber(node, sheet) || context.machines.includes(node.name)) return 4;
     if (node.phase === 'Gone') return 0;
     if (node.phase !== 'Running' || !node.state?.isReady || node.state.fault) return 3;
     return disks.some(({ machine }) => machine === node.name) ? 2 : 1;
@@ -108,24 +115,28 @@ function zoneBox({ zone, nodes, disks }: ZoneContents, sheet: Sheet): Group {
   );
   return box(
     'area',
-    [
-      text('title', say('zone', zone), { tone: 'quiet' }),
-      body,
-      column([space()], { grows: true }),
-    ],
+    [text('title', say('zone', zone), { tone: 'quiet' }), body, column([space()], { grows: true })],
     {
       id: `zone/${zone}`,
       names: [zone, 'zone'],
       padding: [detail === 'full' ? 12 : 6, 4],
-      gap: 3,
-      minWidth: detail === 'full' && !isAcross ? 210 : undefined,
+      // A node's number must not cover the name.
+      gap: isAcross ? 7 : 3,
+      minWidth: detail === 'full' ? (isAcross ? 160 : 210) : undefined,
     },
   );
 }
 
 function arrange(sheet: Sheet): Arrangement {
   const { isAcross, hasCardsBeside, detail } = sheet.density;
-  const zones = poolZones.map((zone) => contentsOf(zone, sheet));
+  const zones = keep(
+    poolZones.map((zone) => contentsOf(zone, sheet)),
+    sheet.density.isOneZone ? 1 : all,
+    ({ nodes, disks }) => disks.length + nodes.filter((each) => hasNumber(each, sheet)).length,
+  );
+  const elsewhere = sheet.nodes.filter(
+    (node) => node.phase !== 'Gone' && !zones.some(({ zone }) => zone === node.zone),
+  );
   const shares = sheet.shares.slice(0, 1);
   const isNarrow = detail === 'narrow';
   const gap = detail === 'full' ? 12 : 6;
@@ -135,9 +146,10 @@ function arrange(sheet: Sheet): Arrangement {
         zones.map((each) => zoneBox(each, sheet)),
         { gap },
       ),
-      ...shares.map((share) => shareBox(share, sheet, true)),
+      ...shares.map((share) => shareBox(share, sheet, !isNarrow)),
+      elsewhere.length > 0 && text('caption', say('inOtherZones', elsewhere.length)),
     ],
-    { id: 'zones', gap: 22, keepsSize: true },
+    { id: 'zones', gap: shares.length > 0 ? 22 : 2, keepsSize: true },
   );
   const cards = cardsOf(sheet);
   const isWaitingBelow = isNarrow && !hasCardsBeside;

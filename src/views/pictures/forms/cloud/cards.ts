@@ -2,15 +2,8 @@
 import { metricText } from '../../../../api/kinds/autoscaler-metrics.ts';
 import { totalSizeOf } from '../../../../api/node-pool.ts';
 import type { PodDisruptionBudget, Service } from '../../../../api/types.gen.ts';
-import {
-  box,
-  changedValue,
-  type GroupOptions,
-  type Items,
-  row,
-  text,
-} from '../../../../lib/picture/items.ts';
-import type { Group } from '../../../../lib/picture/picture.ts';
+import { box, type GroupOptions, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { afterReplay, type Group } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as network } from '../../../../lib/picture/words/network.ts';
@@ -21,12 +14,13 @@ import { partOf } from '../../object-items.ts';
 import { namedOf, stepStartOf, verdictText } from '../network/shared.ts';
 import { sumOf } from '../network/traffic-pods.ts';
 import type { BalancerFacts, HpaFacts } from './facts.ts';
+import { changedText } from './moments.ts';
 import { isBrief, type Sheet } from './sheet.ts';
 
 const card = (items: Items, options: GroupOptions): Group =>
   box('card', items, { padding: [10, 4], gap: 0, ...options });
 
-/** What the step has cost, and what its visitors got for it. */
+/** Draws the visitors' results during the step, beside its cost. */
 function visitorsCard(sheet: Sheet): Group | false {
   const { context } = sheet;
   const { fields, observer, world, since } = context;
@@ -84,16 +78,16 @@ export function balancerCard(facts: BalancerFacts, { moments }: Sheet): Group {
 function hpaCard(facts: HpaFacts, sheet: Sheet): Group {
   const { hpa, countBefore } = facts;
   const { spec, status } = hpa;
-  const count = text('name', String(status?.desiredReplicas || (status?.currentReplicas ?? '?')));
+  const count = String(status?.desiredReplicas || (status?.currentReplicas ?? '?'));
   const [metric] = spec?.metrics ?? [];
-  const before = sheet.moments.badge('scaled', facts) && String(countBefore);
+  const marks = sheet.moments.marks('scaled', facts.scaledAt, facts);
   return card(
     [
       row([
         text('title', 'HPA'),
         metric && text('caption', metricText(metric, status?.currentMetrics?.[0])),
       ]),
-      row([changedValue(count, before, 'scaled'), text('caption', say('wantedPods'))]),
+      row([text('caption', say('wantedPods')), changedText(count, countBefore?.toString(), marks)]),
       !isBrief(sheet) &&
         text('caption', say('limits', spec?.minReplicas ?? 1, spec?.maxReplicas ?? 1)),
     ],
@@ -107,8 +101,9 @@ function budgetCards(sheet: Sheet): Group[] {
     const { currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = budget.status ?? {};
     return card(
       [
-        text('title', say('budget')),
-        !isBrief(sheet) && text('caption', placement('budgetCounts', currentHealthy, desiredHealthy)),
+        text('title', isBrief(sheet) ? 'PDB' : say('budget')),
+        !isBrief(sheet) &&
+          text('caption', placement('budgetCounts', currentHealthy, desiredHealthy)),
         text('caption', placement('evictionsAllowed', disruptionsAllowed), {
           tone: disruptionsAllowed > 0 ? 'ready' : 'warning',
         }),
@@ -132,29 +127,23 @@ function poolCard(sheet: Sheet): Group | false {
     .writesOf(pool)
     .find(({ record }) => totalSizeOf((record.object as typeof pool).spec) !== before)?.at;
   // The pool's size changes just before a node comes or goes.
-  const moment = moments.all.find(({ at }) => at >= (changedAt ?? Infinity))?.id;
-  const count = text('name', String(size));
-  const updated = nodes.filter(
-    ({ phase, revision }) => phase === 'Running' && revision === pool.spec.revision,
+  const addedIn = moments.all.find(({ at }) => at >= (changedAt ?? Infinity))?.id ?? afterReplay;
+  const outdated = nodes.filter(
+    ({ phase, revision }) => phase !== 'Gone' && revision !== pool.spec.revision,
   );
   const hasRevisions = context.fields.has('revisions');
+  const isNarrow = sheet.density.detail === 'narrow';
   return card(
     [
       row([
         text('title', say('pool')),
-        hasRevisions && text('caption', say('revision', pool.spec.revision)),
+        hasRevisions && !isNarrow && text('caption', say('revision', pool.spec.revision)),
       ]),
-      row([
-        ...(before === size || moment === undefined
-          ? [count]
-          : [
-              text('name', String(before), { removedIn: moment }),
-              text('name', `→ ${size}`, { tone: 'accent', addedIn: moment }),
-            ]),
-        text('caption', say('nodes')),
-      ]),
+      row([text('caption', say('nodes')), changedText(String(size), String(before), { addedIn })]),
       hasRevisions && pool.status?.phase === 'Replacing'
-        ? text('caption', say('replaced', Math.min(size, updated.length), size), { tone: 'accent' })
+        ? text('caption', say('replaced', Math.max(0, size - outdated.length), size), {
+            tone: 'accent',
+          })
         : poolLimitsText(sheet),
     ],
     { ...partOf(pool, context), names: [pool.metadata.name, pool.kind, 'node-pool'] },

@@ -1,7 +1,8 @@
 /** Lists what happened. Of several things to which the same happened, one gets the number. */
 import type { Ms } from '../../../../kernel/index.ts';
+import { row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Moment, Part } from '../../../../lib/picture/picture.ts';
+import type { Item, Moment, Part } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
 import { diskSizeText } from '../../../provider-views.ts';
@@ -17,12 +18,16 @@ interface OwnedMoment extends Moment {
   readonly owner: object;
 }
 
+/** Stands for a time before the first numbered moment. */
+const beforeReplay = 'before-replay';
+
 export class Moments {
-  /** In the order of time. */
+  /** The numbered ones, in the order of time. */
   readonly all: readonly OwnedMoment[];
 
   constructor(facts: CloudFacts) {
     const { nodes, pods, disks, pendingAt } = facts;
+    const { numbers } = facts.context;
     const of = <T extends object>(owners: readonly T[], list: (owner: T) => Occurrence[]) =>
       owners
         .flatMap((owner) =>
@@ -38,10 +43,12 @@ export class Moments {
       ...objectMoments(facts).flatMap(([owner, occurrence]) => of([owner], () => [occurrence])),
       ...of(nodes, nodeMoments),
       ...of(telling, (each) => arrivalMoments(each, facts)),
-      ...of(pods, (each) => [...arrivalMoments(each, facts), ...departureMoments(each, facts)]),
+      ...of(numbers?.includes('pending') ? [] : pods, (each) => arrivalMoments(each, facts)),
+      ...of(pods, (each) => departureMoments(each, facts)),
       ...of(disks, diskMoments),
     ];
     this.all = candidates
+      .filter(({ id }) => numbers?.includes(id) !== false)
       .filter((moment) => candidates.find(({ id }) => id === moment.id) === moment)
       .toSorted((a, b) => a.at - b.at);
   }
@@ -58,7 +65,7 @@ export class Moments {
   /** Returns the moment with which a replay shows what happened at a time. */
   at(time: Ms | undefined): string | undefined {
     if (time === undefined) return undefined;
-    return (this.all.findLast(({ at }) => at <= time) ?? this.all[0])?.id;
+    return this.all.findLast(({ at }) => at <= time)?.id ?? beforeReplay;
   }
 
   /** Returns the marks of a part that shows what happened to its owners at a time. */
@@ -70,6 +77,20 @@ export class Moments {
     const badge = this.badge(id, ...owners);
     return { badge, addedIn: badge ?? this.at(time) };
   }
+}
+
+/** Returns a value. If it has changed, the old one stays beside it, struck out. */
+export function changedText(
+  now: string,
+  before: string | undefined,
+  marks: Pick<Part, 'badge' | 'addedIn'>,
+): Item {
+  const { badge, addedIn = beforeReplay } = marks;
+  if (before === undefined || before === now) return text('name', now);
+  return row([
+    text('name', before, { removedIn: addedIn }),
+    text('name', `→ ${now}`, { tone: 'accent', addedIn, badge }),
+  ]);
 }
 
 function objectMoments({

@@ -1,10 +1,11 @@
 /** Draws a node of the pool: its state, its Pods, and what the autoscaler thinks of it. */
 import { parseTime } from '../../../../kernel/calendar.ts';
-import { box, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text, Tone } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
+import { shorten } from '../../object-items.ts';
 import { backAt, notReadyAt } from './moments.ts';
 import type { PoolNode } from './node-facts.ts';
 import { podsOnNode } from './pod-boxes.ts';
@@ -51,6 +52,10 @@ export function stateTexts(node: PoolNode, sheet: Sheet): Text[] {
       (state.node
         ? line('NotReady', 'failed', 'not-ready', notReadyAt(node))
         : phase !== 'Deleting' && text('caption', placement('notRegistered'), { tone: 'warning' })),
+    context.fields.has('verdicts') &&
+      tells('unneeded') &&
+      (phase !== 'Running' || node.report === undefined) &&
+      line(say('nodeVerdict', 'Unneeded'), 'accent', 'unneeded', node.unneededAt),
     node.isOutOfService &&
       (!isGone || tells('tainted')) &&
       line('out-of-service', 'warning', 'tainted', node.taintedAt),
@@ -80,50 +85,49 @@ function requestsItem({ name, phase }: PoolNode, sheet: Sheet): Item | false {
   const cpus = (millicores: number): string => String(Math.round(millicores / 100) / 10);
   const share = cpu.requested / cpu.allocatable;
   const { detail } = sheet.density;
+  const tone = share > 0.75 ? 'warning' : 'node';
+  const phrase =
+    detail === 'full'
+      ? say('cpuRequested', cpus(cpu.requested), cpus(cpu.allocatable))
+      : say('shareRequested', Math.round(share * 100));
   return row(
     [
-      {
-        type: 'meter',
-        share,
-        width: detail === 'full' ? 90 : 40,
-        tone: share > 0.75 ? 'warning' : 'node',
-      },
-      text(
-        'caption',
-        isBrief(sheet)
-          ? `${Math.round(share * 100)}%`
-          : say('cpuRequested', cpus(cpu.requested), cpus(cpu.allocatable)),
-      ),
+      !isBrief(sheet) && { type: 'meter', share, width: detail === 'full' ? 56 : 36, tone },
+      text('caption', phrase),
     ],
     { names: ['requests', 'allocatable', 'Allocatable'] },
   );
 }
 
-function verdictText(node: PoolNode, sheet: Sheet): Text | false {
+function verdictItem(node: PoolNode, sheet: Sheet): Item | false {
   const { context, moments } = sheet;
   const { report, unneededAt, phase } = node;
   if (!context.fields.has('verdicts')) return false;
   const marks = { tone: 'accent', ...moments.marks('unneeded', unneededAt, node) } as const;
-  if (report === undefined || phase !== 'Running')
-    return marks.badge !== undefined && text('caption', say('nodeVerdict', 'Unneeded', ''), marks);
-  const { verdict, until, utilization, pod = '' } = report;
+  if (report === undefined || phase !== 'Running') return false;
+  const { verdict, until, pod = '' } = report;
   if (verdict === 'Unneeded' || verdict === 'Removing') {
     const due = verdict === 'Unneeded' && !isBrief(sheet) ? parseTime(until ?? '') : undefined;
     const { now, epoch } = context.world;
     const phrase = due
       ? say('removedIn', secondsBetween(now, due - epoch))
-      : say('nodeVerdict', verdict, '');
+      : say('nodeVerdict', verdict);
     return text('caption', phrase, marks);
   }
   const isUsual = verdict === 'HighUtilization' || verdict === 'AtMinimum';
+  // The pool's card says what holds for all nodes.
+  if (verdict === 'AutoscalingOff' || verdict === 'Replacing') return false;
   if (isUsual ? isBrief(sheet) : context.hidesCauses) return false;
+  const phrase = say('nodeVerdict', verdict);
+  if (isUsual) return text('caption', phrase);
   const owner = pod
     .replace(/^.*\//, '')
     .replace(/(-[b-df-hj-np-tv-z2-9]{8,10})?-[b-df-hj-np-tv-z2-9]{5}$/, '');
-  const detail = isUsual ? `${Math.round(utilization)}%` : owner.slice(0, 14);
-  return text('caption', say('nodeVerdict', verdict, detail), {
-    tone: isUsual ? undefined : 'warning',
-  });
+  const lines = [
+    text('caption', phrase, { tone: 'warning' }),
+    owner !== '' && !isBrief(sheet) && text('value', shorten(owner), { tone: 'warning' }),
+  ];
+  return column(lines, { gap: 0 });
 }
 
 export function nodeFrame(node: PoolNode, items: Items, { moments }: Sheet): Group {
@@ -137,6 +141,7 @@ export function nodeFrame(node: PoolNode, items: Items, { moments }: Sheet): Gro
     ...moments.marks('node-requested', requestedAt, node),
     removedIn: moments.badge('node-removed', node) ?? moments.at(removedAt),
     padding: [10, 4],
+    verticalAlign: 'start',
     gap: 3,
   });
 }
@@ -148,8 +153,9 @@ export function nodeBox(node: PoolNode, sheet: Sheet): Group {
   const pods = podsOnNode(node, sheet).filter(Boolean);
   // A number on a Pod's corner must not cover the line above it.
   const padding = [0, pods.some((each) => each && each.badge) ? 4 : 1] as const;
-  const podGrid = pods.length > 0 && grid(podColumns, pods, { gap: [10, 5], padding, keepsSize: true });
-  const [requests, verdict] = [requestsItem(node, sheet), verdictText(node, sheet)];
+  const podGrid =
+    pods.length > 0 && grid(podColumns, pods, { gap: [10, 5], padding, keepsSize: true });
+  const [requests, verdict] = [requestsItem(node, sheet), verdictItem(node, sheet)];
   const stateColumns = detail === 'narrow' || isAcross ? 1 : 3;
   const isInHead = stateColumns > 1 && states.length + name.filter(Boolean).length <= 3;
   const head = row([...name, ...(isInHead ? states : [])], { gap: 8, minHeight: 22 });

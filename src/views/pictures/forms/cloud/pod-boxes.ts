@@ -1,4 +1,5 @@
 /** Draws the Pods on a node, and those that wait for one. */
+import { podCondition } from '../../../../api/kinds/pod/queries.ts';
 import { parseTime } from '../../../../kernel/calendar.ts';
 import { box, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Text } from '../../../../lib/picture/picture.ts';
@@ -29,9 +30,9 @@ function groupBy(pods: readonly PlacedPod[], keyOf: (placed: PlacedPod) => unkno
   return [...groups.values()];
 }
 
-function nameText(pods: PodGroup): Text {
+function nameText(pods: PodGroup, { density }: Sheet): Text {
   const [{ pod, owner }] = pods;
-  return pods.length === 1
+  return pods.length === 1 && !(density.isCounted && owner?.kind === 'Deployment')
     ? text('name', shortName(pod, 14))
     : text('name', `${shorten(owner?.name ?? '', 12)} ×${pods.length}`);
 }
@@ -60,23 +61,26 @@ function stateOf(placed: PlacedPod, node: PoolNode | undefined, sheet: Sheet): T
   return word.text === 'ContainerCreating' ? { ...word, text: placement('starting') } : word;
 }
 
-/** With `times`: how long a Pod has been waiting to start. */
+/** With `times`: how long a Pod has been waiting for a node, or on its node. */
 function waitText({ pod, isGone }: PlacedPod, { context }: Sheet): Text | false {
   const { fields, world } = context;
   if (!fields.has('times') || isGone || pod.status?.phase !== 'Pending') return false;
-  const createdAt = (parseTime(pod.metadata.creationTimestamp) ?? 0) - world.epoch;
-  return text('caption', say('forTime', secondsBetween(createdAt, world.now)));
+  const scheduled = pod.spec.nodeName && podCondition(pod, 'PodScheduled')?.lastTransitionTime;
+  const since = (parseTime(scheduled || pod.metadata.creationTimestamp) ?? 0) - world.epoch;
+  return text('caption', say('forTime', secondsBetween(since, world.now)));
 }
 
-function startText(pods: PodGroup, { moments, context }: Sheet): Text | false {
+function startText(pods: PodGroup, { moments, context, density }: Sheet): Text | false {
+  const hasRoom = density.detail !== 'narrow';
   const started = pods.find((each) => moments.badge('started', each));
   if (started?.startedAt === undefined) return false;
-  const phrase = context.fields.has('times')
-    ? say(
-        'startedAfter',
-        secondsBetween(started.createdAt ?? context.changes.start, started.startedAt),
-      )
-    : say('started');
+  const phrase =
+    context.fields.has('times') && hasRoom
+      ? say(
+          'startedAfter',
+          secondsBetween(started.createdAt ?? context.changes.start, started.startedAt),
+        )
+      : say('started');
   return text('caption', phrase, { tone: 'accent', badge: 'started', addedIn: 'started' });
 }
 
@@ -98,7 +102,7 @@ export function podBox(pods: PodGroup, node: PoolNode | undefined, sheet: Sheet)
   const left = moments.badge('evicted', ...pods) ?? moments.badge('deleted', ...pods);
   const arrival = moments.marks('scheduled', first.scheduledAt, ...pods);
   const isStacked = density.detail === 'narrow' || density.isAcross || lines.length > 1;
-  return box('pod', [grid(isStacked ? 1 : 2, [nameText(pods), ...lines], { gap: [7, 0] })], {
+  return box('pod', [grid(isStacked ? 1 : 2, [nameText(pods, sheet), ...lines], { gap: [7, 0] })], {
     ...partOf(first.pod, context),
     names: pods.map(({ pod }) => pod.metadata.name),
     tone: state?.tone ?? 'ready',
@@ -109,7 +113,7 @@ export function podBox(pods: PodGroup, node: PoolNode | undefined, sheet: Sheet)
   });
 }
 
-/** Of the Pods that are gone, it draws the evicted ones and the one that has a number. */
+/** Draws a node's Pods, including those that were evicted, or are gone and have a number. */
 export function podsOnNode(node: PoolNode, sheet: Sheet): Items {
   const { moments, density } = sheet;
   const hasRoom = node.phase !== 'Gone' && !isBrief(sheet);
@@ -160,7 +164,7 @@ export function waitingBox(sheet: Sheet, isFlat: boolean): Group | undefined {
   const boxes = shown.map((pods) => {
     const [first] = pods;
     const lines = [
-      nameText(pods),
+      nameText(pods, sheet),
       row([text('caption', 'Pending', { tone: 'waiting' }), waitText(first, sheet)]),
       ...reasonsOf(first, sheet),
     ];
@@ -183,7 +187,7 @@ export function waitingBox(sheet: Sheet, isFlat: boolean): Group | undefined {
     earlier && waitedBox(earlier, columns, sheet),
   ].filter(Boolean);
   if (items.length === 0) return undefined;
-  return grid(isFlat ? 5 : 1, [text('caption', say('waiting')), ...items], {
+  return grid(isFlat ? 5 : 1, [waiting.length > 0 && text('caption', say('waiting')), ...items], {
     id: 'waiting',
     gap: [12, 6],
     keepsSize: true,
@@ -191,7 +195,8 @@ export function waitingBox(sheet: Sheet, isFlat: boolean): Group | undefined {
   });
 }
 
-function waitedBox(pods: PodGroup, columns: number, { moments, pendingAt, context }: Sheet): Group {
+function waitedBox(pods: PodGroup, columns: number, sheet: Sheet): Group {
+  const { moments, pendingAt, context } = sheet;
   const example = pods.find((each) => moments.badge('pending', each)) ?? pods[0];
   const { scheduledAt = 0 } = example;
   const phrase = context.fields.has('times')
@@ -200,7 +205,11 @@ function waitedBox(pods: PodGroup, columns: number, { moments, pendingAt, contex
   const later = moments.badge('scheduled', example) ?? moments.at(scheduledAt);
   return box(
     'outline',
-    [grid(columns, [nameText(pods), text('caption', phrase, { addedIn: later })], { gap: [7, 0] })],
+    [
+      grid(columns, [nameText(pods, sheet), text('caption', phrase, { addedIn: later })], {
+        gap: [7, 0],
+      }),
+    ],
     {
       id: 'waited',
       names: ['Pending'],

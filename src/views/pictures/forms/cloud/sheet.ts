@@ -1,4 +1,4 @@
-/** What each part of one arrangement needs: the facts, the moments, and how much room there is. */
+/** The inputs of one arrangement: the facts, the moments, and how much room there is. */
 import type { Ms } from '../../../../kernel/index.ts';
 import type { CloudFacts } from './facts.ts';
 import type { Moments } from './moments.ts';
@@ -13,6 +13,8 @@ export interface Density {
   readonly podColumns: number;
   /** Whether the cards are left of the zones, and not above them. */
   readonly hasCardsBeside?: boolean;
+  /** Whether it draws only the zone in which most has happened. */
+  readonly isOneZone?: boolean;
   /** For each zone. */
   readonly maxNodes: number;
 }

@@ -1,10 +1,11 @@
 /** Draws a disk with its attachments, and a shared volume. */
-import { box, changedValue, grid, row, text } from '../../../../lib/picture/items.ts';
+import { box, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Link, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { diskSizeText } from '../../../provider-views.ts';
 import { isDeleted, shorten, shortName } from '../../object-items.ts';
+import { changedText } from './moments.ts';
 import { nodeId } from './node-box.ts';
 import { isBrief, type Sheet } from './sheet.ts';
 import { type DiskFacts, podsWaitingFor, type VolumeFacts } from './volume-facts.ts';
@@ -38,18 +39,16 @@ function attachmentText(disk: DiskFacts, sheet: Sheet): Text | false {
 export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
   const { moments, context } = sheet;
   const { bytes, resized, detached, volume } = disk;
-  const size = text('name', diskSizeText(bytes));
+  const size = changedText(
+    diskSizeText(bytes),
+    resized && diskSizeText(resized.from),
+    moments.marks('resized', resized?.at, disk),
+  );
   const [waiting] = podsWaitingFor(disk);
   return box(
     'card',
     [
-      row([
-        text('title', say('disk')),
-        moments.badge('resized', disk)
-          ? changedValue(size, diskSizeText(resized?.from ?? 0), 'resized')
-          : size,
-        hasZone && text('caption', disk.zone),
-      ]),
+      row([text('title', say('disk')), size, hasZone && text('caption', disk.zone)]),
       claimItem(disk, sheet),
       detached &&
         text(
