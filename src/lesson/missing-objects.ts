@@ -47,7 +47,7 @@ function codeIn(blocks: readonly Block[]): string[] {
 
 /** Matches the commands that delete objects without naming their kind. */
 const deletesAnyKind =
-  /\b(helm (uninstall|delete|upgrade|rollback)|kubeadm reset|minikube (delete|addons disable)|DELETE)\b|--prune|\b(replace|apply)\b.*--force|\bdelete\b.* (-[fk]|--filename|all|ns|namespaces?)\b/;
+  /\b(helm (uninstall|delete|upgrade|rollback)|kubeadm reset|minikube (delete|node delete|addons disable)|DELETE)\b|--prune|\b(replace|apply)\b.*--force|\bdelete\b.* (-[fk]|--filename|all|ns|namespaces?)\b/;
 /** Matches a selector, or a name that is filled in later. */
 const anyName = / (-l|--selector|--field-selector|--all)|[{$]|xargs/;
 

@@ -58,6 +58,8 @@ export const corrections = {
   backgroundOutput: '1.2.0',
   /** GNU wget verifies a server's certificate. */
   wgetVerifies: '1.2.0',
+  /** `minikube start --nodes` and `minikube node` add nodes, and are not refused. */
+  minikubeNodes: '1.2.0',
 } as const satisfies Releases;
 
 /** These cannot change in a running world. */

@@ -12,6 +12,7 @@ import { haproxy } from './haproxy/haproxy.ts';
 import { helm } from './helm/helm.ts';
 import { hey } from './hey/index.ts';
 import { karmadaControllerManager, karmadactl, karmadaScheduler } from './karmada/index.ts';
+import { kindnetAddon } from './kindnet/index.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
 import { kubectl } from './kubectl/kubectl.ts';
 import { minikube } from './minikube/index.ts';
@@ -45,4 +46,4 @@ export const federationPrograms: readonly Program[] = [
 export const versionedPrograms: readonly Program[] = [kubeadm, kubectl, crictl];
 
 /** The add-ons that use the code of these programs. The others are in `addons/index.ts`. */
-export const programAddons: readonly Addon[] = [fluxAddon, nodeLocalDnsAddon];
+export const programAddons: readonly Addon[] = [fluxAddon, kindnetAddon, nodeLocalDnsAddon];

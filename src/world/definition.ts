@@ -2,6 +2,7 @@ import { type Fleet, fleetPodSubnet, hollowHost } from '../host/fleet.ts';
 import type { MachineDescription } from '../host/index.ts';
 import { baseRelease, findRelease, minors } from '../lib/kubernetes/releases.ts';
 import { desktopHostIp, desktopNode, desktopNodeIp } from '../programs/docker-desktop/addresses.ts';
+import { possibleWorkers } from '../programs/minikube/machines.ts';
 
 /** The definition of a world before it starts: its machines, and how far they are set up. */
 export interface WorldDefinition {
@@ -18,7 +19,7 @@ export interface WorldDefinition {
    * `bare`: machines that have an operating system and nothing else. `prepared`: machines that wait for `kubeadm init`, with a container runtime and Kubernetes'
    * packages. `rig`: etcd, the API server and the controller manager run as plain services of the first
    * machine, as upstream's API tests start them; no kubelet, scheduler or add-on. `minikube`: one
-   * prepared machine that is off until `minikube start`. Otherwise kubeadm has set the cluster up.
+   * prepared machine that is off until `minikube start`, and spare ones. Otherwise kubeadm has set the cluster up.
    */
   readonly setup: 'kubeadm' | 'bare' | 'prepared' | 'minikube' | 'rig';
   /** The operating system of bare machines. Defaults to Ubuntu. */
@@ -140,12 +141,17 @@ const highlyAvailable = (name: string): WorldDefinition => ({
   ],
 });
 
-/** A laptop and minikube's machine, with the addresses of minikube's Docker network. */
+/** A laptop and minikube's machines, with the addresses of minikube's Docker network. */
 const minikube = (name: string): WorldDefinition => ({
   ...cluster(name, 0),
   machines: [
     { ...machine('laptop', 'workstation', 2), ip: '192.168.49.1' },
     { ...machine('minikube', 'control-plane', 10), ip: '192.168.49.2' },
+    ...possibleWorkers.map(({ name: worker, ip }, i) => ({
+      ...machine(worker, 'worker', 11 + i),
+      ip,
+      isSpare: true,
+    })),
   ],
   setup: 'minikube',
   openAt: 30_000,

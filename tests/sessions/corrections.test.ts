@@ -105,6 +105,8 @@ const rows: readonly Row[] = [
     // An earlier command leaves a job running in the container.
     { name: 'backgroundOutput', work: ['kubectl exec web -- cat /note', 'kept'] },
     { name: 'wgetVerifies', work: ['kubectl exec web -- cat /note', 'ok'] },
+    // After `--nodes 3` was refused, the learner started one node, and mounted a file of it.
+    { name: 'minikubeNodes', work: ['kubectl exec web -- cat /data/note', 'kept'] },
   ]),
 ];
 

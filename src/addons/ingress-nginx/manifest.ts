@@ -34,12 +34,15 @@ export function ingressNginxManifest(
   return manifest(release, provider, hasWebhook);
 }
 
-/** Returns the manifest of minikube's add-on ingress. */
-export const minikubeIngressManifest = (): string =>
+/** Returns the manifest of minikube's add-on ingress. Among several nodes, it runs on the first. */
+export const minikubeIngressManifest = (hasWorkers: boolean): string =>
   manifest(
     ingressReleases.find(({ controller }) => controller === 'v1.12.2') as IngressRelease,
     'minikube',
     true,
+  ).replaceAll(
+    /^( +)kubernetes\.io\/os: linux\n/gm,
+    hasWorkers ? '$&$1minikube.k8s.io/primary: "true"\n' : '$&',
   );
 
 /** Returns the manifest of a known release for a cloud, without the admission webhook. */

@@ -78,7 +78,11 @@ function start(process: Process, version: string): Daemon {
   reportNotSimulated(process, metricsServerFlags, flags);
   const isSelfSigned = process.machine.files.stat(`${credentialPaths.folder}/kubelet.crt`);
   // The real add-on of minikube has the flag.
-  if (isSelfSigned && !flags.has('kubelet-insecure-tls') && process.machine.name !== 'minikube')
+  if (
+    isSelfSigned &&
+    !flags.has('kubelet-insecure-tls') &&
+    !process.machine.name.startsWith('minikube')
+  )
     showNote(process, 'kubeletCertificates');
   const config = inClusterConfig(process);
   if (typeof config === 'string') {

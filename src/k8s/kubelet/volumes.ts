@@ -163,8 +163,9 @@ export class PodDisk {
     if (spec.hostPath !== undefined) {
       const isNew = files.stat(spec.hostPath.path) === undefined;
       const mounted = this.mountHostPath({ name, hostPath: spec.hostPath });
-      // This stands in for the provisioner's helper Pod, which runs `mkdir -m 0777`.
-      if (isNew && metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined)
+      // This stands in for the provisioner's helper Pod, which runs `mkdir -m 0777`. minikube's has none.
+      const provisioner = metadata.annotations?.['pv.kubernetes.io/provisioned-by'];
+      if (isNew && provisioner !== undefined && provisioner !== 'k8s.io/minikube-hostpath')
         files.setAttributes(mounted.path, { mode: 0o777 });
       return mounted;
     }

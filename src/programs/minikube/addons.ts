@@ -15,12 +15,18 @@ import type { Coroutine } from '../../kernel/index.ts';
 import type { MinikubeCall } from './call.ts';
 import { profileName } from './constants.ts';
 import { describeFailure, power, runOnNode } from './driver.ts';
-import { type AddonStates, readProfile, requireProfile, writeProfile } from './profile.ts';
+import {
+  type AddonStates,
+  readProfile,
+  readWorkers,
+  requireProfile,
+  writeProfile,
+} from './profile.ts';
 import { formatTable } from './table.ts';
 import { minikubeStorage } from '../../addons/storage-provisioner/variants.ts';
 
 interface SimulatedAddon {
-  readonly manifest: () => string;
+  readonly manifest: (hasWorkers: boolean) => string;
   /** A command on the node that waits until the add-on works. */
   readonly verify?: string;
   /** Printed after the add-on is installed. */
@@ -84,7 +90,7 @@ export function checkAddon(call: MinikubeCall, name: string): void {
 /** Applies an add-on's manifest on the node. Returns an error message if that fails. */
 function* install(call: MinikubeCall, name: string): Coroutine<string | undefined> {
   const { manifest, verify, tip } = simulated[name] as SimulatedAddon;
-  const input = manifest();
+  const input = manifest(readWorkers(call).length > 0);
   for (const image of new Set(input.match(/(?<= image: )\S+/g)))
     call.say('subStep', `Using image ${image}`);
   const path = `/etc/kubernetes/addons/${name}.yaml`;

@@ -19,6 +19,7 @@ const styles = {
   fire: ['🔥', '*'],
   happy: ['😄', '*'],
   healthCheck: ['🔎', '*'],
+  internet: ['🌐', '*'],
   kubectl: ['💗', '*'],
   launch: ['🚀', '*'],
   meh: ['🙄', '!'],
@@ -47,6 +48,7 @@ export type Style = keyof typeof styles;
 const exitCodes = {
   DRV_AS_ROOT: 57,
   GUEST_IMAGE_LOAD: 80,
+  GUEST_NODE_DELETE: 80,
   GUEST_NODE_RETRIEVE: 85,
   GUEST_START: 80,
   GUEST_STATUS: 80,
@@ -80,6 +82,8 @@ export class MinikubeExitError extends Error {
 
 export class MinikubeCall {
   readonly process: Process;
+  /** The subcommand's words, such as `node add`. */
+  subcommand = '';
   readonly operands: string[] = [];
   /** The values of the given flags, by long name. */
   readonly flags = new Map<string, string[]>();

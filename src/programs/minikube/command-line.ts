@@ -1,5 +1,6 @@
 /** Reads minikube's command line, and prints its help. */
 import { noteOption } from '../../host/options.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { type DeclaredOption, declaredOptions, withDashes } from '../../lib/flags/getopt.ts';
 import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/flags/pflag.ts';
 import { type MinikubeCall, MinikubeExitError } from './call.ts';
@@ -51,15 +52,25 @@ export function readCommandLine(call: MinikubeCall): FoundSubcommand {
     found = { ...(table[path] as Subcommand), path };
     args.splice(at--, 1);
   }
+  call.subcommand = found.path;
   readFlags(call, found, args);
+  if (!hasCorrection(call.process.machine, 'minikubeNodes')) refuseNodes(call);
   if (found.operands === undefined && call.operands.length > 0)
     throw call.exit('MK_USAGE', `usage: ${fullName(found.path)}`);
   return found;
 }
 
+/** Refuses several nodes with the words of the earlier releases. */
+function refuseNodes(call: MinikubeCall): void {
+  const nodes = call.value('nodes') ?? '1';
+  if (nodes !== '1') throw call.notSimulated(`--nodes=${nodes}`, 'Use --nodes=1.');
+  if (call.subcommand.startsWith('node')) throw call.notSimulated('node');
+}
+
 function adviceFor(path: string): string {
-  if (/^(--nodes|--ha|node)$/.test(path))
-    return 'It has one node here. For several nodes, start the world three-nodes or ha.';
+  if (/^--(ha|control-plane)$/.test(path))
+    return 'It has one control-plane node here. For three, start the world ha.';
+  if (path === '--profile') return 'There is one profile here, so leave out this option.';
   return /-env$|build$/.test(path) ? 'Use docker build, then minikube image load IMAGE.' : '';
 }
 
@@ -89,7 +100,8 @@ function readFlags(call: MinikubeCall, command: FoundSubcommand, args: readonly 
         `--${name}=${text}`,
         adviceFor(`--${name}`) || `Use --${name}=${option.values[0]}.`,
       );
-    const error = option.takes === 'nothing' ? flagValueError('bool', text) : undefined;
+    const type = option.takes === 'nothing' ? 'bool' : name === 'nodes' ? 'int' : undefined;
+    const error = type && flagValueError(type, text);
     if (error !== undefined)
       throw usageError(call, command.path, invalidFlagValue(`--${name}`, text, error));
     if (option.isNoted) noteOption(call.process, `--${name}`);

@@ -7,13 +7,16 @@ import type { MinikubeCall } from './call.ts';
 import { runningCluster } from './cluster.ts';
 import { nodeIp, profileName } from './constants.ts';
 import { openDashboard } from './dashboard.ts';
+import { power } from './driver.ts';
 import { listImages, loadImages, pullImages, removeImages } from './image.ts';
 import { deleteCluster, listProfiles, printIp, printProfile, status, stop } from './lifecycle.ts';
-import { addContext, keyPath, readKubeconfig } from './profile.ts';
+import { primaryNode } from './machines.ts';
+import { addContext, findNode, keyPath, readKubeconfig } from './profile.ts';
 import { listServices, openService } from './service.ts';
 import { start } from './start.ts';
 import { tunnel } from './tunnel.ts';
 import { matchingKubectl } from './version.ts';
+import { addNode, deleteNode, listNodes, startNode, stopNode } from './workers.ts';
 
 /** A subcommand. Its flags are declared as in `lib/flags/getopt.ts`, with the long name first. */
 export interface Subcommand extends Partial<OptionSpec> {
@@ -28,15 +31,13 @@ export interface Subcommand extends Partial<OptionSpec> {
   readonly run?: (call: MinikubeCall) => Coroutine<number>;
 }
 
-const oneNode = `node,n=${profileName}`;
-
 /** Returns the subcommands by their words, in the order of `--help`. */
 export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
   start: {
     summary: 'Create a cluster, or start a stopped one',
     simulated:
       'addons= container-runtime,c=containerd driver,d=docker keep-context kubernetes-version= ' +
-      'cpus= memory= namespace= nodes,n=1 vm-driver=docker cni=auto|bridge|calico network-plugin=cni',
+      'cpus= memory= namespace= nodes,n= vm-driver=docker cni=auto|bridge|calico|kindnet network-plugin=cni',
     noEffect: 'interactive',
     noted: 'disk-size= image-mirror-country= registry-mirror= wait= wait-timeout=',
     notSimulated: startFlags,
@@ -44,7 +45,7 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
   },
   status: {
     summary: 'Show which parts of the cluster are running',
-    simulated: `format,f= output,o=text|json ${oneNode}`,
+    simulated: 'format,f= output,o=text|json node,n=',
     notSimulated: 'l layout w watch',
     run: status,
   },
@@ -99,6 +100,26 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     notSimulated: 'd docs',
     run: listAddons,
   },
+  node: { summary: 'Add, remove or list nodes' },
+  'node add': {
+    summary: 'Create a worker node, and join it to the cluster',
+    simulated: 'worker',
+    notSimulated: 'control-plane delete-on-failure',
+    run: addNode,
+  },
+  'node delete': {
+    summary: 'Drain a node, and remove it with its data',
+    operands: 'NAME',
+    run: deleteNode,
+  },
+  'node list': { summary: 'Show every node with its address', run: listNodes },
+  'node start': {
+    summary: 'Start a stopped node',
+    operands: 'NAME',
+    notSimulated: 'delete-on-failure',
+    run: startNode,
+  },
+  'node stop': { summary: 'Shut a node down, and keep its data', operands: 'NAME', run: stopNode },
   profile: {
     summary: 'Show your profiles: each is one cluster',
     operands: '[NAME]',
@@ -141,13 +162,18 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     run: tunnel,
   },
   ssh: {
-    summary: 'Open a shell on the node',
+    summary: 'Open a shell on a node',
     operands: '[-- COMMAND]',
-    simulated: oneNode,
+    simulated: 'node,n=',
     notSimulated: 'native-ssh',
     *run(call) {
       yield* runningCluster(call);
-      const ssh = ['/usr/bin/ssh', '-q', '-i', keyPath(call), `docker@${nodeIp}`];
+      const node = findNode(call, call.value('node') ?? profileName);
+      if (node !== primaryNode && !(yield* power(call, 'status', node))) {
+        call.process.printError(`ssh: "${node.name}" is not running\n`);
+        return 1;
+      }
+      const ssh = ['/usr/bin/ssh', '-q', '-i', keyPath(call), `docker@${node.ip}`];
       const command = call.operands.length > 0 ? ['--', ...call.operands] : [];
       const code = yield* runProgram(call, [...ssh, ...command]);
       if (code !== 0) call.process.printError(`ssh: Process exited with status ${code}\n`);
@@ -169,7 +195,7 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
   },
   ip: {
     summary: "Print a node's IP address",
-    simulated: oneNode,
+    simulated: 'node,n=',
     worksAnywhere: true,
     run: printIp,
   },
@@ -202,7 +228,7 @@ export const aliases: Readonly<Record<string, string>> = {
 
 /** The real subcommands that are not simulated. */
 export const otherSubcommands =
-  /^(cache|completion|config|cp|docker-env|license|logs|mount|node|options|pause|podman-env|ssh-host|ssh-key|unpause|resume|update-check|addons (configure|images|open)|image (build|push|save|tag))$/;
+  /^(cache|completion|config|cp|docker-env|license|logs|mount|options|pause|podman-env|ssh-host|ssh-key|unpause|resume|update-check|addons (configure|images|open)|image (build|push|save|tag))$/;
 
 /** The flags that every subcommand has. */
 export const globalFlags = `profile,p=${profileName} help,h`;

@@ -1,10 +1,10 @@
 /**
- * Controls minikube's machine: its power, and commands on it over SSH.
+ * Controls minikube's machines: their power, and commands on them over SSH.
  *
- * Simplified (minikube): The output names the Docker driver, but the node is a machine of its own on
+ * Simplified (minikube): The output names the Docker driver, but a node is a machine of its own on
  * the laptop's network, so `docker ps` does not list it. Its capacity is that of `--cpus` and
  * `--memory` (2 CPUs and 4 GiB by default), where a real node reports the laptop's. Its runtime is
- * containerd, and its Pod network is the bridge plugin. There is one profile, with one node.
+ * containerd. There is one profile.
  */
 import { Inbox, type OutputSink, type Process, select } from '../../host/index.ts';
 import { type PowerResponse, type PowerVerb, stackOf } from '../../host/net/index.ts';
@@ -13,20 +13,22 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { Collector, inboxOf } from '../../shell/streams.ts';
 import type { MinikubeCall } from './call.ts';
 import { nodeIp, nodeKubeconfig } from './constants.ts';
+import { type MinikubeNode, minikubeNodeAt, primaryNode } from './machines.ts';
 import { keyPath } from './profile.ts';
 
 /** Whether this world has minikube's machine. */
 export const hasMachine = ({ process }: MinikubeCall): boolean =>
   stackOf(process).machineAt(nodeIp) !== undefined;
 
-/** Sends a power command to the machine. Returns whether it has power afterwards. */
+/** Sends a power command to a machine. Returns whether it has power afterwards. */
 export function* power(
   call: MinikubeCall,
   verb: PowerVerb,
+  node = primaryNode,
   size?: MachineSize,
 ): Coroutine<boolean> {
   const stack = stackOf(call.process);
-  const machine = stack.machineAt(nodeIp);
+  const machine = stack.machineAt(node.ip);
   const answers = new Inbox<PowerResponse>();
   if (machine !== undefined)
     stack.bmc.request(machine, verb, (answer) => answers.push(answer), { isRoutine: true, size });
@@ -34,7 +36,7 @@ export function* power(
   if (found !== undefined) return (found.value as PowerResponse).isOn;
   throw call.exit(
     'GUEST_STATUS',
-    `Unable to get control-plane node minikube host status: no route to host ${nodeIp}`,
+    `Unable to get ${node === primaryNode ? 'control-plane ' : ''}node ${node.name} host status: no route to host ${node.ip}`,
     'Reconnect the network cable of the machine.',
   );
 }
@@ -49,8 +51,8 @@ export interface ChildOptions {
   readonly input?: string;
   /** Sees the standard output as it arrives. */
   readonly onOutput?: (text: string) => void;
-  /** Whether the child talks to minikube's machine. It is then killed if the machine loses power. */
-  readonly needsMachine?: boolean;
+  /** The machine of minikube that the child talks to. It is killed if that loses power. */
+  readonly node?: MinikubeNode | undefined;
 }
 
 /** Starts one of the machine's programs, which ends with minikube at the latest. */
@@ -70,7 +72,7 @@ export function startChild(
 export function* runChild(
   call: MinikubeCall,
   args: readonly string[],
-  { input = '', onOutput, needsMachine }: ChildOptions = {},
+  { input = '', onOutput, node }: ChildOptions = {},
 ): Coroutine<ChildResult> {
   const [collected, stderr] = [new Collector(), new Collector()];
   const stdout: OutputSink = {
@@ -83,7 +85,7 @@ export function* runChild(
   };
   const child = startChild(call, args, { stdin: inboxOf(input), stdout, stderr });
   while (child?.isRunning && (yield* select([child.exit], 5_000)) === undefined) {
-    if (!needsMachine || (yield* power(call, 'status'))) continue;
+    if (node === undefined || (yield* power(call, 'status', node))) continue;
     stderr.write('ssh: the host has stopped\n');
     child.end(255);
   }
@@ -97,11 +99,12 @@ export function runOnNode(
   options: ChildOptions & { readonly ip?: string } = {},
 ): Coroutine<ChildResult> {
   const { ip = nodeIp } = options;
-  const key = ip === nodeIp ? ['-i', keyPath(call)] : [];
+  const node = minikubeNodeAt(ip);
+  const key = node ? ['-i', keyPath(call)] : [];
   const command = `set -e; export KUBECONFIG=${nodeKubeconfig}; ${script}`;
   return runChild(call, ['ssh', '-o', 'ConnectTimeout=5', ...key, `root@${ip}`, command], {
     ...options,
-    needsMachine: ip === nodeIp,
+    node,
   });
 }
 

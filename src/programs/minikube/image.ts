@@ -1,9 +1,10 @@
-/** `minikube image load`, `ls`, `pull` and `rm`: the images in the node's containerd. */
+/** `minikube image load`, `ls`, `pull` and `rm`: the images in the nodes' containerd. */
 import { normalizePath } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { MinikubeCall } from './call.ts';
 import { runningCluster } from './cluster.ts';
-import { describeFailure, quote, runChild, runOnNode } from './driver.ts';
+import { describeFailure, power, quote, runChild, runOnNode } from './driver.ts';
+import { readWorkers } from './profile.ts';
 import { formatTable } from './table.ts';
 
 function requireImages(call: MinikubeCall, verb: string): readonly string[] {
@@ -14,6 +15,14 @@ function requireImages(call: MinikubeCall, verb: string): readonly string[] {
       ? 'Please provide an image in your local daemon to load into minikube via <minikube image load IMAGE_NAME>'
       : `usage: minikube image ${verb} IMAGE [IMAGE...]`,
   );
+}
+
+/** Returns the addresses of the nodes that are running. */
+function* runningNodes(call: MinikubeCall): Coroutine<readonly string[]> {
+  const ips = [...(yield* runningCluster(call)).nodeIps];
+  for (const worker of readWorkers(call))
+    if (yield* power(call, 'status', worker)) ips.push(worker.ip);
+  return ips;
 }
 
 /** Returns the archive of an image: a file of that name, or what Docker saves. */
@@ -30,7 +39,7 @@ function* readArchive(call: MinikubeCall, name: string): Coroutine<string | unde
 /** Copies images to the nodes. An image that Docker does not have is pulled from its registry. */
 export function* loadImages(call: MinikubeCall): Coroutine<number> {
   const names = requireImages(call, 'load');
-  const { nodeIps } = yield* runningCluster(call);
+  const nodeIps = yield* runningNodes(call);
   for (const name of names) {
     const input = yield* readArchive(call, name);
     const script =
@@ -54,14 +63,15 @@ export function* loadImages(call: MinikubeCall): Coroutine<number> {
 const forEachImage = (verb: string, crictlVerb: string) =>
   function* (call: MinikubeCall): Coroutine<number> {
     const names = requireImages(call, verb);
-    yield* runningCluster(call);
-    for (const name of names) {
-      const script = `crictl ${crictlVerb} ${quote(name)}`;
-      const result = yield* runOnNode(call, script);
-      if (result.code !== 0)
-        call.warn(
-          `Failed to ${verb} images for profile minikube ${describeFailure(script, result)}`,
-        );
+    for (const ip of yield* runningNodes(call)) {
+      for (const name of names) {
+        const script = `crictl ${crictlVerb} ${quote(name)}`;
+        const result = yield* runOnNode(call, script, { ip });
+        if (result.code !== 0)
+          call.warn(
+            `Failed to ${verb} images for profile minikube ${describeFailure(script, result)}`,
+          );
+      }
     }
     return 0;
   };
@@ -73,14 +83,15 @@ export const removeImages = (call: MinikubeCall): Coroutine<number> =>
   forEachImage('remove', 'rmi')(call);
 
 export function* listImages(call: MinikubeCall): Coroutine<number> {
-  yield* runningCluster(call);
-  const result = yield* runOnNode(call, 'crictl images');
-  if (result.code !== 0) {
-    call.warn(`Failed to list images: ${describeFailure('crictl images', result)}`);
-    return 0;
+  const lines: string[] = [];
+  for (const ip of yield* runningNodes(call)) {
+    const result = yield* runOnNode(call, 'crictl images', { ip });
+    if (result.code === 0) lines.push(...result.stdout.trimEnd().split('\n').slice(1));
+    else call.warn(`Failed to list images: ${describeFailure('crictl images', result)}`);
   }
-  const lines = result.stdout.trimEnd().split('\n').slice(1);
-  const rows = lines.map((line) => line.split(/ +/)).filter(([, tag]) => tag !== '<none>');
+  if (lines.length === 0) return 0;
+  const distinct = new Set(lines.map((line) => line.replaceAll(/ +/g, ' ')));
+  const rows = [...distinct].map((line) => line.split(' ')).filter(([, tag]) => tag !== '<none>');
   const names = rows.map(([image, tag]) => `${image}:${tag}\n`);
   call.process.print(
     call.value('format') === 'table'

@@ -1,12 +1,15 @@
-/** minikube's machine: what its disk has besides the packages of a node. */
-import type { FileTable } from '../../host/index.ts';
+/** minikube's machines: what their disks have besides the packages of a node. */
+import type { FileTable, MachineDescription } from '../../host/index.ts';
 import { packagedUnits } from '../../host/systemd.ts';
 import { hostRecord, machineKey, nodeIp, podCidr } from './constants.ts';
 
 /** @param disk the disk of a machine that is prepared for kubeadm. */
-export const minikubeDisk = (disk: FileTable): FileTable => ({
+export const minikubeDisk = (
+  disk: FileTable,
+  { name, ip, isSpare }: Omit<MachineDescription, 'disk'>,
+): FileTable => ({
   ...disk,
-  '/etc/hosts': `${disk['/etc/hosts']}${hostRecord}\n${nodeIp} control-plane.minikube.internal\n`,
+  '/etc/hosts': `${disk['/etc/hosts']}${isSpare ? `${ip} ${name}\n` : ''}${hostRecord}\n${nodeIp} control-plane.minikube.internal\n`,
   '/etc/passwd': `${disk['/etc/passwd']}docker:x:1001:1001::/home/docker:/bin/bash\n`,
   '/etc/group': `${disk['/etc/group']?.replace(':learner', ':learner,docker')}docker:x:1001:\n`,
   '/home/docker/.ssh/authorized_keys': machineKey,

@@ -8,6 +8,7 @@ import { findRelease } from '../../lib/kubernetes/releases.ts';
 import { releaseOf } from '../../k8s/client/release.ts';
 import { type MinikubeCall, MinikubeExitError } from './call.ts';
 import { apiPort, machineKey, nodeIp, profileName } from './constants.ts';
+import { type MinikubeNode, possibleWorkers, primaryNode } from './machines.ts';
 
 /** Whether each add-on is enabled, by name. */
 export type AddonStates = Readonly<Record<string, boolean>>;
@@ -15,8 +16,8 @@ export type AddonStates = Readonly<Record<string, boolean>>;
 export const minikubeHome = ({ process }: MinikubeCall): string => `${homeOf(process)}/.minikube`;
 export const profileFolder = (call: MinikubeCall): string =>
   `${minikubeHome(call)}/profiles/${profileName}`;
-export const machineFolder = (call: MinikubeCall): string =>
-  `${minikubeHome(call)}/machines/${profileName}`;
+export const machineFolder = (call: MinikubeCall, node = primaryNode): string =>
+  `${minikubeHome(call)}/machines/${node.name}`;
 export const keyPath = (call: MinikubeCall): string => `${machineFolder(call)}/id_rsa`;
 
 /** Returns the add-ons of the profile, or undefined if there is no valid profile. */
@@ -54,12 +55,47 @@ export function nodeSize(call: MinikubeCall): NodeSize {
   };
 }
 
-/** Writes the profile, and the key with which minikube logs in to its machine. */
+/** Returns the workers in the profile, in the order of their names. */
+export function readWorkers(call: MinikubeCall): readonly MinikubeNode[] {
+  const text = call.process.files.read(`${profileFolder(call)}/config.json`) ?? '';
+  return possibleWorkers.filter(({ id }) => text.includes(`"${id}"`));
+}
+
+export const readNodes = (call: MinikubeCall): readonly MinikubeNode[] => [
+  primaryNode,
+  ...readWorkers(call),
+];
+
+/** Returns the node with a name such as `m02` or `minikube-m02`. Ends the command if there is none. */
+export function findNode(
+  call: MinikubeCall,
+  name: string,
+  reason: 'GUEST_NODE_RETRIEVE' | 'GUEST_NODE_DELETE' = 'GUEST_NODE_RETRIEVE',
+  action = 'retrieving node',
+): MinikubeNode {
+  const node = readNodes(call).find((one) => one.id === name || one.name === name);
+  if (node !== undefined) return node;
+  throw call.exit(reason, `${action}: Could not find node ${name}`);
+}
+
+export interface ProfileSettings {
+  readonly release?: string;
+  readonly size?: NodeSize;
+  readonly workers?: readonly MinikubeNode[];
+}
+
+export const writeWorkers = (call: MinikubeCall, workers: readonly MinikubeNode[]): void =>
+  writeProfile(call, requireProfile(call), { workers });
+
+/** Writes the profile, and the key with which minikube logs in. Settings that are not given stay. */
 export function writeProfile(
   call: MinikubeCall,
   addons: AddonStates,
-  release = clusterRelease(call),
-  size = nodeSize(call),
+  {
+    release = clusterRelease(call),
+    size = nodeSize(call),
+    workers = readWorkers(call),
+  }: ProfileSettings = {},
 ): void {
   const { files } = call.process;
   const profile = {
@@ -68,10 +104,20 @@ export function writeProfile(
     CPUs: size.cpus,
     Driver: 'docker',
     KubernetesConfig: { KubernetesVersion: release, ContainerRuntime: 'containerd' },
-    Nodes: [{ Name: '', IP: nodeIp, Port: apiPort, ControlPlane: true, Worker: true }],
+    Nodes: [
+      { Name: '', IP: nodeIp, Port: apiPort, ControlPlane: true, Worker: true },
+      ...workers.map(({ id, ip }) => ({
+        Name: id,
+        IP: ip,
+        Port: 0,
+        ControlPlane: false,
+        Worker: true,
+      })),
+    ],
     Addons: addons,
   };
-  for (const folder of [profileFolder(call), machineFolder(call)]) files.makeDirectory(folder);
+  files.makeDirectory(profileFolder(call));
+  for (const node of [primaryNode, ...workers]) files.makeDirectory(machineFolder(call, node));
   files.write(`${profileFolder(call)}/config.json`, JSON.stringify(profile, undefined, 4), 0o600);
   files.write(keyPath(call), 'The private key of the machine minikube\n', 0o600);
   files.write(`${keyPath(call)}.pub`, machineKey);

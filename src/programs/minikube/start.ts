@@ -2,16 +2,13 @@
  * `minikube start`: powers the machine on, runs kubeadm on it unless it has a cluster, and configures
  * kubectl. Follows pkg/minikube/node/start.go and pkg/minikube/bootstrapper/kubeadm.
  */
-import { calicoManifest } from '../../addons/calico/manifest.ts';
-import { newestCalico } from '../../addons/calico/releases.ts';
-import { calicoNote } from '../../host/network-plugins.ts';
-import type { Node } from '../../api/types.gen.ts';
 import { sleep } from '../../host/index.ts';
 import { containerdRelease } from '../../host/runtime/containerd/releases.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { releaseOf } from '../../k8s/client/release.ts';
 import { applyAddons, checkAddon, defaultAddons } from './addons.ts';
+import { NodeBoot } from './boot.ts';
 import type { MinikubeCall } from './call.ts';
 import { Cluster } from './cluster.ts';
 import {
@@ -23,19 +20,21 @@ import {
   profileName,
   serviceCidr,
 } from './constants.ts';
-import { type ChildOptions, describeFailure, earlierRuns, power, runOnNode } from './driver.ts';
+import { earlierRuns } from './driver.ts';
+import { bridgeConfigPath, firstBridgeConfig, installNetwork } from './network.ts';
 import {
   addContext,
   minikubeHome,
-  nodeSize,
   profileFolder,
   readKubeconfig,
   readProfile,
+  readWorkers,
   writeProfile,
   clusterRelease,
 } from './profile.ts';
 import { wantedSize } from './size.ts';
 import { installScript, upgradeSteps, wantedRelease } from './version.ts';
+import { startWorker, wantedWorkers } from './workers.ts';
 
 const kubeadmConfigPath = '/var/tmp/minikube/kubeadm.yaml';
 
@@ -65,20 +64,6 @@ networking:
   serviceSubnet: ${serviceCidr}
 `;
 
-const bridgeConfig = (): string =>
-  JSON.stringify(
-    {
-      cniVersion: '0.4.0',
-      name: 'bridge',
-      plugins: [
-        { type: 'bridge', isDefaultGateway: true, ipam: { type: 'host-local', subnet: podCidr } },
-        { type: 'portmap', capabilities: { portMappings: true } },
-      ],
-    },
-    undefined,
-    2,
-  );
-
 export function* start(call: MinikubeCall): Coroutine<number> {
   const wanted = (call.flags.get('addons') ?? []).flatMap((list) => list.split(','));
   for (const name of wanted) checkAddon(call, name);
@@ -92,32 +77,38 @@ export function* start(call: MinikubeCall): Coroutine<number> {
   readKubeconfig(call);
   const addons = { ...defaultAddons, ...known };
   for (const name of wanted) addons[name] = true;
-  writeProfile(call, addons, known ? installed : release, wantedSize(call, known !== undefined));
-  yield* startMachine(call, known !== undefined);
+  const workers = wantedWorkers(call, known !== undefined);
+  const size = wantedSize(call, known !== undefined);
+  writeProfile(call, addons, { release: known ? installed : release, size, workers });
+  const primary = new NodeBoot(call);
+  yield* primary.startMachine(known === undefined);
   call.say('containerd', `Preparing Kubernetes ${release} on containerd ${containerdRelease} ...`);
-  const check = yield* runOnNode(call, `ls ${nodeKubeconfig} /etc/kubernetes/admin.conf`);
-  if (check.code !== 0) {
-    if (release !== installed) writeProfile(call, addons, release);
+  if (!(yield* primary.test(`ls ${nodeKubeconfig} /etc/kubernetes/admin.conf`))) {
+    if (release !== installed) writeProfile(call, addons, { release });
     if (release !== installed || release !== releaseOf(call.process))
-      yield* run(call, installScript(release));
-    yield* createCluster(call, release);
-  } else if (call.value('cni') === 'calico') {
+      yield* primary.run(installScript(release));
+    yield* createCluster(primary, release);
+  } else if (/^(calico|kindnet)$/.test(call.value('cni') ?? '')) {
     call.process.printError(
       'kubarium: --cni applies only to a new cluster. To change it, run "minikube delete" first.\n',
     );
   }
-  yield* run(call, 'systemctl start containerd kubelet');
-  yield* copyCredentials(call);
+  yield* primary.run('systemctl start containerd kubelet');
+  yield* copyCredentials(primary);
   const keepsContext = call.isSet('keep-context');
   addContext(call, !keepsContext);
   call.say('healthCheck', 'Verifying Kubernetes components...');
   const cluster = new Cluster(call);
-  yield* waitFor(call, 'wait for healthy API server', () => cluster.isHealthy());
+  yield* primary.waitFor('wait for healthy API server', () => cluster.isHealthy());
   yield* applyAddons(call, addons);
-  yield* waitFor(call, 'waiting for node to be ready', () => isNodeReady(cluster));
+  yield* primary.waitUntilReady();
+  for (const worker of workers) {
+    call.process.print('\n');
+    yield* startWorker(call, worker, known === undefined);
+  }
   for (const step of upgradeSteps(clusterRelease(call), release)) {
-    yield* upgradeCluster(call, step);
-    writeProfile(call, addons, step);
+    yield* upgradeCluster(primary, step);
+    writeProfile(call, addons, { release: step });
   }
   const namespace = call.value('namespace') ?? 'default';
   if (keepsContext)
@@ -144,53 +135,6 @@ function announceDriver(call: MinikubeCall, hasProfile: boolean): void {
   if (!hasProfile) call.say('notice', 'Using Docker driver with root privileges');
 }
 
-function* startMachine(call: MinikubeCall, hasProfile: boolean): Coroutine {
-  const name = `"${profileName}"`;
-  call.say('thumbsUp', `Starting ${name} primary control-plane node in ${name} cluster`);
-  call.say('pulling', `Pulling base image ${call.build.baseImage} ...`);
-  const { cpus, megabytes } = nodeSize(call);
-  if (!hasProfile)
-    call.say('fire', `Creating docker container (CPUs=${cpus}, Memory=${megabytes}MB) ...`);
-  else if (yield* power(call, 'status'))
-    call.say('running', `Updating the running docker ${name} container ...`);
-  else call.say('restarting', `Restarting existing docker container for ${name} ...`);
-  // Repeating the command covers a machine that was still shutting down.
-  yield* waitFor(call, 'waiting for SSH', function* () {
-    yield* power(call, 'on', { cpus, memoryBytes: megabytes * 2 ** 20 });
-    return (yield* runOnNode(call, 'true')).code === 0;
-  });
-}
-
-/** Runs a script on the node and returns its output. Ends the command if it fails. */
-function* run(call: MinikubeCall, script: string, options?: ChildOptions): Coroutine<string> {
-  const result = yield* runOnNode(call, script, options);
-  if (result.code === 0) return result.stdout;
-  throw call.exit(
-    'GUEST_START',
-    `failed to start node: ${describeFailure(script, result)}`,
-    advice,
-  );
-}
-
-const advice = 'Run "minikube start" again, or "minikube delete" to start from scratch.';
-
-/** Polls for six minutes, which is minikube's `--wait-timeout`. */
-function* waitFor(call: MinikubeCall, what: string, isDone: () => Coroutine<boolean>): Coroutine {
-  const { site } = call.process;
-  const deadline = site.now + 360_000;
-  while (!(yield* isDone())) {
-    if (!(yield* power(call, 'status')))
-      throw call.exit('GUEST_START', `failed to start node: ${what}: the host has stopped`, advice);
-    if (site.now > deadline)
-      throw call.exit(
-        'GUEST_START',
-        `failed to start node: wait 6m0s for node: ${what}: context deadline exceeded`,
-        advice,
-      );
-    yield* sleep(1_000);
-  }
-}
-
 /** The steps that minikube prints when a line of kubeadm starts with their phase. */
 const steps = {
   '[certs]': 'Generating certificates and keys ...',
@@ -207,12 +151,12 @@ const addHostRecord = [
   'kubectl replace -f -',
 ].join(' | ');
 
-function* createCluster(call: MinikubeCall, release: string): Coroutine {
+function* createCluster(primary: NodeBoot, release: string): Coroutine {
+  const { call } = primary;
   // An interrupted start may have left a part of a cluster.
   const reset =
     'pkill kubeadm || true; kubeadm reset --force; rm -rf /var/lib/minikube/certs /var/lib/minikube/etcd';
-  yield* run(
-    call,
+  yield* primary.run(
     `systemctl start containerd; if [ -e ${kubeadmConfigPath} ]; then ${reset}; fi; ` +
       `mkdir -p /var/tmp/minikube /var/lib/minikube; systemctl enable kubelet; cat > ${kubeadmConfigPath}`,
     { input: kubeadmConfig(release) },
@@ -223,39 +167,23 @@ function* createCluster(call: MinikubeCall, release: string): Coroutine {
       if (text.includes(phase) && pending.delete(phase)) call.say('subStep', step);
     }
   };
-  yield* run(call, `kubeadm init --config ${kubeadmConfigPath}`, { onOutput });
-  const hasCalico = call.value('cni') === 'calico';
-  call.say(
-    'cni',
-    `Configuring ${hasCalico ? 'Calico' : 'bridge CNI'} (Container Networking Interface) ...`,
-  );
-  if (hasCalico) yield* installCalico(call);
-  const labels = Object.entries({
-    commit: call.build.commit,
-    name: profileName,
-    primary: 'true',
-    version: call.build.version,
-  }).map(([key, value]) => `minikube.k8s.io/${key}=${value}`);
+  yield* primary.run(`kubeadm init --config ${kubeadmConfigPath}`, { onOutput });
+  const hasBridge = yield* installNetwork(primary, readWorkers(call).length > 0);
   const commands = [
-    ...(hasCalico ? [] : ['cat > /etc/cni/net.d/1-k8s.conflist']),
+    ...(hasBridge ? [`cat > ${bridgeConfigPath}`] : []),
     'export KUBECONFIG=/etc/kubernetes/admin.conf',
     `{ ${addHostRecord} & }`,
     'kubectl create clusterrolebinding minikube-rbac --clusterrole=cluster-admin --serviceaccount=kube-system:default',
-    `kubectl label --overwrite node ${profileName} ${labels.join(' ')}`,
+    primary.labelCommand,
     'kubectl -n kube-system scale deployment coredns --replicas=1',
     'wait',
     `cp /etc/kubernetes/admin.conf ${nodeKubeconfig}`,
   ];
-  yield* run(call, commands.join('; '), { input: `${bridgeConfig()}\n` });
+  yield* primary.run(commands.join('; '), { input: firstBridgeConfig() });
 }
 
-function* installCalico(call: MinikubeCall): Coroutine {
-  const apply = 'kubectl --kubeconfig /etc/kubernetes/admin.conf apply -f -';
-  yield* run(call, apply, { input: calicoManifest(newestCalico) });
-  call.process.printError(`${calicoNote}\n`);
-}
-
-function* upgradeCluster(call: MinikubeCall, release: string): Coroutine {
+function* upgradeCluster(primary: NodeBoot, release: string): Coroutine {
+  const { call } = primary;
   call.say('subStep', `Upgrading the control plane to ${release} ...`);
   const commands = [
     `cat > ${kubeadmConfigPath}`,
@@ -263,13 +191,18 @@ function* upgradeCluster(call: MinikubeCall, release: string): Coroutine {
     `kubeadm upgrade apply --yes ${release}`,
     'systemctl restart kubelet',
   ];
-  yield* run(call, commands.join('; '), { input: kubeadmConfig(release) });
+  yield* primary.run(commands.join('; '), { input: kubeadmConfig(release) });
+  for (const worker of readWorkers(call)) {
+    call.say('subStep', `Upgrading ${worker.name} to ${release} ...`);
+    const script = `${installScript(release)}; kubeadm upgrade node; systemctl restart kubelet`;
+    yield* new NodeBoot(call, worker).run(script);
+  }
 }
 
 /** Has the cluster's CA sign a certificate for the user, and saves it with its key and the CA's. */
-function* copyCredentials(call: MinikubeCall): Coroutine {
-  const kubeconfig = yield* run(
-    call,
+function* copyCredentials(primary: NodeBoot): Coroutine {
+  const { call } = primary;
+  const kubeconfig = yield* primary.run(
     `kubeadm kubeconfig user --config ${kubeadmConfigPath} --client-name minikube-user --org system:masters`,
   );
   const paths = {
@@ -285,10 +218,4 @@ function* copyCredentials(call: MinikubeCall): Coroutine {
       field === 'client-key' ? 0o600 : 0o644,
     );
   }
-}
-
-function* isNodeReady(cluster: Cluster): Coroutine<boolean> {
-  const [node] = (yield* cluster.list<Node>('/api/v1/nodes')) ?? [];
-  const conditions = node?.status?.conditions ?? [];
-  return conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
 }

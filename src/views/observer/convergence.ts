@@ -56,7 +56,7 @@ function isConverging({ objects, machines, hollow }: ObservedState): boolean {
     if (
       notReadyOf(object as Node)?.cause === 'network' &&
       !machine?.components.has('flanneld') &&
-      !hasCalico(all)
+      !hasNetworkPod(all)
     ) {
       lacksNetwork = true;
       continue;
@@ -110,7 +110,8 @@ const isNodeReady = ({ status }: Node): boolean =>
 const isUnreachable = (machine: MachineFacts | undefined): boolean =>
   machine?.isCableCut === true || machine?.components.get('kubelet')?.isRunning !== true;
 
-const hasCalico = (all: readonly ApiObject[]): boolean =>
+const hasNetworkPod = (all: readonly ApiObject[]): boolean =>
   all.some(
-    ({ kind, metadata }) => kind === 'Pod' && metadata.labels?.['k8s-app'] === 'calico-node',
+    ({ kind, metadata }) =>
+      kind === 'Pod' && /^(calico-node|kindnet)$/.test(metadata.labels?.['k8s-app'] ?? ''),
   );

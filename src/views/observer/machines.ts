@@ -91,7 +91,7 @@ export class MachineObserver {
   /** Whether the state of a machine's Pods is unknown. */
   isLost(machine: string): boolean {
     // While minikube is stopped, no control plane could update its Pods' status.
-    if (machine === 'minikube' && this.machines.get(machine)?.isOn === false) return true;
+    if (['minikube', machine].every((name) => this.machines.get(name)?.isOn === false)) return true;
     return isNodeUnknown(this.nodeOn(machine));
   }
 

@@ -73,18 +73,19 @@ export function diskOf(
     : world.setup === 'bare'
       ? { ...bareDisk(base, world), ...serverFiles(world) }
       : { ...base, ...node(world, machine) };
-  const whole = world.setup === 'minikube' && isNode(machine) ? minikubeDisk(disk) : disk;
+  const whole = world.setup === 'minikube' && isNode(machine) ? minikubeDisk(disk, machine) : disk;
   disks.set(machine, whole);
   return whole;
 }
 
 const hostsFiles = new WeakMap<WorldDefinition, string>();
 
-/** Returns /etc/hosts, which lists every machine. All machines share one string. */
+/** Returns /etc/hosts, which lists every machine but minikube's workers. All machines share one string. */
 function hostsFileOf(world: WorldDefinition): string {
   const known = hostsFiles.get(world);
   if (known !== undefined) return known;
-  const lines = world.machines.map(({ ip, name }) => `${ip} ${name}\n`);
+  const listed = world.machines.filter(({ isSpare }) => !isSpare || world.setup !== 'minikube');
+  const lines = listed.map(({ ip, name }) => `${ip} ${name}\n`);
   const text = `127.0.0.1 localhost\n${lines.join('')}`;
   hostsFiles.set(world, text);
   return text;

@@ -1,4 +1,5 @@
 /** Commands that ran on the wrong machine or as the wrong user, and names of hosts and units. */
+import { minikubeSshCommand } from '../../../programs/minikube/machines.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { nearMiss } from '../../../lib/near-miss.ts';
 import { isNode } from '../../../world/definition.ts';
@@ -69,7 +70,7 @@ export function runOnNode({
     problem: {
       is: 'runOnNode',
       program,
-      example: node.name === 'minikube' ? 'minikube ssh' : `ssh ${node.name}`,
+      example: minikubeSshCommand(node.name) ?? `ssh ${node.name}`,
     },
   };
 }

@@ -1,5 +1,6 @@
 /** Finds the machines that are off or cut off, or whose services do not run. */
 import type { Node } from '../../../api/types.gen.ts';
+import { minikubeSshCommand } from '../../../programs/minikube/machines.ts';
 import { type MachineFacts, notReadyOf } from '../../observer/machine-view.ts';
 import type { Diagnosis, RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, linkTo } from '../examination.ts';
@@ -19,7 +20,7 @@ export const nodeUnits = ['containerd', 'kubelet'];
 
 /** Returns the command line that runs a command on a machine. */
 export const onMachine = (machine: string, command: string): string =>
-  `${machine === 'minikube' ? 'minikube ssh --' : `ssh ${machine}`} sudo ${command}`;
+  `${minikubeSshCommand(machine)?.concat(' --') ?? `ssh ${machine}`} sudo ${command}`;
 
 /** Examines the control planes, and the other machines that show a sign of trouble. */
 export async function examineMachines(
@@ -46,7 +47,7 @@ const isMinikubeWorking = (examination: Examination): boolean =>
   isMinikube(examination) &&
   [...(examination.world.machines.get('laptop')?.processes.values() ?? [])].some(
     ({ program, args }) =>
-      program.name === 'minikube' && args.some((word) => /^(start|stop|delete)$/.test(word)),
+      program.name === 'minikube' && args.some((word) => /^(start|stop|delete|add)$/.test(word)),
   );
 
 function isKubeadmRunning(machine: string, { cluster }: Examination): boolean {

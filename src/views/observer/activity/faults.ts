@@ -67,7 +67,7 @@ export function powerActivity(
   if (isErased) return draft(at, learner, 'erased', { things });
   // `minikube stop` is not a fault, so nothing else narrates it.
   if (!isOn)
-    return machine === 'minikube' ? draft(at, learner, 'shut-down', { things }) : undefined;
+    return machine.startsWith('minikube') ? draft(at, learner, 'shut-down', { things }) : undefined;
   const facts = known?.system.units.has('kubelet') === true ? {} : { isBare: 1 };
   if (dueAt === undefined) return draft(at, '', 'booted', { things, facts });
   return draft(at, learner, 'powered-on', { things, wait: waitOn(machine, dueAt) });
