@@ -1,5 +1,5 @@
 /** The state that invariants check: etcd's objects according to the trace, and the machines. */
-import type { Node } from '../../api/types.gen.ts';
+import type { Node, VolumeAttachment } from '../../api/types.gen.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { type Machine, type Process } from '../../host/index.ts';
 import { stackOf } from '../../host/net/stack.ts';
@@ -119,6 +119,9 @@ export class InvariantView extends ClusterState {
   /** Whether all machines, cables, disks and daemons work, and no node is under pressure. */
   get isHealthy(): boolean {
     if ([...this.hardware.values()].some(({ isCableCut }) => isCableCut)) return false;
+    // A disk stays six more minutes with a Node that was deleted before it had unmounted the disk.
+    for (const { spec } of this.of<VolumeAttachment>('VolumeAttachment').values())
+      if (this.find('Node', spec.nodeName) === undefined) return false;
     for (const machine of this.machines.values()) {
       const { role, isStandalone, zone } = machine.description;
       if (!machine.exists) continue;

@@ -18,7 +18,13 @@ export interface Violation {
 const checkIntervalMs = 1_000;
 const tailMax = 30;
 /** Record types that do not help to explain a violation. */
-const noisyTypes: ReadonlySet<string> = new Set(['flight', 'response', 'call', 'probe']);
+const noisyTypes: ReadonlySet<string> = new Set([
+  'flight',
+  'response',
+  'call',
+  'probe',
+  'transition',
+]);
 /** Further violations are not recorded. */
 const maxViolations = 20;
 
