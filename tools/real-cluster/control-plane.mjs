@@ -1,5 +1,5 @@
 /** Runs a real etcd, API server and controller manager on 127.0.0.1, until this process exits. */
-import { execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { generateKeyPairSync, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
@@ -94,12 +94,12 @@ export class ControlPlane {
     await eventually('the API server is ready', () => this.kubectl('get --raw /readyz') === 'ok');
   }
 
-  startControllerManager() {
+  startControllerManager(controllers = 'garbagecollector,deployment,replicaset,serviceaccount') {
     this.#spawn(join(this.#binaries, 'kube-controller-manager'), [
       '--kubeconfig=kubeconfig',
       '--secure-port=0',
       '--leader-elect=false',
-      '--controllers=garbagecollector,deployment,replicaset,serviceaccount',
+      `--controllers=${controllers}`,
     ]);
   }
 
@@ -120,6 +120,16 @@ export class ControlPlane {
     const env = { HOME: this.folder, KUBECONFIG: join(this.folder, 'kubeconfig') };
     const options = { env, input, encoding: 'utf8', stdio: 'pipe', timeout: patienceMs };
     return execFileSync(join(this.#binaries, 'kubectl'), line.split(' '), options).trim();
+  }
+
+  /** Runs a script that may call kubectl, and resolves to all that it prints. */
+  bash(script) {
+    const PATH = `${this.#binaries}:${process.env.PATH}`;
+    const env = { PATH, HOME: this.folder, KUBECONFIG: join(this.folder, 'kubeconfig') };
+    return new Promise((resolve) => {
+      const options = { env, maxBuffer: Infinity };
+      execFile('bash', ['-c', `exec 2>&1\n${script}`], options, (_, output) => resolve(output));
+    });
   }
 
   #spawn(program, args, env = {}) {

@@ -6,6 +6,8 @@ import { validateMetadata } from './metadata.ts';
 import { fillAbsent, mapField } from './path-copy.ts';
 import { prepareWithGeneration, storedVerbs } from './strategy.ts';
 
+const countChanges = prepareWithGeneration<CSIDriver>(({ spec }) => spec);
+
 export const csiDriver = defineKind<CSIDriver>({
   group: 'storage.k8s.io',
   version: 'v1',
@@ -30,7 +32,9 @@ export const csiDriver = defineKind<CSIDriver>({
         seLinuxMount: false,
       }),
     ),
-  prepare: prepareWithGeneration<CSIDriver>(({ spec }) => spec),
+  // A new CSIDriver has no generation. The first change of its spec makes it 1.
+  prepare: (next, previous, subresource) =>
+    previous === undefined ? next : countChanges(next, previous, subresource),
   validate: validateMetadata({ namespaced: false, name: nameIsDnsSubdomain }),
   columns: describeColumns<CSIDriver>('csidrivers.storage.k8s.io', [
     nameColumn,

@@ -31,7 +31,7 @@ import {
   volumesOfPod,
 } from './volumes.ts';
 
-/** What is kept about a volume while a node has it or wants it. It outlasts the PersistentVolume. */
+/** The memory of a volume, kept while a node has it or wants it. It outlasts the PersistentVolume. */
 interface Memory {
   readonly volume: PersistentVolume;
   readonly facts: ReadonlyMap<string, number>;

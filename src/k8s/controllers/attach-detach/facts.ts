@@ -1,6 +1,6 @@
 /**
- * What the attach-detach controller knows that no object says: since when a fact about a volume has
- * been true. A fact lasts as long as each reconcile states it again. A restart forgets all of them.
+ * Facts about a volume, each with the time since which it has been true. No object records these
+ * times. A fact lasts as long as each reconcile states it again. A restart forgets all of them.
  */
 export class Facts {
   /** The time at which each fact of this reconcile was first stated. */

@@ -1,5 +1,5 @@
 /**
- * Binds claims to volumes, and reclaims volumes whose claim is gone. An unbound claim is retried
+ * Binds claims to volumes, and reclaims volumes whose claim is gone. An unbound or lost claim is retried
  * every 15 s. The rules are those of pkg/controller/volume/persistentvolume/pv_controller.go.
  *
  * Simplified (Volumes; note hostPathDeletion): No provisioner is built in: install the local-path-provisioner add-on for
@@ -199,7 +199,8 @@ const wait = (claim: PersistentVolumeClaim, ...events: ObjectEvent[]): Reconcile
 
 function lose(claim: PersistentVolumeClaim, reason: string, message: string): ReconcileResult {
   const writes = setClaimPhase(claim, 'Lost');
-  if (writes.length === 0) return nothingToDo;
+  // A volume of the same name may come back.
+  if (writes.length === 0) return { writes, requeueAfterMs: retryMs };
   return { writes, events: [objectEvent(claim, 'Warning', reason, message)] };
 }
 

@@ -119,7 +119,7 @@ export interface VolumeMatch {
 function canProvision(claim: PersistentVolumeClaim, node: Node, view: ReconcileView): boolean {
   const storageClass = view.get('StorageClass', storageClassOf(claim));
   return (
-    storageClass !== undefined &&
+    !!storageClass?.provisioner &&
     storageClass.provisioner !== 'kubernetes.io/no-provisioner' &&
     allowsTopology(storageClass, node.metadata.labels)
   );

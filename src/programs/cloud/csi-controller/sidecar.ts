@@ -15,7 +15,7 @@ import {
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { DiskService } from '../disks/service.ts';
 
-/** What a sidecar can use. */
+/** The connections and caches that the sidecars share. */
 export interface Plugin {
   readonly process: Process;
   readonly loop: ControlLoop;
