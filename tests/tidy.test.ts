@@ -298,6 +298,8 @@ it('the simulation uses no wall clock, unseeded randomness, promises or locale',
     .filter((file) => simulation.includes(segment(file, 0)))
     // The catalogue has only texts, and one quotes code for a learner's program.
     .filter((file) => file !== 'lib/notes/catalogue.ts')
+    // NFS has an option with the name of a keyword.
+    .filter((file) => file !== 'host/nfs/settings.ts')
     .flatMap((file) =>
       nondeterministic
         .filter(([pattern]) => pattern.test(textOf(file)))

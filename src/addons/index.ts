@@ -9,6 +9,7 @@ import { localPathAddon } from './local-path/index.ts';
 import { metallbAddon } from './metallb/index.ts';
 import { metricsServerAddon } from './metrics-server/index.ts';
 import { networkPoliciesAddon } from './network-policies/index.ts';
+import { nfsSubdirAddon } from './nfs-subdir/index.ts';
 import { proportionalAutoscalerAddon } from './proportional-autoscaler/index.ts';
 import { storageProvisionerAddon } from './storage-provisioner/index.ts';
 import { traefikAddon } from './traefik/index.ts';
@@ -26,4 +27,5 @@ export const addons: readonly Addon[] = [
   calicoAddon,
   ipMasqAgentAddon,
   proportionalAutoscalerAddon,
+  nfsSubdirAddon,
 ];

@@ -92,7 +92,7 @@ export class Files {
   onTmpfsChange: ((mount: MemoryMount, before: number, after: number) => void) | undefined;
   use: TreeUse;
   /** The user whose permissions this view checks. Undefined means root. */
-  private readonly user: Identity | undefined = undefined;
+  protected readonly user: Identity | undefined = undefined;
   private isFrozen = false;
   private deniesWrite: ((path: string) => boolean) | undefined = undefined;
   protected readonly upper = new FileLayer<FileEntry | 'removed'>();
@@ -213,6 +213,13 @@ export class Files {
     readonly memoryBytes: number | undefined;
   }[] {
     return this.mounts.toSorted((a, b) => (a.at < b.at ? -1 : 1));
+  }
+
+  /** Returns the tree that holds a path, through all mounts, and the path in it. */
+  locate(path: string): { readonly files: Files; readonly path: string } {
+    const at = this.resolveParents(normalizePath(this.follow(path)));
+    const mount = this.mountOf(at);
+    return mount ? mount.files.locate(inside(mount, at)) : { files: this, path: at };
   }
 
   /** Translates a path in `files` (this tree or one of its mounts) to a path in this tree. */

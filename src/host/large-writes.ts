@@ -20,8 +20,10 @@ export const bytesPerMs = 500_000;
 /** Returns the size and the used bytes of a mount, or undefined if it cannot store data. */
 export function spaceOf(
   { machine }: Process,
-  { at, type, memoryBytes, files, from }: MountInfo,
+  { at, type, memoryBytes, files, from, remoteSpace }: MountInfo,
 ): { readonly total: number; readonly used: number } | undefined {
+  if (remoteSpace !== undefined)
+    return { total: remoteSpace.total, used: remoteSpace.used + (files?.writtenBytes() ?? 0) };
   if (files instanceof AttachedDisk) return files.space;
   if (memoryBytes !== undefined) {
     const ofHost = at === '/dev/shm' ? machine.files.writtenBytes(at) : 0;

@@ -107,6 +107,7 @@ export const nullSink: OutputSink = { isNull: true, write: () => true, end: () =
 type ProcessEvent =
   | { readonly type: 'begin' }
   | { readonly type: 'wake' }
+  | { readonly type: 'exit'; readonly code: number }
   | { readonly type: 'timeout'; readonly round: number }
   | { readonly type: 'daemon'; readonly event: unknown };
 
@@ -176,6 +177,9 @@ export class Process {
   private isWaking = false;
   /** The owner of the CPU that it uses while its workload's budget holds it back. */
   private pause: object | undefined;
+
+  /** The operations that block it, and the events that they hold back. */
+  private blocks: { count: number; readonly events: ProcessEvent[] } | undefined;
 
   /** Called only by the machine. Use `machine.spawn`. */
   constructor(machine: Machine, pid: number, spawn: SpawnOptions) {
@@ -375,6 +379,24 @@ export class Process {
     this.delayed = undefined;
   }
 
+  /**
+   * Holds back its next step and its exit, like a system call that takes long. The returned function
+   * ends that, and so does a signal.
+   */
+  block(): () => void {
+    const blocks = (this.blocks ??= { count: 0, events: [] });
+    blocks.count += 1;
+    return () => {
+      if ((blocks.count -= 1) === 0 && this.blocks === blocks) this.unblock();
+    };
+  }
+
+  private unblock(): void {
+    const { events = [] } = this.blocks ?? {};
+    this.blocks = undefined;
+    if (this.isRunning) for (const event of events) this.site.after(0, this.address, event);
+  }
+
   /** Calls `listener` synchronously when the process exits. */
   onExit(listener: (process: Process) => void): void {
     this.exitListeners.push(listener);
@@ -413,6 +435,7 @@ export class Process {
     if (!this.isRunning) return;
     const isIgnored = this.ignoredSignals.includes(signal);
     if (!isIgnored) this.interruptOutput();
+    if (!isIgnored) this.unblock();
     if ((!isIgnored && this.trap?.(signal)) || this.daemon?.signal?.(signal))
       return this.reportSignal();
     // A server installs its handler for SIGTERM even if it starts with that signal ignored.
@@ -467,7 +490,10 @@ export class Process {
   }
 
   private handleEvent(event: ProcessEvent): void {
+    if (this.blocks !== undefined) return void this.blocks.events.push(event);
     switch (event.type) {
+      case 'exit':
+        return this.end(event.code);
       case 'begin':
         if (!this.delayForBudget(event)) this.run();
         return;
@@ -506,7 +532,7 @@ export class Process {
     this.runner = new CoroutineRunner(
       catchPanic(this, program.main(this)),
       this.handleRequest,
-      (code) => this.end(code as number),
+      (code) => this.handleEvent({ type: 'exit', code: code as number }),
     );
     this.runner.start();
   }

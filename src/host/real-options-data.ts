@@ -390,6 +390,7 @@ sed: hint=usage busybox= letters=Eefilnrsuz debug expression file follow-symlink
 seq: busybox= letters=fsw equal-width format separator version
 shuf: busybox= letters=einorz echo head-count input-range output random-source repeat version
   zero-terminated
+showmount: hint=usage letters=adehv all directories exports no-headers version
 shutdown: hint=none letters=HPchkr halt no-wall poweroff reboot show
 sleep: busybox= version
 sort: status=2 busybox= letters=CMRSTVbcdfghikmnorstuz batch-size buffer-size check compress-program
@@ -476,6 +477,8 @@ traceroute: status=2 busybox=v letters=46ADFIMNOPTUVdefgilmnpqrstwz as-path-look
   port protocol queries sendwait sim-queries source sport tcp tos udp version wait
 truncate: busybox= letters=cors io-blocks no-create reference size version
 tty: status=2 busybox= letters=s quiet silent version
+umount: busybox= letters=AORVacdfhilnqrtv all all-targets detach-loop fake force internal-only lazy
+  namespace no-canonicalize no-mtab quiet read-only recursive test-opts types verbose version
 uname: busybox= letters=aimnoprsv all hardware-platform kernel-name kernel-release kernel-version
   machine nodename operating-system processor version
 uniq: busybox= letters=Dcdfisuwz all-repeated check-chars count group ignore-case repeated

@@ -200,11 +200,11 @@ function* runVerb(
     case 'try-reload-or-restart':
       if (verb.startsWith('try') && service.state !== 'active') return 0;
       if (verb.includes('reload') && service.unit.canReload && service.state === 'active')
-        return reloadService(process, service);
+        return yield* reloadService(process, systemd, service);
       yield* stopService(systemd, service);
       return yield* startService(process, systemd, service);
     case 'reload':
-      return reloadService(process, service);
+      return yield* reloadService(process, systemd, service);
     case 'kill':
       return killService(process, service, words.value('s') ?? 'TERM');
     case 'show':
@@ -216,6 +216,8 @@ function* runVerb(
     case 'disable':
       if (!words.has('q')) enable(process, service, verb === 'enable', systemd);
       else systemd.enable(service, verb === 'enable');
+      if (words.has('now') && verb === 'enable' && service.unit.isOneshot)
+        return yield* startService(process, systemd, service);
       if (words.has('now') && verb === 'enable') systemd.start(service);
       else if (words.has('now')) systemd.stop(service, () => undefined);
       return 0;
@@ -243,12 +245,18 @@ function* runVerb(
   }
 }
 
-function reloadService(process: Process, { unit, fullName, process: own }: Service): number {
+function* reloadService(process: Process, systemd: Systemd, service: Service): Coroutine<number> {
+  const { unit, fullName, process: own } = service;
   if (!unit.canReload) {
     process.printError(
       `Failed to reload ${fullName}: Job type reload is not applicable for unit ${fullName}.\n`,
     );
     return 3;
+  }
+  const reloading = service.isActiveExited ? systemd.runReload(service) : undefined;
+  if (reloading !== undefined) {
+    yield* take(reloading.exit);
+    return 0;
   }
   if (!own?.isRunning) {
     process.printError(`${fullName} is not active, cannot reload.\n`);

@@ -11,10 +11,11 @@ import { type Program, take } from './program.ts';
 import { type ActiveState, type JournalLine, Service } from './service.ts';
 import { installSysrq } from './sysrq.ts';
 import { loadUnit, type StartCommand, resolveStartCommand, type Unit } from './unit.ts';
-import { findUnit, setUnitEnabled, enabledUnits } from './unit-file.ts';
+import { findUnit, resolveAlias, setUnitEnabled, enabledUnits } from './unit-file.ts';
 import { reportChange } from './command-tracer.ts';
 import { reportNotSimulated } from './not-simulated.ts';
 import { unitSettings } from './unit-settings.ts';
+import { isNfs, readFstab } from './fstab.ts';
 
 const keptLines = 1_000;
 /** Upstream's DefaultTimeoutStopSec. */
@@ -73,7 +74,7 @@ export class Systemd {
 
   /** Looks up a service as `kubelet` or `kubelet.service`. Loads its files on first use. */
   find(name: string): Service | undefined {
-    const own = name.replace(/\.service$/, '');
+    const own = resolveAlias(this.machine.files, name.replace(/\.service$/, ''));
     const known = this.services.get(own);
     if (known !== undefined) return known;
     const unit = loadUnit(this.machine.files, own);
@@ -160,6 +161,15 @@ export class Systemd {
       this.append(service, { source: `(${program.name})`, pid: process.pid, text: warning });
     }
     process.onExit((ended) => this.ended(service, ended));
+  }
+
+  /** Runs the ExecReload of a service whose own process has exited. */
+  runReload(service: Service): Process | undefined {
+    const { reloadArgs: args = [] } = service.unit;
+    const start = resolveStartCommand(this.machine, { ...service.unit, args });
+    if (typeof start === 'string') return undefined;
+    const { program, args: words } = start;
+    return this.machine.spawn({ program, args: words, stdout: this.sink(service, program.name) });
   }
 
   /** Stops a service with SIGTERM, and with SIGKILL after 90 s. */
@@ -279,6 +289,9 @@ export class Systemd {
       service.restarts = 0;
       if (service.isEnabled) this.start(service);
     }
+    const mount = this.machine.programs.get('mount');
+    if (mount !== undefined && readFstab(files).some(isNfs))
+      this.machine.spawn({ program: mount, args: ['mount', '-a', '-t', 'nfs,nfs4'] });
   }
 
   private halt(): void {

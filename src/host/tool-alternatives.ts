@@ -124,8 +124,9 @@ const table: Readonly<Record<Substitute, string>> = {
   useLocalPath: `Longhorn | longhornctl | longhorn
     Rook | ceph | rook
     OpenEBS | | openebs
-    NFS | exportfs showmount | nfs-subdir-external-provisioner csi-driver-nfs
     CSI | | csi-driver-host-path ebs-csi-driver efs-csi-driver ceph-csi`,
+  useNfsProvisioner: `NFS CSI driver | | csi-driver-nfs
+    NFS-Ganesha | | nfs-ganesha nfs-server-provisioner`,
   useTop: `Prometheus | prometheus promtool amtool | prometheus monitoring.coreos.com
     Grafana | grafana grafana-cli | grafana
     kube-state-metrics | | kube-state-metrics

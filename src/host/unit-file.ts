@@ -53,6 +53,12 @@ export function findUnit(files: Files, fullName: string): UnitSource | undefined
   return { path, dropIns: ordered, version, isMasked };
 }
 
+/** Returns the service that a packaged link names, such as nfs-server for nfs-kernel-server. */
+export function resolveAlias(files: Files, name: string): string {
+  const entry = files.entry(`${packagedUnits}/${name}.service`);
+  return (entry?.type === 'link' && /^([^/]+)\.service$/.exec(entry.target)?.[1]) || name;
+}
+
 /** Reads the settings of a unit file and then of its drop-ins. */
 export function readSettings(files: Files, { path, dropIns }: UnitSource): UnitSettings {
   const settings = new Map<string, readonly string[]>();

@@ -44,6 +44,8 @@ export interface Unit {
   /** Whether it stays active after a clean exit. Stopping it then runs its ExecStop. */
   readonly remainsAfterExit?: boolean;
   readonly stopArgs?: readonly string[];
+  /** The words of ExecReload, which is run only after such an exit. */
+  readonly reloadArgs?: readonly string[];
   readonly restart: RestartPolicy;
   readonly restartSec: number;
   /** After `burst` automatic restarts within this time, it is not restarted again. */
@@ -95,6 +97,7 @@ export function loadUnit(files: Files, name: string): Unit | undefined {
     isNotifying: last('Service.Type') === 'notify',
     remainsAfterExit: /^(yes|true|on|1)$/.test(last('Service.RemainAfterExit') ?? ''),
     stopArgs: unitWords(last('Service.ExecStop') ?? ''),
+    reloadArgs: unitWords((last('Service.ExecReload') ?? '').replace(/^-/, '')),
     restart: (last('Service.Restart') ?? 'no') as RestartPolicy,
     restartSec: timeSpan(last('Service.RestartSec'), restartMs) / 1_000,
     startLimit: {

@@ -87,6 +87,7 @@ export function isUnsimulatedService(files: Files, unit: string): boolean {
   const name = unit.replace(/\.service$/, '');
   return (
     /^(dbus|rsyslog|systemd-(journald|logind|modules-load|sysctl|udevd))$/.test(name) ||
-    ofFamily.test(name)
+    ofFamily.test(name) ||
+    (name === 'docker' && files.use === 'laptop')
   );
 }

@@ -30,6 +30,7 @@ import type { OptionSpec, ParsedArgs } from '../lib/flags/getopt.ts';
 import { noteUnsimulatedFile } from '../host/unsimulated-files.ts';
 import { isOnLaptop } from '../host/laptop-files.ts';
 import { stayBusy, noteMachineLoad } from '../host/compute.ts';
+import { remoteReadError } from '../host/remote-files/read-error.ts';
 
 export type { ParsedArgs };
 
@@ -200,6 +201,11 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
     yield* sleep(maxWaitMs);
   }
   const at = normalizePath(path, process.cwd);
+  const error = yield* remoteReadError(process, at);
+  if (error !== undefined) {
+    failWith(process, `${openErrorPrefix(process, path)}: ${errnoMessage(error)}`);
+    return undefined;
+  }
   const entry = process.files.stat(at);
   const isRefused = process.files.isRefused(at);
   if (isRefused || (entry !== undefined && !mayRead(process, entry))) {

@@ -46,6 +46,9 @@ const alternatives: Readonly<Record<string, string>> = {
   zypper: 'SUSE is not simulated. Use apt-get, or dnf in the world bare-rocky.',
   calicoctl: calicoctlNote,
   git: 'Run it on the laptop.',
+  exportfs:
+    'Install it with: sudo apt-get install nfs-kernel-server, or sudo dnf install nfs-utils',
+  showmount: 'Install it with: sudo apt-get install nfs-common, or sudo dnf install nfs-utils',
   arping: 'Install it with: sudo apt-get install iputils-arping',
   nginx:
     'nginx runs only in containers here. Use it in a Pod, for example: kubectl exec POD -- nginx -v',

@@ -106,6 +106,7 @@ import { MachineRegistry } from '../host/runtime/machine-registry.ts';
 import { userImageFactory } from '../images/described/user-image.ts';
 import { packagedNodeCommands } from '../images/node/commands.ts';
 import { otherReleasesOf } from '../addons/other-releases.ts';
+import { nfsPrograms } from '../programs/nfs/index.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -159,7 +160,10 @@ const byName = new Map(
   ]),
 );
 /** The programs on the laptop, which can download another release of kubectl or kubeadm. */
-const byNameOnLaptop = new Map([...byName, ...named(atReleases(versionedPrograms))]);
+const byNameOnLaptop = new Map([
+  ...byName,
+  ...named([...atReleases(versionedPrograms), ...nfsPrograms]),
+]);
 /** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
 export const byNameOnNodes = new Map([
   ...byNameOnLaptop,

@@ -13,6 +13,7 @@ import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { replay } from '../../src/session/replay.ts';
 import { cloudSession, cloudSessionOutput } from './cloud-session.ts';
+import { nfsSession, nfsSessionOutput } from './nfs-session.ts';
 import { nodeSession, nodeSessionOutput } from './node-session.ts';
 import { session } from './session.ts';
 
@@ -69,6 +70,7 @@ describe('the history hash', () => {
   it.each([
     ['Pods that run Node.js', nodeSession, nodeSessionOutput, 2],
     ['a disk that moves to a new machine', cloudSession, cloudSessionOutput, 4],
+    ['machines that share files through NFS', nfsSession, nfsSessionOutput, 4],
   ])('is the same in worker threads for %s', async (_, played, output, shards) => {
     const { until, world } = played;
     const log = new ConsoleLog();

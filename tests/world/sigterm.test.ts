@@ -91,7 +91,7 @@ const addonPrograms: readonly Row[] = [
   [
     go,
     words(
-      'dashboard metrics-sidecar storage-provisioner kube-controllers ip-masq-agent cluster-proportional-autoscaler',
+      'dashboard metrics-sidecar storage-provisioner kube-controllers ip-masq-agent cluster-proportional-autoscaler nfs-subdir-external-provisioner',
     ),
   ],
 ];
@@ -105,6 +105,8 @@ kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccou
 kubectl run storage --image=gcr.io/k8s-minikube/storage-provisioner:v5
 kubectl run scaler --image=registry.k8s.io/cpa/cluster-proportional-autoscaler:v1.9.0 --command -- \\
   /cluster-proportional-autoscaler --namespace=default --configmap=scaler --target=deployment/web
+kubectl run nfs --image=registry.k8s.io/sig-storage/nfs-subdir-external-provisioner:v4.0.2 \\
+  --env=NFS_SERVER=a --env=NFS_PATH=/ --env=PROVISIONER_NAME=a
 kubectl run operator --image=quay.io/tigera/operator:v1.42.3
 helm install traefik traefik --repo https://traefik.github.io/charts
 for url in $sigs/metrics-server/releases/latest/download/components.yaml \\

@@ -199,8 +199,18 @@ const simplifications: readonly Row[] = [
   ['topologyMode', 'kubectl annotate svc web service.kubernetes.io/topology-mode=Auto'],
   [
     'volumeType',
-    `${volume('nfs', 'nfs: {server: worker-1, path: /a}')}${apply('PersistentVolumeClaim', 'nfs', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}')}${pod('nfs', 'volumeMounts: [{name: v, mountPath: /v}]', 'volumes: [{name: v, persistentVolumeClaim: {claimName: nfs}}]')}sleep 20; kubectl get pod nfs`,
+    `${volume('ceph', 'cephfs: {monitors: [worker-1]}')}${apply('PersistentVolumeClaim', 'ceph', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}')}${pod('ceph', 'volumeMounts: [{name: v, mountPath: /v}]', 'volumes: [{name: v, persistentVolumeClaim: {claimName: ceph}}]')}sleep 20; kubectl get pod ceph`,
     'ContainerCreating',
+  ],
+  [
+    'nfsPseudoRoot',
+    `ssh worker-2 'apt-get install -y nfs-kernel-server; exportfs -o rw "*:/tmp"; mount worker-2:/ /mnt'`,
+    'No such file or directory',
+  ],
+  [
+    'nfsNotResponding',
+    `ssh worker-2 'mount worker-2:/tmp /mnt; systemctl stop nfs-server; sleep 1; timeout 10 ls /mnt; echo "code $?"; umount /mnt'`,
+    'code 124',
   ],
   [
     'hostPathDeletion',

@@ -4,6 +4,7 @@
  */
 import { type FileEntry, type FileError, Files } from '../files.ts';
 import { type Identity, rootIdentity } from '../identity.ts';
+import type { Source } from '../inbox.ts';
 import {
   attributesOf,
   changedEntry,
@@ -22,8 +23,8 @@ interface ReplicaState {
 export class Replica extends Files {
   /** Called after each local change. */
   onChange: ((change: TreeChange) => void) | undefined;
-  /** Called before each look-up of an entry, which every operation makes. */
-  onAccess: (() => void) | undefined;
+  /** Called before a command reads. Returns what it must wait for, if the copy may be outdated. */
+  revalidate: (() => Source | undefined) | undefined;
   /** Returns the user as whom a local user acts. */
   mapUser: ((user: Identity) => Identity) | undefined;
   /** Whether local changes fail with EROFS. */
@@ -73,7 +74,6 @@ export class Replica extends Files {
   }
 
   override entry(path: string): FileEntry | undefined {
-    if (this.state.operation !== 'remote') this.onAccess?.();
     return this.failure === undefined || path === '/' ? super.entry(path) : undefined;
   }
 
@@ -96,8 +96,14 @@ export class Replica extends Files {
     return this.failure ?? this.during(operation, () => super.write(path, text, mode, appended));
   }
 
-  override setAttributes(...change: Parameters<Files['setAttributes']>): FileError | undefined {
-    return this.refusal ?? this.during('attributes', () => super.setAttributes(...change));
+  override setAttributes(
+    path: string,
+    to: Parameters<Files['setAttributes']>[1],
+  ): FileError | undefined {
+    const { uid = 0 } = this.user ?? {};
+    // Only root may give a file away.
+    if (uid !== 0 && (to.owner ?? uid) !== uid) return this.refusal ?? 'EPERM';
+    return this.refusal ?? this.during('attributes', () => super.setAttributes(path, to));
   }
 
   override setWrittenAt(path: string, time: number): void {

@@ -30,6 +30,15 @@ const corednsTags = `v1.8.{0..7} v1.9.{0..4} v1.10.{0..1} v1.11.{1..4} v1.12.{0.
 const traefikTags = `v3 v3.{1..7} v3.1.{0..7} v3.2.{0..5} v3.3.{0..7} v3.4.{0..5} v3.5.{0..6} v3.6.{0..12}
   v3.7.{0..11}`;
 
+const nfsProvisioner = 'nfs-subdir-external-provisioner';
+/** Chinese courses have their own copies of the image. */
+const nfsProvisionerCopies =
+  `registry.k8s.io/sig-storage gcr.io/k8s-staging-sig-storage chronolaw dyrnq eipwork liyinlin
+  registry.cn-hangzhou.aliyuncs.com/lfy_k8s_images registry.cn-beijing.aliyuncs.com/mydlq`
+    .split(/\s+/)
+    .map((owner) => `${owner}/${nfsProvisioner}`)
+    .join(' ');
+
 export const addonReleases: readonly AddonReleases[] = [
   {
     addon: 'metrics-server',
@@ -119,6 +128,16 @@ export const addonReleases: readonly AddonReleases[] = [
     images: {
       'rancher/local-path-provisioner': {
         'rancher/local-path-provisioner': 'v0.0.{11..35} master-head',
+      },
+    },
+  },
+  {
+    addon: 'nfs-subdir-external-provisioner',
+    command: `helm install nfs ${nfsProvisioner} --repo https://kubernetes-sigs.github.io/${nfsProvisioner} --set nfs.server=SERVER,nfs.path=PATH`,
+    images: {
+      [`registry.k8s.io/sig-storage/${nfsProvisioner}`]: {
+        [nfsProvisionerCopies]: 'v4.0.{0..2}',
+        'quay.io/external_storage/nfs-client-provisioner': '',
       },
     },
   },

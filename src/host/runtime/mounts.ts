@@ -5,6 +5,7 @@ import { cgroupRoot } from '../kernel-facts/cgroups.ts';
 import type { Process } from '../process.ts';
 import type { ContainerMount } from './config.ts';
 import type { RuntimeRecords } from './namespaces.ts';
+import { type NfsMount, nfsMountsOf } from '../nfs/mount-table.ts';
 
 /** containerd's size for /dev/shm. */
 export const sharedMemoryBytes = 64 * 1024 ** 2;
@@ -19,6 +20,8 @@ export interface MountInfo {
   /** The contents of a writable mount. */
   readonly files?: Files;
   readonly from?: string;
+  /** The size of a server's file system, and the bytes that are used outside `files`. */
+  readonly remoteSpace?: { readonly total: number; readonly used: number };
 }
 
 const defaultOptions = 'rw,nosuid,nodev,noexec,relatime';
@@ -79,6 +82,15 @@ const hostMounts = (memoryBytes: number): readonly MountInfo[] => [
   },
 ];
 
+const nfsMount = (mount: NfsMount): MountInfo => ({
+  device: mount.device,
+  at: mount.at,
+  type: mount.type,
+  options: `${mount.isReadOnly ? 'ro' : 'rw'},${mount.options}`,
+  files: mount.session.replica,
+  remoteSpace: mount.session.space,
+});
+
 const diskMount = (disk: AttachedDisk, at: string, mode: string): MountInfo => ({
   device: `/dev/${disk.deviceName}`,
   at,
@@ -97,6 +109,7 @@ export function mountsOf(
     return [
       ...hostMounts(machine.description.memoryBytes),
       { device: type, at: cgroupRoot, type, options: defaultOptions },
+      ...nfsMountsOf(machine).map(nfsMount),
       ...machine.files
         .mountPoints()
         .flatMap(({ at, files: inner }) =>
@@ -111,6 +124,8 @@ export function mountsOf(
     ...own.map(({ at, files: inner, from, isReadOnly, memoryBytes }): MountInfo => {
       const mode = isReadOnly ? 'ro' : 'rw';
       if (inner instanceof AttachedDisk) return diskMount(inner, at, mode);
+      const remote = nfsMountsOf(machine).find(({ session }) => session.replica === inner);
+      if (remote !== undefined) return nfsMount({ ...remote, at, isReadOnly });
       const pageBytes = volumes?.find((volume) => volume.from === from)?.hugePageBytes;
       if (pageBytes !== undefined)
         return {

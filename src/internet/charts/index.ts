@@ -18,6 +18,7 @@ import { gatewayFabricChart, metricsServerChart } from './add-ons.ts';
 import type { ChartSource } from './chart-source.ts';
 import { headlampChart } from './headlamp.ts';
 import { ingressNginxChart } from './ingress-nginx.ts';
+import { nfsSubdirChart } from './nfs-subdir.ts';
 import { podinfoChart } from './podinfo.ts';
 import { redisChart } from './redis.ts';
 import { mariadbChart, mysqlChart } from './sql-databases.ts';
@@ -43,6 +44,8 @@ function chartsAt(repository: string): readonly ChartSource[] {
       return [metricsServerChart()];
     case 'https://kubernetes-sigs.github.io/headlamp':
       return [headlampChart()];
+    case 'https://kubernetes-sigs.github.io/nfs-subdir-external-provisioner':
+      return [nfsSubdirChart()];
     case 'oci://ghcr.io/nginx/charts':
       return [gatewayFabricChart()];
     case 'https://traefik.github.io/charts':

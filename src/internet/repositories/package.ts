@@ -13,6 +13,8 @@ export interface Package {
   /** Packages that cannot be installed together with it. */
   readonly conflicts?: readonly string[];
   readonly files?: FileTable;
+  /** Its symbolic links: path → target. */
+  readonly links?: FileTable;
   /** Its services. Debian starts them on installation; Red Hat does not. */
   readonly units?: readonly string[];
   /** Whether Debian only enables its services, without a message, and does not start them. */
@@ -57,7 +59,7 @@ export function controlText(entry: Package, isRpm: boolean): string {
  * @param url the archive's URL.
  */
 export function archiveText(entry: Package, url: string): string {
-  const { files = {}, units = [], settings = [], groups, isOnlyEnabled } = entry;
+  const { files = {}, units = [], settings = [], groups, isOnlyEnabled, links } = entry;
   const control = controlText(entry, false).replace(/^Filename: .*/m, () => `Filename: ${url}`);
-  return JSON.stringify({ control, files, units, settings, groups, isOnlyEnabled });
+  return JSON.stringify({ control, files, units, settings, groups, isOnlyEnabled, links });
 }

@@ -4,6 +4,7 @@
 import { executable } from '../../host/index.ts';
 import { bashCompletionFiles, firewalldPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
+import { rockyNfsPackages } from './nfs.ts';
 
 const baseOs = (): readonly Package[] => [
   {
@@ -19,6 +20,7 @@ const baseOs = (): readonly Package[] => [
     files: firewalldPackage(),
     units: ['firewalld'],
   },
+  ...rockyNfsPackages(),
   {
     name: 'yum-utils',
     version: '4.3.0-20.el9',

@@ -9,6 +9,7 @@ import { containerdRelease, earlierContainerd } from '../../host/runtime/contain
 import { bashCompletionFiles, containerdPackage, runcPackage } from './node-packages.ts';
 import { dockerdFiles } from './docker.ts';
 import type { Package, Repository } from './package.ts';
+import { ubuntuNfsPackages } from './nfs.ts';
 
 const containerd = (release?: string): Package => ({
   name: 'containerd',
@@ -56,6 +57,7 @@ export const ubuntuPackages = (): Repository => ({
     { name: 'gnupg2', version: '2.4.4-2ubuntu17', size: [4.7, 32] },
     { name: 'gpg', version: '2.4.4-2ubuntu17', size: [565, 1_100] },
     { name: 'lsb-release', version: '12.0-2', size: [8, 20] },
+    ...ubuntuNfsPackages(),
     {
       name: 'runc',
       version: '1.2.5-0ubuntu1~24.04.1',

@@ -38,11 +38,11 @@ function* serviceNotes({ metadata: { annotations = {} }, spec }: Service): Itera
   if (mode?.toLowerCase() === 'auto') yield ['topologyMode'];
 }
 
-/** Simplified (Volumes; note mountOptions): The `mountOptions` of a PersistentVolume are ignored. */
+/** Simplified (Volumes; note mountOptions): The `mountOptions` of a PersistentVolume apply only to NFS. */
 function* volumeNotes({ metadata, spec = {} }: PersistentVolume): Iterable<Note> {
   const isDisk = spec.csi?.driver === diskDriver;
-  if (spec.hostPath === undefined && spec.local === undefined && !isDisk) yield ['volumeType'];
-  else if (spec.mountOptions?.length) yield ['mountOptions'];
+  if (!(spec.hostPath || spec.local || spec.nfs || isDisk)) yield ['volumeType'];
+  else if (spec.mountOptions?.length && !spec.nfs) yield ['mountOptions'];
   // A provisioner deletes the files of its own volumes.
   if (metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined) return;
   if (spec.persistentVolumeReclaimPolicy === 'Delete' && spec.hostPath?.path.startsWith('/tmp/'))

@@ -51,9 +51,9 @@ test.each([
   ],
   [
     'a kind of storage that is not here',
-    { nfs: { server: 'x', path: '/' } },
+    { cephfs: { monitors: ['x'] } },
     'Bound',
-    'MountVolume.SetUp failed for volume "pv" : kubarium has no volumes of this kind (nfs)',
+    'MountVolume.SetUp failed for volume "pv" : kubarium has no volumes of this kind (cephfs)',
   ],
 ])('reports FailedMount for %s', (_, source, phase, message) => {
   const rig = withVolume(source, phase);

@@ -70,7 +70,7 @@ text volumes.emptyDir.medium=|Memory|HugePages|HugePages-2Mi|HugePages-1Gi
 text volumes.emptyDir.sizeLimit volumes.ephemeral volumes.hostPath volumes.persistentVolumeClaim
 text volumes.projected.defaultMode volumes.projected.sources.configMap
 text volumes.projected.sources.downwardAPI volumes.projected.sources.secret
-text volumes.projected.sources.serviceAccountToken volumes.secret volumes.image
+text volumes.projected.sources.serviceAccountToken volumes.secret volumes.image volumes.nfs
 text containers.restartPolicyRules hostnameOverride resources`,
   notSimulated: `text resourceClaims securityContext.seLinuxChangePolicy
 text securityContext.seLinuxOptions securityContext.seccompProfile.localhostProfile
@@ -78,7 +78,7 @@ text containers.securityContext.seLinuxOptions containers.volumeDevices
 text containers.securityContext.seccompProfile.localhostProfile
 text volumes.awsElasticBlockStore volumes.azureDisk volumes.azureFile volumes.cephfs volumes.cinder
 text volumes.csi volumes.fc volumes.flexVolume volumes.flocker volumes.gcePersistentDisk
-text volumes.gitRepo volumes.glusterfs volumes.iscsi volumes.nfs
+text volumes.gitRepo volumes.glusterfs volumes.iscsi
 text volumes.photonPersistentDisk volumes.portworxVolume volumes.quobyte volumes.rbd volumes.scaleIO
 text volumes.projected.sources.clusterTrustBundle volumes.projected.sources.podCertificate
 text volumes.storageos volumes.vsphereVolume`,

@@ -3,8 +3,8 @@
  * pkg/kubelet/volumemanager, pkg/volume/{configmap,secret,projected,downwardapi,
  * emptydir,hostpath,local}.
  *
- * Simplified (Volumes; note volumeType): Only `hostPath` and `local` PersistentVolumes can be mounted: there are no
- * NFS or CSI volumes. Mounting a Pod's volumes always takes the same time. The downward API lacks
+ * Simplified (Volumes; note volumeType): Only `hostPath`, `local` and `nfs` PersistentVolumes can be mounted, and
+ * the disks of the world `cloud`. Mounting a Pod's volumes always takes the same time. The downward API lacks
  * the annotations that a kubelet adds to Pods from the API server, such as `kubernetes.io/config.seen`.
  */
 import type {
@@ -39,6 +39,7 @@ import { allContainersOf, podRequests } from '../../api/kinds/pod/queries.ts';
 import { noteInConsole, showNote } from '../../host/not-simulated.ts';
 import { mountSourceNote } from '../../host/unsimulated-files.ts';
 import { podMemoryLimit } from './cgroup-settings.ts';
+import { mountNfsVolume, type NfsVolume, unmountNfsVolumes } from './nfs-volumes.ts';
 
 /** The location of a volume's files. */
 export interface MountedVolume {
@@ -88,14 +89,16 @@ export class PodDisk {
 
   remove(uid: string): void {
     this.tokens.forget(uid);
+    unmountNfsVolumes(this.machine, uid);
     const { bootOfVolume } = diskOf(this.machine);
     for (const path of bootOfVolume.keys())
       if (path.startsWith(`/${uid}/`)) bootOfVolume.delete(path);
     this.files.remove(`/${uid}`);
   }
 
-  /** Deletes the emptyDir volumes of a Pod that has terminated. */
+  /** Deletes the emptyDir volumes of a Pod that has terminated, and unmounts its NFS volumes. */
   removeEmptyDirs(uid: string): void {
+    unmountNfsVolumes(this.machine, uid);
     this.files.remove(`/${uid}/volumes/kubernetes.io~empty-dir`);
   }
 
@@ -103,6 +106,7 @@ export class PodDisk {
   *mount(pod: Pod, volume: Volume, inputs: EnvironmentInputs): Coroutine<MountedVolume> {
     const { name, emptyDir, hostPath, persistentVolumeClaim, ephemeral } = volume;
     if (hostPath !== undefined) return this.mountHostPath(volume);
+    if (volume.nfs !== undefined) return yield* this.mountNfs(pod, { name, ...volume.nfs });
     if (persistentVolumeClaim !== undefined || ephemeral !== undefined) {
       const claim = persistentVolumeClaim?.claimName ?? `${pod.metadata.name}-${name}`;
       const source = yield* getClaimedVolume(this.client, pod, claim);
@@ -111,8 +115,15 @@ export class PodDisk {
           `volume ${name} has volumeMode Block, but is specified in volumeMounts`,
         );
       const isReadOnly = persistentVolumeClaim?.readOnly === true;
-      const mounted =
-        source.spec.csi && this.csi
+      const { nfs, mountOptions } = source.spec;
+      const mounted = nfs
+        ? yield* this.mountNfs(pod, {
+            name: source.metadata.name,
+            ...nfs,
+            mountOptions,
+            readOnly: isReadOnly,
+          })
+        : source.spec.csi && this.csi
           ? yield* this.csi.mount(pod, source, source.spec.csi, isReadOnly)
           : this.mountPersistent(pod, source);
       const gid = source.metadata.annotations?.['pv.beta.kubernetes.io/gid'] ?? '';
@@ -147,6 +158,12 @@ export class PodDisk {
     const isInMemory = volume.configMap === undefined;
     const { memoryBytes } = this.machine.description;
     return { files: this.files, path, isReadOnly: true, ...(isInMemory ? { memoryBytes } : {}) };
+  }
+
+  private *mountNfs({ metadata }: Pod, volume: NfsVolume): Coroutine<MountedVolume> {
+    const files = yield* mountNfsVolume(this.machine, metadata.uid, volume);
+    const isReadOnly = volume.readOnly === true || volume.mountOptions?.includes('ro') === true;
+    return { files, path: '/', isReadOnly };
   }
 
   /** Deletes a volume in memory if it was filled before the machine's last boot. */

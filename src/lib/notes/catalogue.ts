@@ -34,11 +34,15 @@ export const simplificationNotes = {
   dnsRewrite:
     'a rewrite rule of CoreDNS answers with another name than the client asked for. That works here, but many real clients discard such an answer. Add "answer auto" to the rule.',
   volumeType:
-    'only hostPath and local PersistentVolumes can be mounted here. A claim can bind an NFS, CSI or other volume, but its Pod will not start.',
+    'only hostPath, local and nfs PersistentVolumes can be mounted here, and the disks of the world cloud. A claim can bind another volume, but its Pod will not start.',
+  nfsNotResponding:
+    'the NFS server {server} does not answer {machine}, so programs that use its files hang. Here servers such as nginx and the shell at a prompt go on with a local copy. On a real machine, they hang too.',
+  nfsPseudoRoot:
+    'a directory above the exports cannot be mounted here. A real NFSv4 server shows the exports in it. Mount an exported directory: showmount -e SERVER lists them.',
   hostPathDeletion:
     'the reclaim policy Delete removes a hostPath PersistentVolume that you created, but its files stay on the node here.',
   mountOptions:
-    "a PersistentVolume's mountOptions are ignored here. A real kubelet applies them to a local volume, and refuses to mount a hostPath volume that has them.",
+    "a PersistentVolume's mountOptions apply only to NFS here. A real kubelet applies them to a local volume, and refuses to mount a hostPath volume that has them.",
   volumeDataSource:
     'snapshots, clones and raw block volumes are not simulated, so this claim stays Pending. To copy data, mount both claims in one Pod.',
   volumeExpansion:
@@ -199,6 +203,8 @@ const causeNotes = {
   heyRate: "hey was slowed to {rate} requests a second, so Requests/sec is not the server's limit.",
   otherVersion: '{asked} is not simulated; this file has {served}',
   otherBinary: 'dl.k8s.io has only kubeadm, kubectl and kubelet for linux/amd64 here',
+  nfsMountRetries:
+    '{machine} cannot reach the NFS server {server}: {error}. Like the real one, mount.nfs tries again for two minutes before it fails.',
   packageLeftOut: '{name} is not simulated, and is left out',
   commandLeftOut: 'the package {name} is not simulated, and was left out',
   moreNotes: "The programs' logs have {count} more of these notes.",
@@ -274,6 +280,8 @@ export const substituteNotes = {
     'For LoadBalancer Services, use MetalLB: kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml',
   useLocalPath:
     'For dynamic volumes, use local-path-provisioner, whose volumes stay on one node: kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml',
+  useNfsProvisioner:
+    'Install nfs-kernel-server on a machine, and use nfs volumes. For dynamic volumes on it: helm install nfs nfs-subdir-external-provisioner --repo https://kubernetes-sigs.github.io/nfs-subdir-external-provisioner --set nfs.server=SERVER,nfs.path=PATH',
   useTop:
     'For CPU and memory, install metrics-server and use kubectl top. There are no queries, dashboards or alerts.',
   useHpa: 'Scale on CPU or memory with a HorizontalPodAutoscaler: kubectl autoscale.',

@@ -19,6 +19,7 @@ import { isGnu } from './gnu.ts';
 import { humanSizeGnu } from './human-size.ts';
 import { executeBit } from '../../host/identity.ts';
 import { localZoneOf } from '../../host/local-time.ts';
+import { remoteReadError } from '../../host/remote-files/read-error.ts';
 
 /** Formats a mode like `drwxr-xr-x`. */
 export const formatMode = (entry: FileEntry): string => {
@@ -228,11 +229,14 @@ export const ls = command(
     const directories: string[] = [];
     for (const path of operands.length === 0 ? ['.'] : operands) {
       const at = normalizePath(path, cwd);
+      const error = yield* remoteReadError(process, at);
       const isFollowed = !isLong || has('L') || /[./]$/.test(path);
       const entry = (isFollowed ? files.stat(at) : undefined) ?? files.entry(at);
       const isRefused = files.isRefused(parentOf(at), executeBit);
-      if (entry === undefined || isRefused) {
-        const problem = errnoMessage(isRefused ? 'EACCES' : 'ENOENT');
+      const failure =
+        error === 'EACCES' && (entry?.type === 'file' || has('d')) ? undefined : error;
+      if (entry === undefined || isRefused || failure) {
+        const problem = errnoMessage(failure ?? (isRefused ? 'EACCES' : 'ENOENT'));
         failWith(
           process,
           isGnu(process) ? `cannot access '${path}': ${problem}` : `${path}: ${problem}`,

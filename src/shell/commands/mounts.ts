@@ -5,44 +5,108 @@ import {
   type Process,
   type Program,
   normalizePath,
+  programIn,
   take,
 } from '../../host/index.ts';
 import { mountsOf, runtimeOf } from '../../host/runtime/index.ts';
-import { command, failWith, notSimulatedError } from '../command.ts';
+import { command, failWith, notSimulatedError, type ParsedArgs } from '../command.ts';
 import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { sharedSink } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { claimRoot } from '../../host/privileges.ts';
+import { type FstabEntry, isNfs, readFstab } from '../../host/fstab.ts';
+import type { Coroutine } from '../../kernel/index.ts';
 
-/** Lists the mounts. It cannot mount anything. */
+/** The last line of util-linux's errors. */
+const seeDmesg = '\n       dmesg(1) may have more information after failed mount system call.';
+
+/** Mounts one file system with its helper program. */
+function* mountEntry(process: Process, entry: FstabEntry): Coroutine<number> {
+  const { device, at, type, options } = entry;
+  const { machine, files } = process;
+  if (!isNfs(entry) || process.container !== undefined)
+    throw notSimulatedError(
+      `mounting ${isNfs(entry) ? 'in a container' : 'a file system other than NFS'}`,
+    );
+  const name = type === 'nfs4' ? 'mount.nfs4' : 'mount.nfs';
+  const program = machine.programs.get(programIn(files.read(`/usr/sbin/${name}`) ?? '') ?? '');
+  if (program === undefined) {
+    const why =
+      files.stat(normalizePath(at, process.cwd)) === undefined
+        ? 'mount point does not exist.'
+        : 'bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program.';
+    return failWith(process, `${at}: ${why}${seeDmesg}`, 32);
+  }
+  const helper = machine.spawn({
+    program,
+    args: [name, device, at, '-o', options],
+    parent: process,
+    stdout: sharedSink(process.stdout),
+    stderr: sharedSink(process.stderr),
+  });
+  process.onExit(() => helper.kill('SIGKILL'));
+  return (yield* take(helper.exit)) ?? 1;
+}
+
+function refuseUser(process: Process, path: string): number {
+  if (!isGnu(process)) return failWith(process, 'permission denied (are you root?)');
+  const why = process.identity.uid === 0 ? 'permission denied' : 'must be superuser to use mount';
+  return failWith(process, `${path}: ${why}.${seeDmesg}`, 32);
+}
+
+/** Returns what the operands ask to mount. A single one is looked up in /etc/fstab. */
+function askedEntry(
+  { files, cwd }: Process,
+  { operands, has, value, values }: ParsedArgs,
+): FstabEntry | undefined {
+  const [first = '', second] = operands;
+  const entry =
+    second === undefined
+      ? readFstab(files).find(
+          ({ device, at }) => device === first || at === normalizePath(first, cwd),
+        )
+      : { device: first, at: second, type: value('t') ?? 'auto', options: 'rw' };
+  const options = [entry?.options, ...values('o'), ...(has('r') ? ['ro'] : [])].join(',');
+  return entry && { ...entry, options };
+}
+
+/** Simplified (Linux): `mount` can mount only NFS, and only on a machine. */
 const mount = command(
   'mount',
   {
-    simulated: 'a,all t,types=',
-    noEffect: 'B,bind l,show-labels make-rshared make-shared o,options= r,read-only v,verbose w,rw',
+    simulated: 'a,all o,options= r,read-only t,types=',
+    noEffect: 'B,bind l,show-labels make-rshared make-shared v,verbose w,rw',
   },
-  function* (process, { operands, has, value }) {
-    if (operands.length > 0 && !claimRoot(process, 'SYS_ADMIN')) {
-      if (!isGnu(process)) return failWith(process, 'permission denied (are you root?)');
-      const why =
-        process.identity.uid === 0 ? 'permission denied' : 'must be superuser to use mount';
-      const more = 'dmesg(1) may have more information after failed mount system call.';
-      return failWith(process, `${operands.at(-1)}: ${why}.\n       ${more}`, 32);
+  function* (process, words) {
+    const { operands, has, value } = words;
+    const last = operands.at(-1);
+    if (last !== undefined) {
+      if (!claimRoot(process, 'SYS_ADMIN')) return refuseUser(process, last);
+      const isChange = /\b(remount|r?bind)\b/.test(words.values('o').join(','));
+      if (isChange || ['B', 'make-rshared', 'make-shared'].some((option) => has(option)))
+        throw notSimulatedError('changing or binding a mount');
+      const entry = askedEntry(process, words);
+      if (entry === undefined) return failWith(process, `${last}: can't find in /etc/fstab.`);
+      return yield* mountEntry(process, entry);
     }
-    if (operands.length > 0) throw notSimulatedError('mounting a file system');
     const mounts = mountsOf(process, runtimeOf(process.machine));
-    if (has('a')) {
-      const listed = (process.files.read('/etc/fstab') ?? '').matchAll(/^[^#\s]+[ \t]+(\/\S*)/gm);
-      const [, added] = [...listed].find(([, path]) => !mounts.some(({ at }) => at === path)) ?? [];
-      if (added !== undefined) throw notSimulatedError(`mounting ${added} from /etc/fstab`);
+    const isAsked = ({ type }: { readonly type: string }): boolean =>
+      value('t')?.split(',').includes(type) !== false;
+    if (!has('a')) {
+      for (const { device, at, type, options } of mounts.filter(isAsked))
+        process.print(`${device} on ${at} type ${type} (${options})\n`);
       return 0;
     }
-    for (const { device, at, type, options } of mounts) {
-      if (value('t')?.split(',').includes(type) !== false)
-        process.print(`${device} on ${at} type ${type} (${options})\n`);
+    let status = 0;
+    for (const entry of readFstab(process.files).filter(isAsked)) {
+      const { at, options } = entry;
+      if (mounts.some((one) => one.at === at) || options.split(',').includes('noauto')) continue;
+      if (!isNfs(entry)) throw notSimulatedError(`mounting ${at} from /etc/fstab`);
+      const mayMount = claimRoot(process, 'SYS_ADMIN');
+      status = (mayMount ? yield* mountEntry(process, entry) : refuseUser(process, at)) || status;
     }
-    return 0;
+    return status;
   },
 );
 

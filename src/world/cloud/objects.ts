@@ -9,6 +9,7 @@ import { dnsObjects } from '../../programs/kubeadm/phases/dns.ts';
 import { adminBinding, type FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
 import { proxyObjects } from '../../programs/kubeadm/phases/proxy.ts';
 import { addonImageNames, addonObjects, withBudgets } from './addons.ts';
+import { sharedStorageClass } from '../../programs/cloud/shared-volumes.ts';
 
 /** Returns the objects in the order of their creation. */
 export const cloudObjects = ({ cluster, first }: FinishedCluster): readonly JsonObject[] => [
@@ -18,6 +19,7 @@ export const cloudObjects = ({ cluster, first }: FinishedCluster): readonly Json
   ...proxyObjects(cluster, serverUrlOf(cluster, first)),
   ...flannelObjects(cluster.networking.podSubnet),
   ...diskObjects,
+  sharedStorageClass,
 ];
 
 /** Returns the objects that wait until all nodes are Ready, so that their Pods do not all start on the first. */

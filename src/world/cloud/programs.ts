@@ -4,11 +4,13 @@ import { clusterAutoscaler } from '../../programs/cloud/autoscaler/program.ts';
 import { cloudControllerManager } from '../../programs/cloud/controller-manager.ts';
 import { nodePoolController } from '../../programs/cloud/node-pool/index.ts';
 import { csiController } from '../../programs/cloud/csi-controller/program.ts';
+import { fileService } from '../../programs/cloud/shared-volumes.ts';
 
 export const providerPrograms: readonly Program[] = [
   // One on each line.
   cloudControllerManager,
   nodePoolController,
   csiController,
+  fileService,
   clusterAutoscaler,
 ];

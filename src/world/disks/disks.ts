@@ -41,6 +41,7 @@ import { sampleManifests } from './sample-manifests.ts';
 import { zoneFiles } from '../../host/local-time.ts';
 import { moduleParameterFiles } from '../../host/kernel-facts/modules.ts';
 import { desktopHostsLines, desktopNode } from '../../programs/docker-desktop/addresses.ts';
+import { nfsClientFiles } from '../../internet/repositories/nfs.ts';
 
 /** Returns the API server's URL in kubeconfigs. */
 export function serverUrl(world: WorldDefinition): string {
@@ -114,8 +115,8 @@ function system(
     '/etc/debian_version': 'trixie/sid\n',
     [`${home}/.bashrc`]: 'alias k=kubectl\nalias ll="ls -l"\n',
     '/etc/passwd':
-      'root:x:0:0:root:/root:/bin/bash\nlearner:x:1000:1000::/home/learner:/bin/bash\n',
-    '/etc/group': `root:x:0:\n${world.system === 'rocky' ? 'wheel:x:10' : 'sudo:x:27'}:learner\nlearner:x:1000:\n`,
+      'root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\nlearner:x:1000:1000::/home/learner:/bin/bash\n',
+    '/etc/group': `root:x:0:\n${world.system === 'rocky' ? 'wheel:x:10' : 'sudo:x:27'}:learner\n${world.system === 'rocky' ? 'nobody' : 'nogroup'}:x:65534:\nlearner:x:1000:\n`,
     // `k` must work in scripts too, where bash does not expand aliases.
     '/usr/local/bin/k': executable('kubectl'),
     ...Object.fromEntries(programs.map((program) => [`/usr/bin/${program}`, executable(program)])),
@@ -260,6 +261,7 @@ function node(world: WorldDefinition, description: DefinedMachine): FileTable {
   const machine = {
     ...packageFiles,
     ...releaseFiles(world.release),
+    ...((world.isCloud || world.isDesktop || world.setup === 'minikube') && nfsClientFiles),
     ...serverFiles(world),
   };
   if (startsWithoutCluster(world)) return machine;

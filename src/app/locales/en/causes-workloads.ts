@@ -163,6 +163,18 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The CSI driver cannot attach the disk of the claim \`${claim}\`: \`${message}\``,
   diskWithoutAttacher: ({ claim, driver }) =>
     `The volume of the claim \`${claim}\` needs the CSI driver \`${driver}\`, but no such driver attaches it. Check the driver’s name in the PersistentVolume.`,
+  nfsClientMissing: ({ node }) =>
+    `The node \`${node}\` cannot mount NFS volumes, because it has no NFS client. Install \`nfs-common\` on every node (\`nfs-utils\` on Rocky Linux). The kubelet tries again within two minutes.`,
+  nfsAccessDenied: ({ node, server, path }) =>
+    `The NFS server \`${server}\` does not export \`${path}\` to the node \`${node}\`. Its \`/etc/exports\` must allow the node’s address, not the Pod’s. After a change, run \`sudo exportfs -ra\` there.`,
+  nfsDirectoryMissing: ({ server, path }) =>
+    `The NFS server \`${server}\` has no exported directory \`${path}\`. The kubelet does not create it. Create and export it on the server, or correct the volume’s \`path\`.`,
+  nfsServerRefuses: ({ node, server }) =>
+    `\`${server}\` refuses the connection of the node \`${node}\` to the NFS port 2049. Check the volume’s \`server\`, and that the service \`nfs-server\` runs there.`,
+  nfsServerUnreachable: ({ node, server }) =>
+    `The node \`${node}\` cannot reach the NFS server \`${server}\`. Check the volume’s \`server\`, and that a firewall allows port 2049. The node looks up the name itself, so a Service’s name does not work.`,
+  nfsOptionInvalid: ({ server, options }) =>
+    `The mount options \`${options}\` are invalid, or the NFS server \`${server}\` does not support them. Correct \`mountOptions\` in the PersistentVolume, and in its StorageClass.`,
   quotaExceeded: ({ quota, resource, hard, used, wanted }, at) =>
     `The ResourceQuota \`${quota}\` allows \`${resource}: ${hard}\`, with \`${used}\` in use. ${the(at)} needs \`${wanted}\` more for its next Pod, so the API server refuses it.`,
   quotaNeedsResources: ({ quota, resources, ownerKind, owner }) =>

@@ -161,6 +161,18 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `CSI 驱动无法挂接申领 \`${claim}\` 的磁盘：\`${message}\``,
   diskWithoutAttacher: ({ claim, driver }) =>
     `申领 \`${claim}\` 的卷需要 CSI 驱动 \`${driver}\`，但没有这样的驱动来挂接它。请检查 PersistentVolume 中的驱动名称。`,
+  nfsClientMissing: ({ node }) =>
+    `节点 \`${node}\` 没有 NFS 客户端，所以无法挂载 NFS 卷。请在每个节点上安装 \`nfs-common\`（Rocky Linux 上是 \`nfs-utils\`）。kubelet 会在两分钟内重试。`,
+  nfsAccessDenied: ({ node, server, path }) =>
+    `NFS 服务器 \`${server}\` 没有向节点 \`${node}\` 导出 \`${path}\`。它的 \`/etc/exports\` 必须允许节点的地址，而不是 Pod 的地址。修改后请在服务器上执行 \`sudo exportfs -ra\`。`,
+  nfsDirectoryMissing: ({ server, path }) =>
+    `NFS 服务器 \`${server}\` 上没有已导出的目录 \`${path}\`，kubelet 也不会创建它。请在服务器上创建并导出这个目录，或改正卷的 \`path\`。`,
+  nfsServerRefuses: ({ node, server }) =>
+    `\`${server}\` 拒绝了节点 \`${node}\` 对 NFS 端口 2049 的连接。请检查卷的 \`server\`，并确认那台机器上的 \`nfs-server\` 服务正在运行。`,
+  nfsServerUnreachable: ({ node, server }) =>
+    `节点 \`${node}\` 无法访问 NFS 服务器 \`${server}\`。请检查卷的 \`server\`，并确认防火墙放行了端口 2049。名称由节点自己解析，所以不能使用 Service 的名称。`,
+  nfsOptionInvalid: ({ server, options }) =>
+    `挂载选项 \`${options}\` 无效，或者 NFS 服务器 \`${server}\` 不支持。请改正 PersistentVolume 及其 StorageClass 中的 \`mountOptions\`。`,
   quotaExceeded: ({ quota, resource, hard, used, wanted }, at) =>
     `ResourceQuota \`${quota}\` 的上限是 \`${resource}: ${hard}\`，已用 \`${used}\`。${the(at)} 的下一个 Pod 还需要 \`${wanted}\`，因此被 API 服务器拒绝。`,
   quotaNeedsResources: ({ quota, resources, ownerKind, owner }) =>

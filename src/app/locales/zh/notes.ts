@@ -29,11 +29,15 @@ export const messages: typeof english = {
     dnsRewrite:
       'CoreDNS 的一条 rewrite 规则使应答中的名称与查询的名称不同。这里可以正常解析，但许多真实的客户端会丢弃这种应答。请给规则加上 "answer auto"。',
     volumeType:
-      '这里只能挂载 hostPath 和 local 类型的持久卷。PVC 可以绑定 NFS、CSI 等类型的卷，但使用它的 Pod 无法启动。',
+      '这里只能挂载 hostPath、local 和 nfs 类型的持久卷，以及 cloud 环境的磁盘。PVC 可以绑定其他类型的卷，但使用它的 Pod 无法启动。',
+    nfsNotResponding:
+      'NFS 服务器 {server} 没有响应 {machine}，所以使用其文件的程序会卡住。在这里，nginx 等服务器程序和提示符处的 shell 会继续使用本地副本；在真实的机器上，它们也会卡住。',
+    nfsPseudoRoot:
+      '这里不能挂载导出目录的上级目录。真实的 NFSv4 服务器会在其中显示各个导出目录。请挂载已导出的目录，可用 showmount -e SERVER 列出。',
     hostPathDeletion:
       '在这里，回收策略 Delete 会删除你创建的 hostPath 持久卷，但其中的文件仍留在节点上。',
     mountOptions:
-      '这里会忽略 PersistentVolume 的 mountOptions。真实的 kubelet 会把它们用于 local 卷，并拒绝挂载带有这些选项的 hostPath 卷。',
+      'PersistentVolume 的 mountOptions 在这里只对 NFS 生效。真实的 kubelet 会把它们用于 local 卷，并拒绝挂载带有这些选项的 hostPath 卷。',
     volumeDataSource:
       '快照、克隆和原始块卷没有被模拟，因此该申领会一直处于 Pending。要复制数据，请在一个 Pod 中同时挂载两个申领。',
     volumeExpansion:
@@ -172,6 +176,8 @@ export const messages: typeof english = {
     heyRate: 'hey 被限速为每秒 {rate} 个请求，因此 Requests/sec 不代表服务器的上限。',
     otherVersion: '没有模拟 {asked}，此文件的版本是 {served}',
     otherBinary: '这里的 dl.k8s.io 只提供 linux/amd64 的 kubeadm、kubectl 和 kubelet',
+    nfsMountRetries:
+      '{machine} 无法连接 NFS 服务器 {server}：{error}。与真实的程序一样，mount.nfs 会重试两分钟后才失败。',
     packageLeftOut: '没有模拟软件包 {name}，已跳过',
     commandLeftOut: '没有模拟软件包 {name}，安装时已跳过',
     moreNotes: '各程序的日志中还有 {count} 条此类提示。',
@@ -238,6 +244,8 @@ export const messages: typeof english = {
       '如需 LoadBalancer 类型的 Service，请使用 MetalLB：kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml',
     useLocalPath:
       '如需动态制备卷，请使用 local-path-provisioner（它的卷固定在一个节点上）：kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml',
+    useNfsProvisioner:
+      '请在一台机器上安装 nfs-kernel-server，并使用 nfs 卷。如需在其上动态制备卷：helm install nfs nfs-subdir-external-provisioner --repo https://kubernetes-sigs.github.io/nfs-subdir-external-provisioner --set nfs.server=SERVER,nfs.path=PATH',
     useTop:
       '要查看 CPU 和内存，请安装 metrics-server 并使用 kubectl top。这里没有查询、仪表盘和告警。',
     useHpa: '请用 HorizontalPodAutoscaler 按 CPU 或内存扩缩容：kubectl autoscale。',

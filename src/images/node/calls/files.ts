@@ -165,7 +165,8 @@ function writingCalls(host: NodeHost): HostCalls {
         (appends === true && old?.type === 'file' ? old.text : '') + stringArgument(data);
       host.spend(Math.min(text.length, 2 ** 20) >> 5);
       if (files.mayWrite(old ? at : parentOf(at))) reserveSpace(host, at, text.length);
-      check(files.write(at, text, old ? undefined : newMode(mode)));
+      const appended = appends === true ? stringArgument(data) : undefined;
+      check(files.write(at, text, old ? undefined : newMode(mode), appended));
     },
     makeDirectory(path, given) {
       const [at, mode] = [newPath(path), newMode(given)];

@@ -11,6 +11,7 @@ import { stopKubelet } from './init-files.ts';
 import { runChecks } from './preflight.ts';
 import { printReadingConfig } from './stored-configuration.ts';
 import { runCommand } from './workflow.ts';
+import { unmountNfsBelow } from '../../../host/nfs/mount-table.ts';
 
 const configs = [
   kubeconfigPath('admin'),
@@ -62,6 +63,7 @@ function* cleanUpNode({ call, dataDir }: ResetContext): Coroutine {
   announce('Stopping', 'stop', 'the kubelet service');
   yield* stopKubelet(call);
   announce('Unmounting', 'unmount', 'mounted directories in "/var/lib/kubelet"');
+  if (!call.isDryRun) unmountNfsBelow(call.process.machine, '/var/lib/kubelet');
   if (!call.isDryRun) yield* removeContainers(call);
   announce('Deleting', 'delete', `contents of directories: [${folders.join(' ')}]`);
   announce('Deleting', 'delete', `files: [${configs.join(' ')}]`);

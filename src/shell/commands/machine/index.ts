@@ -15,6 +15,7 @@ import { sysctl } from './sysctl.ts';
 import { ufw, ufwInit } from './ufw.ts';
 import { userCommands } from './users.ts';
 import { command } from '../../command.ts';
+import { umount } from './umount.ts';
 
 export const machineCommands: readonly Program[] = [
   ...swapCommands,
@@ -24,6 +25,7 @@ export const machineCommands: readonly Program[] = [
   ...identityCommands,
   ...userCommands,
   ufw,
+  umount,
   ...appArmorCommands,
   updateCaCertificates,
   updateGrub,

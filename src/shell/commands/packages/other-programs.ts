@@ -40,6 +40,7 @@ nc nmap-ncat: ncat
 net-tools: ipmaddr iptunnel mii-tool nameif plipconfig rarp slattach
 netcat-openbsd: nc.openbsd netcat
 netcat-traditional: nc.traditional netcat
+nfs-common nfs-utils: mountstats nfsconf nfsidmap nfsiostat nfsstat rpcdebug
 openssl: c_rehash
 procps procps-ng: pgrep pidwait pkill pmap pwdx skill slabtop snice sysctl tload vmstat w
 psmisc: fuser killall peekfd prtstat pslog pstree

@@ -7,6 +7,8 @@ export type Origin = Texts<'ownerKind' | 'owner'>;
 
 type OfContainer<Name extends string = never> = Origin & Texts<'container' | Name>;
 
+type OfNfsMount = Texts<'node' | 'server' | 'path' | 'options'>;
+
 /** A value that is not known or does not apply is empty. */
 export interface WorkloadCauses {
   imageNameInvalid: Texts<'image'>;
@@ -79,6 +81,12 @@ export interface WorkloadCauses {
   statefulPodOnDeadNode: Texts<'claim' | 'node' | 'pod'>;
   diskAttachFails: Texts<'claim' | 'message'>;
   diskWithoutAttacher: Texts<'claim' | 'driver'>;
+  nfsClientMissing: OfNfsMount;
+  nfsAccessDenied: OfNfsMount;
+  nfsDirectoryMissing: OfNfsMount;
+  nfsServerRefuses: OfNfsMount;
+  nfsServerUnreachable: OfNfsMount;
+  nfsOptionInvalid: OfNfsMount;
 
   quotaExceeded: Texts<'quota' | 'resource' | 'wanted' | 'used' | 'hard'>;
   quotaNeedsResources: Origin & Texts<'quota' | 'resources'>;

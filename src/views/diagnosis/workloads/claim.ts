@@ -111,7 +111,12 @@ async function checkProvisioner(
 ): Promise<Findings> {
   const { provisioner } = storageClass;
   const image = provisionerImages.get(provisioner);
-  const sources = image ? sourcesWithImage(examination, image) : [];
+  // The NFS provisioner gets its name from a variable.
+  const sources = sourcesWithImage(examination, image ?? /nfs-(subdir|client)/).filter(
+    ({ pod }) =>
+      image !== undefined ||
+      pod.spec.containers.some(({ env }) => env?.some(({ value }) => value === provisioner)),
+  );
   const event = examination
     .eventsOf(claim)
     .findLast(({ reason }) => reason?.startsWith('Provisioning'));

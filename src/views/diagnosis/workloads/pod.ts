@@ -21,6 +21,7 @@ import {
   type PodContainer,
   unknownCause,
 } from './objects.ts';
+import { checkNfsMount } from './nfs.ts';
 import { checkReferences } from './references.ts';
 import { checkMemoryUnit } from './resources.ts';
 import { checkScheduling } from './scheduling.ts';
@@ -139,6 +140,8 @@ async function checkSetup(pod: Pod, examination: Examination): Promise<Findings>
   const isFailing = /^Failed(Mount|Attach|CreatePod)/.test(reason) && !referenceError.test(message);
   // The cluster's rules know whether the container runtime is still down.
   if (!isFailing || message.includes('code = Unavailable')) return [];
+  const ofNfs = checkNfsMount(pod, message);
+  if (ofNfs.length > 0) return ofNfs;
   const plugin =
     message.includes('setup network') &&
     networkPlugins(examination)

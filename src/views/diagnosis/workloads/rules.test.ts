@@ -414,6 +414,47 @@ test('a failed one-off command may be intended, unlike one that cannot start', a
   ]);
 });
 
+test('explains why an NFS volume is not mounted, also for the claim of its provisioner', async () => {
+  const { player, world } = observedPlayer('three-nodes@1.37');
+  const deploy =
+    'https://raw.githubusercontent.com/kubernetes-sigs/nfs-subdir-external-provisioner/master/deploy';
+  const mounting = (name: string, node: string, source: string): string =>
+    apply(
+      'v1',
+      'Pod',
+      `nodeName: ${node}, containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}], volumes: [{name: v, ${source}}]`,
+      name,
+    );
+  for (const line of [
+    `ssh worker-2 'apt-get install -y nfs-kernel-server; exportfs :/tmp'`,
+    mounting('bare', 'worker-1', 'nfs: {server: worker-2, path: /tmp}'),
+    mounting('denied', 'worker-2', 'nfs: {server: worker-2, path: /etc}'),
+    mounting('missing', 'worker-2', 'nfs: {server: worker-2, path: /tmp/a}'),
+    mounting('refused', 'worker-2', 'nfs: {server: worker-1, path: /tmp}'),
+    apply(
+      'v1',
+      'PersistentVolume',
+      'storageClassName: a, accessModes: [ReadWriteOnce], capacity: {storage: 2Gi}, mountOptions: [fast], nfs: {server: worker-2, path: /tmp}',
+    ),
+    claim('a'),
+    mounting('options', 'worker-2', 'persistentVolumeClaim: {claimName: web}'),
+    `k cordon worker-1; for file in rbac deployment class test-claim; do k apply -f ${deploy}/$file.yaml; done; k uncordon worker-1`,
+  ])
+    player.command('console', line.replaceAll(/\bk /g, 'kubectl '));
+  player.advance(150_000);
+  const found = await diagnose(world);
+  expect(
+    Object.fromEntries(found.map(({ chain, cause }) => [chain[0]?.name, cause])),
+  ).toMatchObject({
+    bare: { is: 'nfsClientMissing', node: 'worker-1' },
+    denied: { is: 'nfsAccessDenied', path: '/etc' },
+    missing: { is: 'nfsDirectoryMissing', path: '/tmp/a' },
+    refused: { is: 'nfsServerRefuses', server: 'worker-1' },
+    options: { is: 'nfsOptionInvalid', options: 'fast' },
+    'test-claim': { is: 'nfsServerUnreachable', server: '10.3.243.101' },
+  });
+});
+
 test('names the image of a volume that cannot be pulled', async () => {
   const { player, world } = observedPlayer('nodes-1@1.37');
   const plant = web(

@@ -27,6 +27,7 @@ export interface PackageOffer {
 /** The contents of a package's archive. */
 export interface PackageArchive {
   readonly files: Readonly<Record<string, string>>;
+  readonly links?: Readonly<Record<string, string>>;
   readonly units: readonly string[];
   readonly isOnlyEnabled?: boolean;
   readonly settings: readonly string[];

@@ -1,9 +1,10 @@
 /** Downloads a package, and installs or removes its files. */
 import { parentOf, type Process, programIn, sleep } from '../../../../host/index.ts';
-import { systemdOf } from '../../../../host/systemd.ts';
+import { shippedMode } from '../../../../host/files.ts';
+import { installSystemd, type Systemd, systemdOf } from '../../../../host/systemd.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { type InstalledPackage, recordPackage } from './database.ts';
-import { archiveOf, type PackageOffer } from './lists.ts';
+import { archiveOf, type PackageArchive, type PackageOffer } from './lists.ts';
 import type { PackageChange } from './resolver.ts';
 import { installOtherPrograms, removeOtherPrograms } from '../other-programs.ts';
 
@@ -24,14 +25,15 @@ export function unpackPackage(process: Process, { offer, old, isWanted }: Packag
   const { files } = process.machine;
   const isAutomatic = old?.isAutomatic ?? !isWanted;
   recordPackage(files, offer.name, { ...offer, isHeld: false, isAutomatic });
-  const { files: table, settings, groups = [] } = archiveOf(process, offer);
+  const { files: table, links = {}, settings, groups = [] } = archiveOf(process, offer);
   for (const [path, text] of Object.entries(table)) {
     if (path.endsWith('/')) files.makeDirectory(path);
     else if (!settings.includes(path) || files.read(path) === undefined) {
       files.makeDirectory(parentOf(path));
-      files.write(path, text, programIn(text) === undefined ? 0o644 : 0o755);
+      files.write(path, text, shippedMode(text));
     }
   }
+  for (const [path, target] of Object.entries(links)) files.link(path, target);
   installOtherPrograms(process, offer.name);
   for (const name of groups) addSystemGroup(process, name);
   systemdOf(process.machine)?.reload();
@@ -48,12 +50,27 @@ function addSystemGroup({ machine: { files } }: Process, name: string): void {
 }
 
 /**
+ * Starts systemd on a machine without it, if that can run a package's services.
+ *
+ * Simplified (Linux): The laptop has systemd only once a service such as the NFS server is installed on it.
+ */
+function startSystemdFor(
+  { machine }: Process,
+  { files, units }: PackageArchive,
+): Systemd | undefined {
+  const programs = Object.values(files).flatMap((text) => programIn(text) ?? []);
+  const canRun = units.length > 0 && programs.every((name) => machine.programs.has(name));
+  return canRun ? installSystemd(machine) : undefined;
+}
+
+/**
  * Enables and starts or restarts a package's services. Returns the messages about created links.
  */
 export function startUnits(process: Process, offer: PackageOffer): string {
-  const systemd = systemdOf(process.machine);
   let output = '';
-  const { units, isOnlyEnabled } = archiveOf(process, offer);
+  const archive = archiveOf(process, offer);
+  const { units, isOnlyEnabled } = archive;
+  const systemd = systemdOf(process.machine) ?? startSystemdFor(process, archive);
   for (const name of units) {
     const service = systemd?.find(name);
     if (systemd === undefined || service === undefined) continue;
@@ -71,7 +88,7 @@ export function startUnits(process: Process, offer: PackageOffer): string {
  */
 export function uninstall(process: Process, one: InstalledPackage, isPurged: boolean): void {
   const { machine } = process;
-  const { files, units, settings } = archiveOf(process, one);
+  const { files, links, units, settings } = archiveOf(process, one);
   const systemd = systemdOf(machine);
   recordPackage(machine.files, one.name, undefined);
   for (const name of units) {
@@ -80,7 +97,7 @@ export function uninstall(process: Process, one: InstalledPackage, isPurged: boo
     systemd.stop(service, () => undefined);
     systemd.enable(service, false);
   }
-  for (const path of Object.keys(files)) {
+  for (const path of Object.keys({ ...files, ...links })) {
     // Keep directories: they may contain other files.
     if (!path.endsWith('/') && (isPurged || !settings.includes(path))) machine.files.remove(path);
   }
