@@ -5,14 +5,18 @@
 import type { Container, Pod, Volume } from '../../types.gen.ts';
 
 /** @param resource `secrets`, `configmaps`, `persistentvolumeclaims` or `serviceaccounts`. */
-export function refersTo({ spec }: Pod, resource: string, name: string): boolean {
+export function refersTo({ metadata, spec }: Pod, resource: string, name: string): boolean {
   if (spec === undefined) return false;
   const volumes = spec.volumes ?? [];
   switch (resource) {
     case 'serviceaccounts':
       return spec.serviceAccountName === name;
     case 'persistentvolumeclaims':
-      return volumes.some(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === name);
+      return volumes.some((volume) =>
+        volume.ephemeral
+          ? `${metadata.name}-${volume.name}` === name
+          : volume.persistentVolumeClaim?.claimName === name,
+      );
     case 'secrets':
       return (
         (spec.imagePullSecrets ?? []).some((one) => one.name === name) ||

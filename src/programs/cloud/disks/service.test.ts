@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { attachedDisksOf } from '../../../host/block-devices/block-devices.ts';
 import type { Machine } from '../../../host/index.ts';
 import { network, run } from '../../../host/net/testing.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -46,4 +47,25 @@ it('accepts the repetition of every operation', () => {
   for (const _ of [1, 2]) expect(finish(service.detach(id, 'm2'))).toBeUndefined();
   for (const _ of [1, 2]) expect(finish(service.delete(id))).toBeUndefined();
   expect(finish(service.attach(id, 'm2'))).toContain('NotFound');
+});
+
+it('refuses a machine in another zone, and one that does not exist', () => {
+  const { service, finish, id, m2, m3 } = setUp();
+  m2.description = { ...m2.description, zone: 'zone-b' };
+  m3.delete();
+  expect(finish(service.attach(id, 'm2'))).toContain('is in zone-a, and machine m2 is not');
+  expect(finish(service.attach(id, 'm3'))).toContain('machine m3 does not exist');
+  expect(service.describe(id)).toMatchObject({ state: 'detached', machine: undefined });
+});
+
+it('detaches the disk of a deleted machine, and keeps its last write', () => {
+  const { net, service, finish, id, m2, m3 } = setUp();
+  finish(service.attach(id, 'm2'));
+  const disk = attachedDisksOf(m2).get(id);
+  disk?.write('/file', 'last');
+  m2.delete();
+  expect(disk?.write('/file', 'too late')).toBe('EIO');
+  net.shard.runUntil(net.shard.now + 10);
+  finish(service.attach(id, 'm3'));
+  expect(attachedDisksOf(m3).get(id)?.read('/file')).toBe('last');
 });
