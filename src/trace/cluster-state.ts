@@ -84,6 +84,11 @@ export class ClusterState {
     return [...this.kinds.keys()];
   }
 
+  /** The machines that have etcd data of this cluster. Erasing any other machine keeps the objects. */
+  get etcdMachines(): string[] {
+    return [...this.stores.keys()];
+  }
+
   /** Returns the newest version of an object. */
   find<T extends ApiObject>(kind: string, name: string, namespace?: string): T | undefined {
     for (const object of this.of<T>(kind).values()) {

@@ -18,6 +18,8 @@ export interface Recording {
   readonly clusters?: readonly (string | undefined)[];
   readonly hardware: readonly (readonly [string, MachineState])[];
   readonly facts: readonly (readonly [string, MachineFacts])[];
+  /** The machines with etcd data, in a world with one cluster. */
+  readonly etcdMachines: readonly string[];
   readonly items: RecordingItem[];
 }
 
@@ -61,12 +63,13 @@ export const startRecording = (state: ClusterState): Recording => ({
   }),
   hardware: [...state.hardware],
   facts: [...state.facts],
+  etcdMachines: state.etcdMachines,
   items: [],
 });
 
 /** Replays a recording against the current lesson, and returns the result at each checkpoint. */
 export function replayRecording(
-  { objects, clusters, hardware, facts, items }: Recording,
+  { objects, clusters, hardware, facts, etcdMachines, items }: Recording,
   lesson: Lesson,
 ): Map<string, StepResult> {
   const cluster = new ClusterState();
@@ -78,6 +81,10 @@ export function replayRecording(
   for (const [machine, { isOn, isCableCut }] of hardware) {
     cluster.apply({ ...before, record: { type: 'power', machine, isOn } });
     cluster.apply({ ...before, record: { type: 'cable', machine, isCut: isCableCut } });
+  }
+  for (const machine of etcdMachines) {
+    const record = { type: 'daemon', machine, name: 'etcd', pid: 0, isRunning: true } as const;
+    cluster.apply({ ...before, record });
   }
   for (const [machine, known] of facts) cluster.facts.set(machine, known);
   const evaluator = new LessonEvaluator(lesson, cluster);
