@@ -8,7 +8,7 @@ import { podSpecOf, type Workload } from '../goals/functions/pod-spec.ts';
 const generatedKinds =
   /^(Event|Lease|Endpoints|IPAddress|CertificateSigningRequest|CSINode|VolumeAttachment|\w+Metrics)$/;
 const generatedNames =
-  /^(ServiceAccount\/default$|ConfigMap\/(kube-root-ca\.crt|cluster-info)$|Secret\/(sh\.helm\.release|bootstrap-token|kubeadm-certs))/;
+  /^(ServiceAccount\/default$|ConfigMap\/(kube-root-ca\.crt|cluster-info|cluster-autoscaler-status)$|Secret\/(sh\.helm\.release|bootstrap-token|kubeadm-certs))/;
 const workloadKinds = /^(Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|Job|CronJob)$/;
 
 export const subjectOf = ({ kind, metadata }: ApiObject): string => `${kind}/${metadata.name}`;
