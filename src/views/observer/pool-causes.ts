@@ -48,7 +48,7 @@ export class PoolCauses {
     const isScaleUp = because?.[0] === '{} needs a new node: {} grows from {} to {}';
     const pod = isScaleUp ? observer.find('Pod', because[1]) : undefined;
     const named = { ...write, what: `${write.what} ${object.kind} ${name}` };
-    this.poolWritten(pool, named, pod && causesOf(observer, pod));
+    this.poolWritten(pool, named, pod && causesOf(observer, pod, true));
   }
 
   /** @param trigger the causes of the Pod that this write adds a node for. */

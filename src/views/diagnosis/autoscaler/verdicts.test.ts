@@ -55,10 +55,10 @@ test('a Pod that waits for a new node is no fault, also before the next scan', a
   expect(verdictsOf(await ofObject('Pod', pendingPod(), 'default'))).toMatchObject([coming]);
 });
 
-test('Why? leads from the new node and from the pool to the Deployment', async () => {
+test('Why? leads from the new node and from the pool to the scaling of the Deployment', async () => {
   player.advance(60_000);
   const toDeployment =
-    /NodePool workers: default\/web-\S+ needs a new node.*Pod web-.*Deployment web/s;
+    /NodePool workers: default\/web-\S+ needs a new node.*Pod web-.*Deployment web: kubectl scale/s;
   expect(chainOf(await ofMachine('worker-4'))).toMatch(toDeployment);
   expect(chainOf(await ofObject('NodePool', 'workers'))).toMatch(toDeployment);
 });

@@ -17,8 +17,15 @@ const maxCausesPerOwner = 5;
 /**
  * Returns an object's causes, newest first: its own writes, then its owner's writes from before it
  * was created, and so on up to the user's command.
+ *
+ * @param includesScaling whether to list all owners' writes up to the object's own creation. They
+ *   then explain the number of Pods, and not their template.
  */
-export function causesOf(observer: CauseSource, object: ApiObject): ChangeCause[] {
+export function causesOf(
+  observer: CauseSource,
+  object: ApiObject,
+  includesScaling = false,
+): ChangeCause[] {
   const chain: ChangeCause[] = [];
   let at: { readonly uid: string; readonly name: string } | undefined = {
     uid: object.metadata.uid,
@@ -31,7 +38,7 @@ export function causesOf(observer: CauseSource, object: ApiObject): ChangeCause[
     const earlier = causes.filter(({ at: moment }) => moment <= before).toReversed();
     const shown = depth === 0 ? earlier : shortened(earlier);
     chain.push(...shown.map((cause) => ({ ...cause, what: `${cause.what} ${name}` })));
-    before = causes[0]?.at ?? before;
+    if (depth === 0 || !includesScaling) before = causes[0]?.at ?? before;
     at = ownerOf(depth === 0 ? object : observer.objects.get(uid));
   }
   return chain;
