@@ -113,7 +113,7 @@ export function containerConfig(
     mounts: [
       ...volumeMounts.map((mount, i) => {
         const own = `/${pod.metadata.uid}/volume-subpaths/${mount.name}/${name}/${i}`;
-        return mountOf(mount, volumes, env, disk, own);
+        return mountOf(mount, volumes, env, disk, { container: name, own });
       }),
       ...standardMounts(pod, volumeMounts, disk),
     ],
@@ -223,7 +223,7 @@ function mountOf(
   volumes: ReadonlyMap<string, MountedVolume>,
   env: Readonly<Record<string, string>>,
   disk: PodDisk,
-  own: string,
+  { container, own }: { readonly container: string; readonly own: string },
 ): ContainerMount {
   const { mountPath, name, readOnly } = mount;
   const volume = volumes.get(name);
@@ -239,8 +239,13 @@ function mountOf(
       );
     // A new subPath directory belongs to root, and has the mode of the volume's directory.
     const root = volume.files.stat(volume.path);
-    volume.files.makeDirectory(from);
-    if (root?.type === 'directory') volume.files.setAttributes(from, { mode: root.mode });
+    // An NFS server may treat root as another user.
+    const asRoot = volume.files.as(undefined);
+    if (/^(EACCES|EROFS|ESTALE)$/.test(asRoot.makeDirectory(from) ?? ''))
+      throw new ContainerConfigError(
+        `failed to create subPath directory for volumeMount "${name}" of container "${container}"`,
+      );
+    if (root?.type === 'directory') asRoot.setAttributes(from, { mode: root.mode });
   }
   // A subPath file of a volume that the kubelet updates is a copy: it gets no later updates.
   const file = volume.isReadOnly && below ? volume.files.stat(from) : undefined;
