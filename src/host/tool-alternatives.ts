@@ -123,8 +123,12 @@ const table: Readonly<Record<Substitute, string>> = {
     cloud-provider-kind | cloud-provider-kind |`,
   useLocalPath: `Longhorn | longhornctl | longhorn
     Rook | ceph | rook
-    OpenEBS | | openebs
-    CSI | | csi-driver-host-path ebs-csi-driver efs-csi-driver ceph-csi`,
+    OpenEBS | | openebs`,
+  useCloudDisks: `csi-driver-host-path | | csi-driver-host-path
+    aws-ebs-csi-driver | | ebs-csi-driver
+    aws-efs-csi-driver | | efs-csi-driver
+    Ceph CSI | | ceph-csi
+    VolumeSnapshot | | external-snapshotter snapshot.storage.k8s.io`,
   useNfsProvisioner: `NFS CSI driver | | csi-driver-nfs
     NFS-Ganesha | | nfs-ganesha nfs-server-provisioner`,
   useTop: `Prometheus | prometheus promtool amtool | prometheus monitoring.coreos.com

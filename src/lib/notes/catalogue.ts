@@ -278,6 +278,8 @@ export const substituteNotes = {
     'For a Pod network with NetworkPolicies, use Calico: kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.32.1/manifests/calico.yaml',
   useMetallb:
     'For LoadBalancer Services, use MetalLB: kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml',
+  useCloudDisks:
+    'The world cloud has a CSI driver whose disks move and grow, but have no snapshots. To copy data, mount two claims in one Pod.',
   useLocalPath:
     'For dynamic volumes, use local-path-provisioner, whose volumes stay on one node: kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml',
   useNfsProvisioner:

@@ -242,6 +242,8 @@ export const messages: typeof english = {
       '如需支持 NetworkPolicy 的 Pod 网络，请使用 Calico：kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/v3.32.1/manifests/calico.yaml',
     useMetallb:
       '如需 LoadBalancer 类型的 Service，请使用 MetalLB：kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml',
+    useCloudDisks:
+      'cloud 集群带有 CSI 驱动，其磁盘可以迁移和扩容，但没有快照。要复制数据，请在一个 Pod 中同时挂载两个申领。',
     useLocalPath:
       '如需动态制备卷，请使用 local-path-provisioner（它的卷固定在一个节点上）：kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml',
     useNfsProvisioner:
