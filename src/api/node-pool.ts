@@ -63,7 +63,7 @@ export interface PoolMachine {
   readonly since: string;
   /** While it is `Creating`: the node that will be drained when this one is Ready. */
   readonly replaces?: string;
-  /** What the machine waits for, or what is wrong with it. */
+  /** The reason why the machine waits, or its problem. */
   readonly message?: string;
 }
 

@@ -15,7 +15,7 @@ import { usageError } from './command-line.ts';
 
 export interface SpecChange {
   readonly spec: Partial<NodePoolSpec>;
-  /** What to print once the change is stored. */
+  /** The lines to print once the change is stored. */
   readonly lines: readonly string[];
   /** Whether machines are created or deleted, so that the command follows the progress. */
   readonly changesMachines: boolean;

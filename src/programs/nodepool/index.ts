@@ -69,7 +69,7 @@ function* readPool(client: ApiClient): Coroutine<NodePool> {
 }
 
 function interrupted(process: Process): number {
-  process.print(`\nThe change goes on. ${followHint}`);
+  process.print(`The change goes on. ${followHint}`);
   return 130;
 }
 

@@ -78,15 +78,18 @@ class ProgressPrinter {
     const { process } = this;
     const { now } = process.site;
     const present = new Map<string, number>();
-    for (const { name, phase, message } of this.machines) {
+    for (const { name, phase, message, since: began } of this.machines) {
       if (message === undefined) continue;
       const line = `${name}: ${message}\n`;
       const since = this.messages.get(line) ?? now;
       const isDue = now >= since + (message.startsWith('waiting') ? patienceMs : 0);
       present.set(line, isDue ? Infinity : since);
       if (isDue) process.print(line);
-      if (isDue && phase === 'Draining' && !this.hasNamedLimit) {
-        process.print(`${name}: the drain waits for up to ${drainLimitMinutes} minutes\n`);
+      const isSlow = process.site.clock - (parseTime(began) ?? 0) >= 3 * patienceMs;
+      if (isSlow && phase === 'Draining' && !this.hasNamedLimit) {
+        process.print(
+          `${name}: the drain waits for up to ${drainLimitMinutes} minutes. Ctrl+C gives you the prompt back\n`,
+        );
         this.hasNamedLimit = true;
       }
     }

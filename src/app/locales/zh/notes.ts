@@ -12,7 +12,7 @@ export const messages: typeof english = {
     restartAll:
       '在这里，RestartAllContainers 会重启容器，但不会设置 Pod 状况，之前的日志也会丢失。',
     nodePoolRestored:
-      '这里不能删除节点池，因此云厂商已恢复该 NodePool。要移除所有节点，请运行：nodepool autoscale --off; nodepool resize 0',
+      '这里不能删除节点池，因此云服务商已恢复该 NodePool。要移除所有节点，请运行：nodepool autoscale --off; nodepool resize 0',
     nodeRelease:
       '这里的 Node.js {version} 使用当前的 JavaScript 和模块。在这里能运行的代码，在真实的该版本中可能会失败。',
     kernelParameter: '在这里，内核参数 {name} 只保存取值，不会改变网络行为。',
@@ -207,7 +207,7 @@ export const messages: typeof english = {
     useDesktop: '世界 desktop 中有一个集群，可以通过 localhost 访问它的 Service。',
     useKubeadm: '要在普通服务器上搭建集群，请在世界 bare 中使用 kubeadm。',
     noCloud:
-      '这里不模拟任何真实的云厂商。世界 cloud 中有一个托管集群，可以用 nodepool 命令管理它的节点。',
+      '这里不模拟任何真实的云服务商。世界 cloud 中有一个托管集群，可以用 nodepool 命令管理它的节点。',
     useManifests: '请用清单描述对象，再使用 kubectl apply 或 helm。世界 cloud 中有一个托管集群。',
     useSsh: '请在 for 循环中用 ssh 到每台机器上运行命令。',
     useDockerBuild:

@@ -94,6 +94,7 @@ export class PoolController {
     yield* this.pool.read();
     this.plan();
     yield* this.report();
+    for (const machine of this.machines) yield* this.checkPower(machine);
     // All leaving nodes are cordoned before the first eviction, so that no Pod moves twice.
     for (const node of this.nodes.store.list()) yield* this.syncNode(node);
     for (const machine of this.machines) {
@@ -152,6 +153,12 @@ export class PoolController {
     Object.assign(machine, { phase, sinceMs: this.now, replaces: undefined, waitsFor: undefined });
   }
 
+  private *checkPower(machine: MachineRecord): Coroutine {
+    const { name, exists } = machine;
+    machine.isPoweredOff =
+      exists && !this.isReady(name) && (yield* this.client.command(name, 'status'))?.isOn === false;
+  }
+
   private *syncNode(node: Node): Coroutine {
     const { name, deletionTimestamp, labels } = node.metadata;
     const machine = this.machines.find((one) => one.name === name && one.exists);
@@ -162,9 +169,7 @@ export class PoolController {
       yield* this.client.write(deleteNode(name));
       return;
     }
-    machine.isPoweredOff =
-      !isNodeReady(node) && (yield* this.client.command(name, 'status'))?.isOn === false;
-    const writes = nodeWrites(node, this.statusOf(machine), machine.isPoweredOff);
+    const writes = nodeWrites(node, this.statusOf(machine), machine.isPoweredOff === true);
     if (machine.because !== undefined && !node.spec?.unschedulable)
       writes.push(patchNode(name, { spec: { unschedulable: true } }, machine.because));
     if (machine.phase === 'Deleting' && labels?.[excludedLabel] === undefined) {
@@ -185,7 +190,7 @@ export class PoolController {
     const node = this.nodes.store.get(name);
     const isOverdue = this.now >= machine.sinceMs + drainLimitMinutes * 60_000;
     if (node !== undefined && !node.spec?.unschedulable && !isOverdue) return;
-    const wait = node && (yield* evictPods(this.client, name));
+    const wait = node && (yield* evictPods(this.client, name, totalSizeOf(this.pool.spec) === 0));
     // The Pods of a node that is not Ready would never finish terminating.
     if (wait === undefined || !isNodeReady(node)) return this.enter(machine, 'Deleting');
     if (isOverdue) {

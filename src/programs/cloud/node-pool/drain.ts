@@ -5,7 +5,7 @@ import { type ApiResponse, isOk, toWriteFailure } from '../../../k8s/client/inde
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ProviderClient } from './provider-client.ts';
 
-/** What a drain waits for. */
+/** The reason why a drain has not ended. */
 export interface DrainWait {
   readonly message: string;
   /** Whether the API server refused an eviction. Otherwise a Pod is terminating. */
@@ -18,8 +18,15 @@ const belongsToNode = ({ metadata }: Pod): boolean =>
   metadata.ownerReferences?.some(({ kind, controller }) => controller && kind === 'DaemonSet') ===
     true;
 
-/** Asks once for the eviction of each Pod. Returns undefined if the node has no Pods left to wait for. */
-export function* evictPods(client: ProviderClient, node: string): Coroutine<DrainWait | undefined> {
+/**
+ * Asks once for the eviction of each Pod. Returns undefined if the node has no Pods left to wait for.
+ * @param isEmptying whether the pool will have no nodes. No budget could then be met, so the Pods are deleted.
+ */
+export function* evictPods(
+  client: ProviderClient,
+  node: string,
+  isEmptying: boolean,
+): Coroutine<DrainWait | undefined> {
   const query = { fieldSelector: `spec.nodeName=${node}` };
   const list = yield* client.api.call({ method: 'GET', path: '/api/v1/pods', query }, 15_000);
   if (!isOk(list)) return { message: `cannot list Pods: ${refusalOf(list)}`, isRefused: true };
@@ -30,12 +37,11 @@ export function* evictPods(client: ProviderClient, node: string): Coroutine<Drai
   for (const pod of pods) {
     const { name, namespace, deletionTimestamp } = pod.metadata;
     if (deletionTimestamp !== undefined) continue;
+    const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } };
     const response = yield* client.write({
-      verb: 'create',
+      ...(isEmptying ? { verb: 'delete' } : { verb: 'create', subresource: 'eviction', body }),
       kind: 'Pod',
       key: keyOf(pod),
-      subresource: 'eviction',
-      body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace } },
       because: ['the node pool drains {}', node],
       accepts: [404, 429],
     });

@@ -37,6 +37,8 @@ export async function examineMachines(
     const machine = { facts, node, health, problem: undefined };
     const finding = hardwareProblem(machine) ?? softwareProblem(machine, examination);
     const chain = [node ? linkTo(node) : { kind: 'machine', name }];
+    // The workers of a stopped minikube are no further problem.
+    if (examined.get('minikube')?.problem?.cause.is === 'minikubeStopped' && !facts.isOn) continue;
     examined.set(name, { ...machine, problem: finding && { ...finding, chain } });
   }
   return examined;
