@@ -12,6 +12,7 @@ import type {
   ControllerRevision,
   CronJob,
   CSIDriver,
+  CSINode,
   DaemonSet,
   Deployment,
   Endpoints,
@@ -53,6 +54,7 @@ export interface ObjectsByKind {
   readonly ControllerRevision: ControllerRevision;
   readonly CronJob: CronJob;
   readonly CSIDriver: CSIDriver;
+  readonly CSINode: CSINode;
   readonly DaemonSet: DaemonSet;
   readonly Deployment: Deployment;
   readonly Endpoints: Endpoints;
@@ -112,6 +114,7 @@ export const resources: { readonly [K in KindName]: Resource } = {
   ControllerRevision: grouped('apps', 'ControllerRevision', 'controllerrevisions'),
   CronJob: grouped('batch', 'CronJob', 'cronjobs'),
   CSIDriver: grouped('storage.k8s.io', 'CSIDriver', 'csidrivers', false),
+  CSINode: grouped('storage.k8s.io', 'CSINode', 'csinodes', false),
   DaemonSet: grouped('apps', 'DaemonSet', 'daemonsets'),
   Deployment: grouped('apps', 'Deployment', 'deployments'),
   Endpoints: core('Endpoints', 'endpoints'),

@@ -23,8 +23,19 @@ export function attachmentWork(plugin: Plugin, attachment: VolumeAttachment): Wo
   const { metadata, spec, status } = attachment;
   if (spec.attacher !== diskDriver) return undefined;
   if (metadata.deletionTimestamp === undefined)
-    return status?.attached ? undefined : () => attach(plugin, attachment);
+    return status?.attached && !isLost(plugin, attachment)
+      ? undefined
+      : () => attach(plugin, attachment);
   return hasFinalizer(attachment, finalizer) ? () => detach(plugin, attachment) : undefined;
+}
+
+/** Whether the disk went with a deleted machine, and a new one has registered under the same name. */
+function isLost(plugin: Plugin, attachment: VolumeAttachment): boolean {
+  const { nodeName } = attachment.spec;
+  const volume = volumeOf(plugin, attachment);
+  if (typeof volume === 'string' || plugin.view.get('CSINode', nodeName) === undefined)
+    return false;
+  return plugin.disks.describe(volume.spec.csi?.volumeHandle ?? '')?.state === 'detached';
 }
 
 /** Lets a deleted PersistentVolume go once it is attached nowhere. */

@@ -19,6 +19,7 @@ const watched = [
   'PersistentVolume',
   'VolumeAttachment',
   'StorageClass',
+  'CSINode',
 ] as const;
 
 export const csiController: Program = {
