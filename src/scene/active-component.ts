@@ -52,6 +52,8 @@ export function activeComponentCheck(
 function programOf(user: string): string {
   if (isLearnerUser(user)) return 'kubectl';
   if (user === 'system:kube-scheduler') return 'kube-scheduler';
+  const own = /\b(cloud-controller-manager|cluster-autoscaler)$/.exec(user)?.[1];
+  if (own !== undefined) return own;
   if (user.endsWith(':flannel')) return 'flanneld';
   if (/:(calico-[\w-]+|kube-dns-autoscaler)$/.test(user)) return '';
   return user.startsWith('system:serviceaccount:kube-system:') ? 'kube-controller-manager' : '';

@@ -10,6 +10,7 @@ import {
   type MachineBox,
   type Machinery,
   MANY_NODES,
+  type Needs,
   placeInGrid,
   placeMachines,
   sortMachines,
@@ -114,6 +115,7 @@ export interface Arrangement {
   readonly pending: PendingPlan;
   /** The room for unscheduled Pods, if they are not beside the owners. */
   readonly lane: Box | undefined;
+  readonly zones: ReadonlyMap<string, Box> | undefined;
 }
 
 /** Every combination of the options, cheapest first. */
@@ -187,7 +189,10 @@ class Planner {
   /** Returns the arrangement for a choice, or undefined if it does not fit or cannot cost less than `limit`. */
   attempt(choice: Choice, limit: number): Arrangement | undefined {
     const { waiting, isCrowd } = this.#contents;
-    const needsGrid = !this.#hasOwnLayout && this.#machines.length > MANY_NODES + 1;
+    const needsGrid =
+      !this.#hasOwnLayout &&
+      !this.#viewState.overlay?.placeNodes &&
+      this.#machines.length > MANY_NODES + 1;
     if (needsGrid && optionOf(MACHINERY, choice.machinery) !== 'grid') return undefined;
     if (isCrowd && optionOf(POD_FORMS, choice.pods) !== undefined) return undefined;
     if (choice.cost + lossCost(this.#tableOf(choice, this.#whole.width)) >= limit) return undefined;
@@ -234,15 +239,21 @@ class Planner {
         neededWidth(machine, { height, form, hasComponents }, contents, this.#viewState),
       );
     const isOwn = this.#hasOwnLayout && (machinery === 'whole' || overlay?.isOnlyLayout === true);
-    if (!isOwn && machinery !== 'grid') {
-      return placeMachines(this.#machines, area, machinery, optionOf(NODE_ROWS, choice.nodeRows), {
-        widthOf,
-        hasPods: ({ name }) => contents.shownOn(name).length > 0,
-        laneWidth: (height) =>
-          hasLane ? gridWidth(contents.waiting, form ?? UNLABELLED, height, contents.faceOf) : 0,
-      });
-    }
+    const needs: Needs = {
+      widthOf,
+      placeNodes: overlay?.placeNodes,
+      hasPods: ({ name }) => contents.shownOn(name).length > 0,
+      laneWidth: (height) =>
+        hasLane ? gridWidth(contents.waiting, form ?? UNLABELLED, height, contents.faceOf) : 0,
+    };
+    const rows = optionOf(NODE_ROWS, choice.nodeRows);
+    if (!isOwn && machinery !== 'grid')
+      return placeMachines(this.#machines, area, machinery, rows, needs);
     if (hasLane || choice.nodeRows > 0 || (!isOwn && form !== undefined)) return undefined;
+    const zoned =
+      needs.placeNodes &&
+      placeMachines(this.#machines, area, 'thin', 1, { ...needs, isSmall: true });
+    if (zoned) return zoned;
     // An overlay has two layouts, so the options in between would only repeat one.
     if (machinery !== 'whole' && machinery !== 'strip' && machinery !== 'grid') return undefined;
     const own = isOwn
@@ -261,7 +272,7 @@ class Planner {
     const area = { ...below, height: Math.max(MIN_MACHINES_HEIGHT, below.height) };
     const placed = this.#placeMachines(choice, area, hasLane);
     if (placed === undefined) return undefined;
-    const { machineBoxes, lane } = placed;
+    const { machineBoxes, lane, zones } = placed;
     const workers = spanOfWorkers(machineBoxes, above);
     const { overlay } = this.#viewState;
     const rooms = { ownerArea: above, workers, machineBoxes, isEmpty: isIdle };
@@ -299,7 +310,19 @@ class Planner {
       // A scene that is taller than the view is scaled down, and all its text with it.
       10 * Math.max(0, bottom - below.y - below.height, area.height - below.height);
     const ownerArea = room && { ...room, height: free.height };
-    return { choice, cost, form, machineBoxes, above, workers, ownerArea, table, pending, lane };
+    return {
+      choice,
+      cost,
+      form,
+      machineBoxes,
+      above,
+      workers,
+      ownerArea,
+      table,
+      pending,
+      lane,
+      zones,
+    };
   }
 }
 

@@ -80,7 +80,14 @@ export function placeControlPlane(
 const DOT = { usual: 14, least: 6 };
 
 /** Daemons that are labelled even when they are running and the machine is collapsed. */
-const ALWAYS_NAMED: readonly string[] = ['kubelet', 'kube-proxy', 'borgmaster', 'borglet'];
+const ALWAYS_NAMED: readonly string[] = [
+  'kubelet',
+  'kube-proxy',
+  'borgmaster',
+  'borglet',
+  'cloud-controller-manager',
+  'cluster-autoscaler',
+];
 
 /** Lays the daemons out in a row. Those without room for a label become dots. */
 export function placeDaemons(

@@ -5,14 +5,14 @@ import { type Box, centreOf } from './geometry.ts';
 import { highlightedPods, isLabelKey } from './highlight.ts';
 import { occupancyOf, placeMachineContents, withFooters } from './machine-contents.ts';
 import { controlPlaneLinks, podsByRelation, relationLines } from './lines.ts';
-import { isRevealed, type SceneModel } from './model.ts';
+import { isBuiltIn, isRevealed, type SceneModel } from './model.ts';
 import { placeOwnerArea } from './owner-area.ts';
 import type { MachineBox } from './machine-boxes.ts';
 import { familiesOf } from './pack.ts';
 import { placePendingPods } from './pending-pods.ts';
 import { podFaces, UNLABELLED } from './pod-face.ts';
 import { placeGrid } from './pod-grid.ts';
-import { isSystem, sansWidth } from './text.ts';
+import { sansWidth } from './text.ts';
 import { isOwnService, versionsOf, workloadsOf } from './workloads.ts';
 
 /** Font sizes of the two lines of the introduction. */
@@ -27,7 +27,8 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
   const occupancy = occupancyOf(model, viewState, podFaces(model, versions, messages.standIn));
   const waiting = familiesOf(
     [...model.pods.values()].filter(
-      (pod) => pod.node === undefined && (!isSystem(pod.namespace) || isRevealed(model, pod)),
+      (pod) =>
+        pod.node === undefined && (!isBuiltIn(model, pod.namespace) || isRevealed(model, pod)),
     ),
   ).flat();
   const contents = {
@@ -73,6 +74,7 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
     focus: [],
     highlighted: highlightOf(viewState, model),
     choice,
+    zones: arrangement.zones,
     ports: portsOf(machineBoxes),
     places,
   };
@@ -131,8 +133,9 @@ export function idleNodeCount(model: SceneModel): number | undefined {
   const { machines, pods, owners, services } = model;
   const isIdle =
     [...pods.values(), ...owners.values()].every(
-      (each) => isSystem(each.namespace) && !isRevealed(model, each),
-    ) && ![...services.values()].some(isOwnService);
+      (each) => isBuiltIn(model, each.namespace) && !isRevealed(model, each),
+    ) &&
+    ![...services.values()].some((each) => isOwnService(each) && !isBuiltIn(model, each.namespace));
   if (!isIdle || machines.size === 0) return undefined;
   const all = [...machines.values(), ...model.hollowNodes.values()];
   return all.filter(({ nodeStatus }) => nodeStatus !== undefined).length;

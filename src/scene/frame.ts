@@ -3,6 +3,7 @@ import type {
   CardView,
   ComponentView,
   Flight,
+  DiskView,
   DisplayState,
   MachineView,
   OwnerView,
@@ -12,7 +13,7 @@ import type {
 import type { Box, Point, Route } from './geometry.ts';
 import type { Layer } from './layer.ts';
 import type { SceneModel } from './model.ts';
-import type { MachineBox } from './machine-boxes.ts';
+import type { MachineBox, NodeLayout } from './machine-boxes.ts';
 
 /** The size of the cluster view in pixels, and the visible part of the scene. */
 export interface Viewport {
@@ -93,6 +94,8 @@ export interface Overlay {
   ): MachineBox[] | undefined;
   /** Whether the default layout must not replace it, even if that has more room for Pods. */
   readonly isOnlyLayout?: boolean;
+  /** Takes the place of the default layout's rows of nodes. */
+  readonly placeNodes?: NodeLayout;
   /** Whether it has figures for the owner area. */
   hasFigures?(model: SceneModel, isEmpty: boolean, viewState: ViewState): boolean;
   /** Returns the height that it needs above the footer of a machine box. */
@@ -187,6 +190,8 @@ export interface MachineGlyph {
   readonly facts: readonly string[];
   /** Texts for its reserved share, longest first. Absent while the share is low. */
   readonly reserved?: readonly string[];
+  /** The word for a node that is coming or going. It takes the place of its status. */
+  readonly phase?: string;
   /** The last command that was typed on it. */
   readonly typed?: string;
   /** Whether the overlay shows its status, because its name plate has no room. */
@@ -252,6 +257,13 @@ export interface ComponentGlyph {
   readonly shape: 'hub' | 'store' | 'plain' | 'pill';
   readonly label: string;
   readonly component: ComponentView;
+}
+
+export interface DiskGlyph {
+  readonly key: string;
+  readonly box: Box;
+  readonly text: string;
+  readonly state: DiskView['state'];
 }
 
 export interface OwnerGlyph {
@@ -336,6 +348,9 @@ export interface Frame {
   readonly annotated?: { readonly layer: Layer; readonly figures: readonly Figure[] };
   /** The zones of hollow nodes, and the parts of them that can be selected. */
   readonly fleet?: { readonly figures: readonly Figure[]; readonly targets: readonly Target[] };
+  /** The boxes of a provider's zones, by name, and what is drawn in them. */
+  readonly zones?: ReadonlyMap<string, Box> | undefined;
+  readonly cloud?: { readonly figures: readonly Figure[]; readonly disks: readonly DiskGlyph[] };
   /** The outlines of several clusters, and the links between them. */
   readonly clusters?: readonly Figure[];
   readonly focus: readonly FocusGlyph[];

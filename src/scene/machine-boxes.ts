@@ -37,7 +37,7 @@ const LEAST = { width: 92, height: 46 };
 /** With more nodes than this, the workers' boxes are small. */
 export const MANY_NODES = 12;
 
-type Placed = Omit<MachineBox, 'riserX'>;
+export type Placed = Omit<MachineBox, 'riserX'>;
 
 const asideOf = (area: Box): number => Math.min(286, area.width * 0.3);
 
@@ -62,7 +62,27 @@ function byName(a: string, b: string): number {
  */
 export type Machinery = 'whole' | 'column' | 'strip' | 'thin' | 'busy-only';
 
+/** Places the nodes in zones. Without `leastWidthOf`, they get small boxes, which always fit. */
+export type NodeLayout = (
+  nodes: readonly MachineView[],
+  area: Box,
+  options: {
+    readonly rows: number;
+    readonly trunkY: number;
+    readonly leastWidthOf: ((machine: MachineView, height: number) => number) | undefined;
+  },
+) => { readonly placed: Placed[]; readonly outlines: ReadonlyMap<string, Box> } | undefined;
+
+export interface PlacedMachines {
+  readonly machineBoxes: MachineBox[];
+  readonly lane?: Box | undefined;
+  readonly zones?: ReadonlyMap<string, Box> | undefined;
+}
+
 export interface Needs {
+  readonly placeNodes?: NodeLayout | undefined;
+  /** Whether `placeNodes` may ignore the nodes' contents. */
+  readonly isSmall?: boolean;
   /** Returns the width that a machine's contents need at a height, or 0 if it has none. */
   widthOf(machine: MachineView, height: number, hasComponents: boolean): number;
   hasPods(machine: MachineView): boolean;
@@ -70,15 +90,17 @@ export interface Needs {
   laneWidth(height: number): number;
 }
 
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 /** Returns the width of a name plate: the name, and a status unless the machine is healthy. */
-export function plateWidth({ name, isOn, isCableCut, nodeStatus = 'Ready' }: MachineView): number {
+export function plateWidth(machine: MachineView): number {
+  const { name, isOn, isCableCut, nodeStatus = 'Ready', pool } = machine;
+  if (pool?.phase === 'Creating') return textWidth(name) + 16 + 92;
   return textWidth(name) + 16 + (isOn && !isCableCut && nodeStatus === 'Ready' ? 0 : 78);
 }
 
 /** Divides a width as evenly as the least widths allow. Returns undefined if they exceed it. */
-function shareWidth(least: readonly number[], width: number): number[] | undefined {
+export function shareWidth(least: readonly number[], width: number): number[] | undefined {
   if (sum(least) > width) return undefined;
   let [rest, count] = [width, least.length];
   for (const each of least.toSorted((a, b) => b - a)) {
@@ -94,7 +116,7 @@ export function placeMachines(
   machinery: Machinery,
   rows: number,
   needs: Needs,
-): { readonly machineBoxes: MachineBox[]; readonly lane?: Box | undefined } | undefined {
+): PlacedMachines | undefined {
   const isBeside = machinery === 'whole' || machinery === 'column';
   const hasComponents = isBeside || machinery === 'strip';
   const gap = machinery === 'whole' ? 14 : hasComponents ? 10 : 6;
@@ -108,9 +130,11 @@ export function placeMachines(
       ? machinery !== 'busy-only'
       : machine.role === 'control-plane' && !hasWorkers) ||
     (machinery === 'whole' ? needs.hasPods(machine) : needs.widthOf(machine, height, false) > 0);
-  const nodes = machines.filter(isNode);
+  const nodes = machines.filter((each) => (needs.placeNodes ? each.zone : isNode(each)));
   const idle = machines.filter((each) => !nodes.includes(each));
-  if (height < LEAST.height || nodes.length < rows) return undefined;
+  const { placeNodes } = needs;
+  if (placeNodes ? machinery === 'busy-only' : height < LEAST.height || nodes.length < rows)
+    return undefined;
   const side = { ...area, height: floor - area.y };
   const placed = !isBeside
     ? placeStrip(idle, { ...area, y: floor + 11, height: bar }, trunkY)
@@ -122,18 +146,30 @@ export function placeMachines(
   );
   const laneWidth = needs.laneWidth(side.height);
   const left = start + (laneWidth > 0 ? laneWidth + gap + 4 : 0);
+  const leastWidthOf = (machine: MachineView, room: number): number =>
+    Math.max(
+      needs.widthOf(machine, room, hasComponents),
+      plateWidth(machine),
+      isBeside ? ROOMY_NODE[machinery] : 0,
+    );
+  const finish = (zones?: PlacedMachines['zones']): PlacedMachines => ({
+    machineBoxes: placed.map((each) => ({ ...each, riserX: left - gap / 2 })),
+    lane: laneWidth > 0 ? { ...side, x: start, width: laneWidth } : undefined,
+    zones,
+  });
+  if (placeNodes) {
+    const field = { ...side, x: left, width: area.x + area.width - left };
+    const options = { rows, trunkY, leastWidthOf: needs.isSmall ? undefined : leastWidthOf };
+    const zoned = placeNodes(nodes, field, options);
+    placed.push(...(zoned?.placed ?? []));
+    return zoned && finish(zoned.outlines);
+  }
   for (let row = 0; row < rows; row += 1) {
     const members = nodes.slice(
       Math.ceil((row * nodes.length) / rows),
       Math.ceil(((row + 1) * nodes.length) / rows),
     );
-    const least = members.map((each) =>
-      Math.max(
-        needs.widthOf(each, height, hasComponents),
-        plateWidth(each),
-        isBeside ? ROOMY_NODE[machinery] : 0,
-      ),
-    );
+    const least = members.map((each) => leastWidthOf(each, height));
     const widths = shareWidth(least, area.x + area.width - left - gap * (members.length - 1));
     if (widths === undefined) return undefined;
     const y = area.y + row * (height + GAP);
@@ -150,11 +186,7 @@ export function placeMachines(
       });
     });
   }
-  const machineBoxes = placed.map((each) => ({ ...each, riserX: left - gap / 2 }));
-  return {
-    machineBoxes,
-    lane: laneWidth > 0 ? { ...side, x: start, width: laneWidth } : undefined,
-  };
+  return finish();
 }
 
 function placeWhole(machines: readonly MachineView[], area: Box, trunkY: number): Placed[] {

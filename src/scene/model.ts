@@ -15,6 +15,7 @@ import type {
   ViewUpdate,
   Tick,
 } from '../worker/protocol.ts';
+import { isSystemNamespace, providerIn } from '../worker/protocol.ts';
 
 export interface SceneModel {
   /** Simulated milliseconds. */
@@ -164,6 +165,12 @@ export const isRevealed = (
   { revealed }: SceneModel,
   { name }: { readonly name: string },
 ): boolean => revealed?.some((each) => `${name}-`.startsWith(`${each}-`)) === true;
+
+/** Whether a namespace's objects came with the cluster: it is the system's, or has a provider's add-on. */
+export const isBuiltIn = ({ machines }: SceneModel, namespace: string): boolean =>
+  isSystemNamespace(namespace) ||
+  ((namespace === 'ingress-nginx' || namespace === 'nginx-gateway') &&
+    providerIn(machines) !== undefined);
 
 /** Whether Pods are being created or deleted. */
 export const isChanging = ({ pods, owners }: SceneModel): boolean =>

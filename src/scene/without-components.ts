@@ -1,6 +1,5 @@
 /** The picture for a first lesson: only the machines, and the learner's own objects. */
-import { isRevealed, type SceneModel } from './model.ts';
-import { isSystem } from './text.ts';
+import { isBuiltIn, isRevealed, type SceneModel } from './model.ts';
 
 /** Leaves out the running components, the system Pods and the nodes' fill levels. */
 export const withoutComponents = (model: SceneModel): SceneModel => ({
@@ -15,6 +14,6 @@ export const withoutComponents = (model: SceneModel): SceneModel => ({
     ]),
   ),
   pods: new Map(
-    [...model.pods].filter(([, pod]) => !isSystem(pod.namespace) || isRevealed(model, pod)),
+    [...model.pods].filter(([, pod]) => !isBuiltIn(model, pod.namespace) || isRevealed(model, pod)),
   ),
 });

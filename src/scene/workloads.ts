@@ -1,7 +1,7 @@
 /** Groups the user's owners, Services and cards by the workload that they belong to. */
 import type { CardView, OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
 import type { CardChain, PodVersion } from './frame.ts';
-import { isRevealed, type SceneModel } from './model.ts';
+import { isBuiltIn, isRevealed, type SceneModel } from './model.ts';
 import { hueOf, isAddOn, isSystem, matchesSelector } from './text.ts';
 import { LABEL_HUES } from './palette.ts';
 
@@ -34,7 +34,7 @@ export function foldCheckOf(model: SceneModel): FoldCheck {
     ({ namespace }) => !isSystem(namespace) && !isAddOn(namespace),
   );
   return (object) =>
-    (isSystem(object.namespace) || (hasOwn && isAddOn(object.namespace))) &&
+    (isBuiltIn(model, object.namespace) || (hasOwn && isAddOn(object.namespace))) &&
     !isRevealed(model, object);
 }
 
@@ -46,14 +46,16 @@ export function workloadsOf(
 ): Workloads {
   const oldRevisions = new Map<string, number>();
   const alive = [...model.owners.values()].filter((owner) => {
-    if (isSystem(owner.namespace)) return false;
+    if (isBuiltIn(model, owner.namespace)) return false;
     const isOver = owner.wanted + owner.actual === 0 || (owner.kind === 'Job' && owner.ready > 0);
     if (owner.owner === undefined || !isOver) return true;
     if (owner.kind !== 'Job')
       oldRevisions.set(owner.owner, (oldRevisions.get(owner.owner) ?? 0) + 1);
     return false;
   });
-  const services = [...model.services.values()].filter(isOwnService);
+  const services = [...model.services.values()].filter(
+    (each) => isOwnService(each) && !isBuiltIn(model, each.namespace),
+  );
   const left = new Set<ServiceView | CardChain>([...services, ...chains]);
   // The first chain goes last, where it is next to its object.
   const takeCards = (uid: string) =>

@@ -4,8 +4,11 @@ import type { DiskRecord } from '../trace/records.ts';
 
 export type { NodeVerdict, PodVerdict } from '../api/autoscaler-report.ts';
 
-/** The provider's disks and bill. They are a part of its control plane's view. */
+/** The provider's zones, disks and bill. They are a part of its control plane's view. */
 export interface ProviderView {
+  readonly zones: readonly string[];
+  /** The machines that the pool has ordered, and that do not exist yet. */
+  readonly coming: readonly { readonly name: string; readonly zone: string }[];
   readonly disks: readonly DiskView[];
   /** Each change of the number of nodes, oldest first. The first is from the world's opening. */
   readonly nodeCounts: readonly NodeCount[];
@@ -30,6 +33,11 @@ export interface PoolMembership {
   /** Whether the pool has a newer revision, and so replaces this machine. */
   readonly isOutdated: boolean;
 }
+
+/** Returns the provider's view, if a world with these machines has one. */
+export const providerIn = (
+  machines: ReadonlyMap<string, { readonly provider?: ProviderView }>,
+): ProviderView | undefined => machines.get('control-plane')?.provider;
 
 const hourMs = 3_600_000;
 

@@ -23,6 +23,7 @@
     ['one-node', 'worldOneNode', 'worldOneNodeFor'],
     ['desktop', 'worldDesktop', 'worldDesktopFor'],
     ['minikube', 'worldMinikube', 'worldMinikubeFor'],
+    ['cloud', 'worldCloud', 'worldCloudFor'],
     ['ha', 'worldHa', 'worldHaFor'],
     ['two-clusters', 'worldTwoClusters', 'worldTwoClustersFor'],
     ['federation', 'worldFederation', 'worldFederationFor'],

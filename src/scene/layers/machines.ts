@@ -90,7 +90,8 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
   const widthOf = (words: string): number => textWidth(words) * (isRoomy ? 13 / 11 : 1);
   const status = glyph.isPlain
     ? ''
-    : statusText(machine, messages, room - widthOf(machine.name) - 8);
+    : (machine.isOn && !machine.isCableCut && glyph.phase) ||
+      statusText(machine, messages, room - widthOf(machine.name) - 8);
   const name = childOf(g, 'text', 'name');
   setAttrs(name, { x: edge, y, 'data-roomy': `${isRoomy}` });
   const left = room - (status === '' ? 0 : sansWidth(status) + 8);
@@ -130,7 +131,8 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
 const hasCaptionRow = ({ box, detail }: MachineGlyph): boolean =>
   box.height >= (detail === 'full' ? 110 : 38);
 
-function nodeState({ machine }: MachineGlyph): string {
+function nodeState({ machine, phase }: MachineGlyph): string {
+  if (phase !== undefined && machine.pool && machine.isOn) return machine.pool.phase;
   const status = machine.nodeStatus;
   if (status === undefined) return 'none';
   return status.startsWith('NotReady') ? 'not-ready' : status === 'Ready' ? 'ready' : 'cordoned';

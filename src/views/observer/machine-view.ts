@@ -54,12 +54,15 @@ export function notReadyOf({ status }: Node): NotReadyReason | undefined {
   return { cause: message.includes('NetworkReady=false') ? 'network' : 'other', message };
 }
 
+export const providerComponents = ['cluster-autoscaler', 'cloud-controller-manager'];
+
 /** Daemons that are shown as a machine's components, in this order. */
 export const shownComponents = [
   'etcd',
   'kube-apiserver',
   'kube-scheduler',
   'kube-controller-manager',
+  ...providerComponents,
   'containerd',
   'kubelet',
   'kube-proxy',

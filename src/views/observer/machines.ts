@@ -10,6 +10,7 @@ import type {
   InstanceRecord,
   PowerRecord,
 } from '../../trace/records.ts';
+import type { UnitRecord } from '../../trace/setup-records.ts';
 import { isNode, type WorldDefinition } from '../../world/definition.ts';
 import type { CurrentContext, FlightEndpoint, MachineView, ViewUpdate } from '../views.ts';
 import { HollowNodeObserver, isHollow } from './hollow-nodes.ts';
@@ -19,6 +20,7 @@ import {
   isNodeUnknown,
   machineOfNode,
   machineView,
+  providerComponents,
   shownComponents,
 } from './machine-view.ts';
 import { ProviderObserver } from './provider.ts';
@@ -59,7 +61,8 @@ export class MachineObserver {
     }
     const managed = machines.find(({ isManaged }) => isManaged);
     this.provider =
-      managed && new ProviderObserver(managed.name, { at: openAt, count: this.nodeCount });
+      managed &&
+      new ProviderObserver(managed.name, this.machines, { at: openAt, count: this.nodeCount });
   }
 
   private get nodeCount(): number {
@@ -212,7 +215,17 @@ export class MachineObserver {
   daemon({ machine, name, pid, isRunning }: DaemonRecord): void {
     const facts = this.machines.get(machine);
     if (facts === undefined || !shownComponents.some((shown) => shown === name)) return;
+    // The provider's machine has kube-proxy only so that the simulation reaches ClusterIPs.
+    if (facts.description.isManaged && name === 'kube-proxy') return;
     facts.components.set(name, { name, pid: isRunning ? pid : undefined, isRunning });
+    this.changed.add(machine);
+  }
+
+  /** The provider's own programs are plain services, which trace no `daemon` records. */
+  unit({ machine, unit: name, state }: UnitRecord): void {
+    const facts = machine === this.provider?.machine ? this.machines.get(machine) : undefined;
+    if (facts === undefined || !providerComponents.includes(name)) return;
+    facts.components.set(name, { name, pid: undefined, isRunning: state === 'active' });
     this.changed.add(machine);
   }
 

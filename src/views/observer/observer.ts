@@ -250,6 +250,8 @@ export class Observer {
         return this.write(entry.at, fields, cluster, attribution);
       case 'daemon':
         return this.machineObserver.daemon(record);
+      case 'unit':
+        return this.machineObserver.unit(record);
       case 'decision': {
         const { pod, node = '', table } = record;
         this.decisions.set(keyIn(cluster, pod), { at: entry.at, node, table });

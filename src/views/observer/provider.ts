@@ -1,5 +1,5 @@
 /** Tracks what a cloud's provider runs: its disks, its node pool, and the number of nodes over time. */
-import { type NodePool, nodePools } from '../../api/node-pool.ts';
+import { type NodePool, nodePools, poolZones } from '../../api/node-pool.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { PersistentVolume } from '../../api/types.gen.ts';
 import type { Ms } from '../../kernel/index.ts';
@@ -38,8 +38,11 @@ export class ProviderObserver {
   private diskChanges: readonly DiskChange[] = [];
   /** By `volumeHandle`. */
   private readonly volumes = new Map<string, PersistentVolume>();
+  private readonly machines: ReadonlyMap<string, unknown>;
 
-  constructor(machine: string, first: NodeCount) {
+  /** @param machines the existing ones. Their owner keeps the map up to date. */
+  constructor(machine: string, machines: ReadonlyMap<string, unknown>, first: NodeCount) {
+    this.machines = machines;
     this.machine = machine;
     this.nodeCounts = [first];
   }
@@ -59,7 +62,10 @@ export class ProviderObserver {
   }
 
   get view(): ProviderView {
-    return { disks: this.disks, nodeCounts: this.nodeCounts };
+    const coming = (this.pool?.status?.machines ?? [])
+      .filter(({ name, phase }) => phase === 'Creating' && !this.machines.has(name))
+      .map(({ name, zone }) => ({ name, zone }));
+    return { zones: poolZones, coming, disks: this.disks, nodeCounts: this.nodeCounts };
   }
 
   membershipOf(name: string): PoolMembership | undefined {

@@ -1,6 +1,7 @@
 /** Plays two branches side by side, and collects their traffic and their differences. */
 import { homeOf } from '../../host/home.ts';
 import { type Ms, second } from '../../kernel/index.ts';
+import { nodeHoursIn } from '../../views/provider-views.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import type { BranchState } from '../playback/timeline.ts';
 import type { Sliced } from '../restore/solution-player.ts';
@@ -8,7 +9,13 @@ import { type Alignment, alignBranches, type BranchSpan } from './align-branches
 import { type BranchInput, withEffect } from './branch-inputs.ts';
 import { BranchRun, type RunContext, withProgress } from './branch-run.ts';
 import { lastMessageOf, type LoggedCommand } from './command-log.ts';
-import type { ComparedInput, BranchComparison, FieldDifference, InputNote } from './comparison.ts';
+import type {
+  ComparedBranch,
+  ComparedInput,
+  BranchComparison,
+  FieldDifference,
+  InputNote,
+} from './comparison.ts';
 import { InputTranslator, isKubectlEdit } from './input-translator.ts';
 import { diffObjects, type ObjectSnapshot, overlaps, snapshotObjects } from './object-fields.ts';
 import { type InputPair, isShared } from './pair-inputs.ts';
@@ -49,11 +56,13 @@ export function* compareBranches(
       yield* source.advanceTo(sourceTraffic.extend(second));
       yield* target.advanceTo(targetTraffic.extend(second));
     }
+    const summaryOf = (run: BranchRun, { summary }: SpanTraffic): ComparedBranch => {
+      const counts = run.engine.observer.provider?.nodeCounts;
+      const nodeHours = counts && nodeHoursIn(counts, summary.from, summary.until);
+      return { ...summary, isFinal: isSettled(run), ...(counts && { nodeHours }) };
+    };
     return {
-      branches: [
-        { ...sourceTraffic.summary, isFinal: isSettled(source) },
-        { ...targetTraffic.summary, isFinal: isSettled(target) },
-      ],
+      branches: [summaryOf(source, sourceTraffic), summaryOf(target, targetTraffic)],
       inputs: describeInputs(),
       fields: diffObjects(objectsOf(source), objectsOf(target)),
     };

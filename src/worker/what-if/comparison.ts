@@ -75,6 +75,8 @@ export interface ComparedBranch {
   readonly buckets: readonly TrafficBucket[];
   /** All requests of the span. */
   readonly total: TrafficBucket;
+  /** The node-hours of the span, in a world with a provider. */
+  readonly nodeHours?: number | undefined;
   /** The requests that failed between the fork and the span, while the change was made. */
   readonly failedEarlier: number;
   /** The part of the span that lies beyond the branch's end, and was simulated without inputs. */

@@ -30,6 +30,7 @@ import {
   sshPackage,
 } from '../../internet/repositories/node-packages.ts';
 import { minikubeDisk } from '../../programs/minikube/node.ts';
+import { cloudSamples } from '../cloud/samples.ts';
 import { poolNodeFiles, providerFiles } from '../cloud/files.ts';
 import { rigFiles } from '../rig/files.ts';
 import { hollowHost } from '../../host/fleet.ts';
@@ -186,7 +187,7 @@ function workstation(world: WorldDefinition): FileTable {
     '/home/learner/.ssh/id_ed25519.pub': learnerKey,
     ...(world.machines.some(({ isStandalone, isManaged }) => isStandalone && !isManaged) &&
       federationLaptopFiles()),
-    ...(world.isCloud && { '/usr/local/bin/nodepool': executable('nodepool') }),
+    ...(world.isCloud && { '/usr/local/bin/nodepool': executable('nodepool'), ...cloudSamples }),
     ...Object.fromEntries(files),
   };
 }

@@ -101,6 +101,7 @@ export const actions: Readonly<Record<string, Action>> = {
   },
   sandbox: { weight: 1, run: navigation.goToSandbox },
   'starting-point': { weight: 1, run: navigation.goToStartingPoint },
+  cloud: { weight: 1, variants: ['stay', 'grow', 'shrink'], run: navigation.goToCloud },
   'earlier-session': { weight: 1, variants: ['stay', 'move'], run: navigation.goToEarlierSession },
   solve: { weight: 1, run: navigation.solveStep },
   stuck: { weight: 2, run: askForHelp },

@@ -102,6 +102,25 @@ export async function chooseInSessionMenu(user: User, name: RegExp): Promise<voi
   await user.click(user.choice(name));
 }
 
+/** Opens the world `cloud`, and may add or remove a node. Later actions then seek across that change. */
+export async function goToCloud(user: User, variant: string): Promise<void> {
+  user.commands.delete(undefined);
+  await leave(user, async () => {
+    await chooseInSessionMenu(
+      user,
+      names.page((m) => `${m.worldCloud}*`),
+    );
+    await user.until('the world cloud opens', async () => {
+      const { session } = await readWorld(user.page);
+      return !session.lesson && session.world.startsWith('cloud') && session.inputs.length === 0;
+    });
+  });
+  if (variant === 'stay') return;
+  await runCommand(user, 'nodepool autoscale --off');
+  await runCommand(user, `(nodepool resize ${variant === 'grow' ? 4 : 2} > /dev/null &)`);
+  await advance(user.page, 40_000);
+}
+
 export async function goToStartingPoint(user: User): Promise<void> {
   user.commands.delete(undefined);
   await leave(user, async () => {

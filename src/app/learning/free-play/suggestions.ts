@@ -13,6 +13,7 @@ import {
 } from '../../../worker/protocol.ts';
 import type { PageMessages as PageWords } from '../../locales/en/page.ts';
 import type { LessonMessages } from '../../locales/en/lesson.ts';
+import { suggestionForCloud } from './cloud-suggestions.ts';
 import { suggestionForClusters } from './clusters-suggestions.ts';
 
 type SuggestionMessages = PageWords & LessonMessages;
@@ -121,8 +122,8 @@ export function suggestionFor(
   words: SuggestionMessages,
   hasLookedBack = false,
 ): Suggestion | undefined {
-  const forClusters = suggestionForClusters(model, words);
-  if (forClusters !== undefined) return forClusters;
+  const forWorld = suggestionForClusters(model, words) ?? suggestionForCloud(model, words);
+  if (forWorld !== undefined) return forWorld;
   const minikube = model.machines.get('minikube');
   if (minikube?.isOn === false) return { text: words.tryMinikube, command: 'minikube start' };
   if (minikube && minikube.nodeStatus !== 'Ready') return { text: words.tryWatchMinikube };

@@ -207,6 +207,19 @@ export const messages = {
     'The Deployment has no Pods, because this control plane has no nodes. A PropagationPolicy says which member clusters run it:',
   tryLoseMember:
     'Right-click or long-press a member’s control plane and power it off. Watch what Karmada reports, and whether any replicas move.',
+  tryDatabase: 'A provider runs this cluster. Start a database, and the provider creates its disk:',
+  tryDrainDatabase:
+    'The disk is attached to the database’s node. Drain that node. Where can the Pod go?',
+  tryWatchDisk:
+    'A disk cannot leave its zone, so the Pod needs another node there. Watch the disk follow it.',
+  tryLargePods: 'Ask for more CPU than the nodes have:',
+  tryWatchPool:
+    'Some Pods fit on no node. The cluster autoscaler adds nodes for them, up to the pool’s maximum.',
+  tryShrink:
+    'You pay for every node. Delete these Pods, and the autoscaler removes unneeded nodes ten minutes later:',
+  tryReplaceNodes:
+    'An upgrade replaces all nodes, one by one. Start one, and watch the database move:',
+  tryWatchReplacement: 'The pool adds a new node, drains an old one, and deletes it.',
   tryApply: 'Your cluster runs nothing yet. Apply a manifest:',
   tryInstall:
     'These machines have only Linux. Log in, and follow “Installing kubeadm” on kubernetes.io:',

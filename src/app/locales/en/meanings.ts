@@ -8,6 +8,8 @@ export const messages = {
   'load-balancer': 'Gives the control plane nodes one shared address. It is not a node.',
   'hollow-host': 'Runs one program that acts for all hollow nodes. It is not a node.',
   'hollow-node': 'A hollow node: a Node object without a machine, as in kubemark and kwok.',
+  'managed-control-plane':
+    'The provider runs this control plane. It is not a node, and you cannot log in to it.',
   karmada: 'Runs Karmada’s control plane, which manages clusters. It is not a node.',
   'member-cluster': 'Karmada’s record of a member cluster: its address, its health and its taints.',
   // Programs
@@ -23,6 +25,8 @@ export const messages = {
   'kube-scheduler': 'Chooses a node for each new Pod.',
   'kube-controller-manager':
     'Runs the controllers, which compare the desired state with the actual state and correct it.',
+  'cloud-controller-manager': 'Asks the provider for load balancers and for routes to the Pods.',
+  'cluster-autoscaler': 'Adds nodes for Pods that fit nowhere, and removes unneeded nodes.',
   kubelet: 'Starts the containers of its node’s Pods and reports their status.',
   containerd: 'The container runtime: it pulls images and runs containers for the kubelet.',
   'kube-proxy': 'Writes the rules on its node that forward a Service’s traffic to Pods.',

@@ -54,6 +54,8 @@ export const messages = {
   worldBareFor: 'Install containerd and Kubernetes yourself',
   worldBareRocky: 'Rocky Linux only',
   worldBareRockyFor: 'Install with dnf, SELinux and a firewall',
+  worldCloud: 'In the cloud',
+  worldCloudFor: 'A managed cluster: zones, disks and autoscaling',
   worldTwoClusters: 'Two clusters',
   worldTwoClustersFor: 'Switch between them with kubectl contexts',
   worldFederation: 'Federation',

@@ -16,6 +16,8 @@ export const messages = {
   slowest: 'slowest',
   time: 'Time',
   rateAxis: 'Requests/s',
+  nodeHours: (hours: string) => `${hours} node-hours`,
+  nodeHoursMeaning: 'What you pay for: one node for one hour is one node-hour.',
   legend: { served: 'served', failed: 'failed' },
   scopes: { step: 'In this step:', incident: 'Since you took over:' },
   starts: { step: 'Step started', incident: 'You took over' },

@@ -77,6 +77,8 @@ export const messages: PageMessages = {
   worldBareFor: '自己安装 containerd 和 Kubernetes',
   worldBareRocky: '只有 Rocky Linux',
   worldBareRockyFor: '用 dnf 安装，并配置 SELinux 和防火墙',
+  worldCloud: '云上集群',
+  worldCloudFor: '托管集群：可用区、磁盘和自动扩缩',
   worldTwoClusters: '两个集群',
   worldTwoClustersFor: '用 kubectl 的上下文在两个集群之间切换',
   worldFederation: '集群联邦',

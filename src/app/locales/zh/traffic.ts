@@ -13,6 +13,8 @@ export const messages: typeof english = {
   slowest: '最慢',
   time: '时间',
   rateAxis: '请求/秒',
+  nodeHours: (hours) => `${hours} 节点小时`,
+  nodeHoursMeaning: '计费的单位：一个节点运行一小时，就是一个节点小时。',
   legend: { served: '成功', failed: '失败' },
   scopes: { step: '本步骤：', incident: '接手后：' },
   starts: { step: '本步骤开始', incident: '你接手了' },

@@ -58,7 +58,8 @@ function actionsOf(key: string, model: SceneModel, words: PageMessages): Action[
   const hollow = model.hollowNodes.get(name ?? '');
   if (hollow !== undefined) return hollowNodeActions(hollow, words);
   const machine = model.machines.get(name ?? '');
-  if (machine === undefined) return [];
+  // The provider's machine can only be watched.
+  if (machine === undefined || machine.provider) return [];
   if (type === 'machine') return machineActions(machine, words);
   return type === 'component' ? componentActions(machine, component ?? '', words) : [];
 }

@@ -18,6 +18,7 @@ export function termOf(
 ): string {
   const [type, name = '', component = ''] = key.split('/');
   if (type === 'component') return component;
+  if (type === 'machine' && machines.get(name)?.provider) return 'managed-control-plane';
   if (type === 'machine' && machines.get(name)?.isStandalone) return 'karmada';
   if (cards.get(key)?.member) return 'member-cluster';
   if (type === 'machine')

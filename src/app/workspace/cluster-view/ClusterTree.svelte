@@ -7,6 +7,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { cpuSigns, withCpuSigns } from './cpu-signs.svelte.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
+  import { cloudView } from './lazy-cloud.svelte.ts';
   import { fleetView } from './lazy-fleet.svelte.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';
   import type { OutlineNode, OutlineRow } from './outline.ts';
@@ -30,7 +31,7 @@
   $effect(() => {
     void world.version;
     void i18n.language;
-    void [setupOverlay.module, fleetView.module, clustersView.module, cpuSigns()];
+    void [setupOverlay.module, fleetView.module, clustersView.module, cloudView.module, cpuSigns()];
     timer ??= setTimeout(
       () => {
         timer = undefined;
@@ -44,7 +45,11 @@
     const zones = fleetView.module?.outline() ?? [];
     const outlineOf = (model: typeof world.model): OutlineNode[] =>
       outline(withCpuSigns(model), i18n.current, (machine) =>
-        machine.role === 'hollow-host' ? zones : (setupOverlay.module?.branches(machine) ?? []),
+        machine.role === 'hollow-host'
+          ? zones
+          : [setupOverlay.module, cloudView.moduleFor(model)].flatMap(
+              (each) => each?.branches(machine) ?? [],
+            ),
       );
     const shown =
       clustersView.moduleFor(world.model)?.outline(world.model, outlineOf) ??

@@ -23,6 +23,7 @@
   import { cpuSigns, withCpuSigns } from './cpu-signs.svelte.ts';
   import { annotated, cued } from './cued.svelte.ts';
   import { hintFor } from './hint.ts';
+  import { cloudView } from './lazy-cloud.svelte.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
   import { fleetView } from './lazy-fleet.svelte.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';
@@ -122,7 +123,10 @@
     const viewState = { selected, hovered, focused, expanded, cardArea, overlay, cued: cued.all };
     const unit = unitOf(width, height, fontSize);
     const room = { width: width / unit, height: height / unit };
-    const special = fleetView.moduleFor(world.model) ?? clustersView.moduleFor(world.model);
+    const special =
+      fleetView.moduleFor(world.model) ??
+      clustersView.moduleFor(world.model) ??
+      cloudView.moduleFor(world.model);
     // While Pods come and go, the layout does not switch back and forth.
     const context = [world.resets, annotated.annotation === undefined, ...expanded].join();
     const kept =
@@ -262,7 +266,7 @@
     untrack(resize);
   });
 
-  for (const lazy of [setupOverlay, fleetView, clustersView]) {
+  for (const lazy of [setupOverlay, fleetView, clustersView, cloudView]) {
     $effect(() => {
       if (lazy.module === undefined) return;
       renderer?.add(lazy.module.layer);

@@ -8,7 +8,7 @@ import type {
 } from '../../../worker/protocol.ts';
 import { idleNodeCount } from '../../../scene/compose.ts';
 import { componentKey, machineKey } from '../../../scene/frame.ts';
-import type { SceneModel } from '../../../scene/model.ts';
+import { isBuiltIn, type SceneModel } from '../../../scene/model.ts';
 import { sortMachines } from '../../../scene/machine-boxes.ts';
 import { hasStandIn, severityOf, isSystem } from '../../../scene/text.ts';
 import type { PageMessages } from '../../locales/en/page.ts';
@@ -48,8 +48,8 @@ export function outline(
       more?.(machine) ?? [],
     ),
   );
-  const owners = [...model.owners.values()].filter((each) => !isSystem(each.namespace));
-  const services = [...model.services.values()].filter((each) => !isSystem(each.namespace));
+  const owners = [...model.owners.values()].filter((each) => !isBuiltIn(model, each.namespace));
+  const services = [...model.services.values()].filter((each) => !isBuiltIn(model, each.namespace));
   const waiting = pods.filter((pod) => pod.node === undefined);
   // The introduction speaks of one cluster.
   const isOneOfSeveral = [...model.machines.values()].some(({ cluster }) => cluster);
@@ -91,6 +91,7 @@ function machineNode(
     machine.name,
     machine.role,
     machine.ip,
+    machine.zone ?? '',
     machine.nodeStatus ?? '',
     machine.isOn ? '' : words.poweredOff,
     machine.isCableCut ? words.cableCut : '',

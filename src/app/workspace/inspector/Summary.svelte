@@ -108,6 +108,8 @@
     return [
       ['STATUS', machine.nodeStatus ?? ''],
       ['ROLE', machine.role],
+      ['ZONE', machine.zone ?? ''],
+      ['POOL REVISION', String(machine.pool?.revision ?? '')],
       ['INTERNAL-IP', machine.ip],
       ['POD CIDR', machine.podCIDR ?? ''],
       ['TAINTS', machine.taints.join(', ')],

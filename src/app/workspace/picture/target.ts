@@ -1,6 +1,5 @@
 /** Decides which objects offer a close-up, without waiting for the simulation. */
-import type { SceneModel } from '../../../scene/model.ts';
-import { isSystem } from '../../../scene/text.ts';
+import { isBuiltIn, type SceneModel } from '../../../scene/model.ts';
 import type { PictureView } from '../../../worker/protocol.ts';
 
 /** The object whose close-up the user has opened. */
@@ -26,7 +25,7 @@ export function hasCloseUp(
 }
 
 /** Returns the object to show if a link asks for a close-up, but names none. */
-export const firstOwnObject = ({ pods, owners, services }: SceneModel): string | undefined =>
-  [...owners.values(), ...pods.values(), ...services.values()].find(
-    ({ namespace, name }) => !isSystem(namespace) && name !== 'kubernetes',
+export const firstOwnObject = (model: SceneModel): string | undefined =>
+  [...model.owners.values(), ...model.pods.values(), ...model.services.values()].find(
+    ({ namespace, name }) => !isBuiltIn(model, namespace) && name !== 'kubernetes',
   )?.uid;

@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { sourceOf, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
   import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
+  import { nodeHoursIn, nodeHoursText, providerIn } from '../../../worker/protocol.ts';
   import { holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
@@ -47,12 +48,13 @@
       redraws += 1;
     }, REFRESH_MS);
   });
-  const { shown, whole, now, end } = $derived.by(() => {
+  const { shown, whole, now, end, provider } = $derived.by(() => {
     void [redraws, world.resets];
     return untrack(() => ({
       shown: world.traffic,
       whole: withFuture(world.traffic, world.furthestTraffic, world.now),
       now: world.now,
+      provider: providerIn(world.model.machines),
       end: Math.max(world.now, world.playback.until),
     }));
   });
@@ -153,6 +155,11 @@
     {#if count.scope !== 'session'}<span class="scope">{words.scopes[count.scope]}</span>{/if}
     <span class="total">{words.served(count.served)}</span>
     <span class="total" class:failed={count.failed > 0}>{words.failed(count.failed)}</span>
+    {#if provider}
+      <span class="total hours" title={words.nodeHoursMeaning}>
+        {words.nodeHours(nodeHoursText(nodeHoursIn(provider.nodeCounts, count.since, now)))}
+      </span>
+    {/if}
     <div class="legend">
       <i></i>{#if !isFolded && !(hasDetails && width < SMALL)}<TrafficLegend
           {total}
@@ -244,7 +251,8 @@
   .total {
     margin-right: 0.7em;
   }
-  .scope {
+  .scope,
+  .hours {
     overflow: hidden;
     text-overflow: ellipsis;
   }

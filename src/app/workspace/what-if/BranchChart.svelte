@@ -2,7 +2,7 @@
   /** One branch of a comparison: its name, its totals and its chart. */
   import { meanMsOf } from '../../../lib/traffic/traffic-buckets.ts';
   import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
-  import type { BranchComparison } from '../../../worker/protocol.ts';
+  import { type BranchComparison, nodeHoursText } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { workspaceParts } from '../parts.ts';
   import { peakRateOf, versionsOf } from '../traffic/chart-layout.ts';
@@ -18,7 +18,7 @@
   let { comparison, side }: { comparison: BranchComparison; side: 0 | 1 } = $props();
 
   const words = $derived(messages.current);
-  const { id, from, until, buckets, total } = $derived(comparison.branches[side]);
+  const { id, from, until, buckets, total, nodeHours } = $derived(comparison.branches[side]);
   const letter = $derived(letterOf(side));
   const bothBuckets = $derived(comparison.branches.flatMap((branch) => branch.buckets));
   const versions = $derived(versionsOf(bothBuckets));
@@ -57,6 +57,9 @@
   {#if requests > 0}
     <div class="totals number">
       <b class:failed={total.failed > 0}>{words.failed(total.failed, requests, percent)}</b>
+      {#if nodeHours !== undefined}
+        <b>{trafficMessages.current.nodeHours(nodeHoursText(nodeHours))}</b>
+      {/if}
       <small>{trafficMessages.current.meanLatency(formatLatency(meanMsOf(total)))}</small>
       <small>{words.slowest(formatLatency(total.slowestMs))}</small>
       <TrafficLegend {total} {versions} />

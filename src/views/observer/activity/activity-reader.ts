@@ -154,7 +154,8 @@ export class ActivityReader {
     const { object } = record;
     if (object.kind === 'Pod') this.rememberDeletion(record);
     this.heartbeats.remember(entry.at, object);
-    if (entry.at < openAt && systemNamespace.test(object.metadata.namespace ?? '')) {
+    // Before the opening, only the system and a provider's add-ons have a namespace of their own.
+    if (entry.at < openAt && (object.metadata.namespace ?? 'default') !== 'default') {
       this.systemObjects.add(object.metadata.uid);
     }
   }
@@ -168,7 +169,7 @@ export class ActivityReader {
   }
 
   private isSystemObject(namespace: string, uid: string): boolean {
-    if (!systemNamespace.test(namespace)) return false;
+    if (!systemNamespace.test(namespace)) return this.systemObjects.has(uid);
     // Static Pods have another uid on their machine than in the API.
     return this.systemObjects.has(uid) || !this.cluster.objects.has(uid);
   }
