@@ -161,6 +161,17 @@ export function placeMachines(
     const field = { ...side, x: left, width: area.x + area.width - left };
     const options = { rows, trunkY, leastWidthOf: needs.isSmall ? undefined : leastWidthOf };
     const zoned = placeNodes(nodes, field, options);
+    // Small boxes may need more height than there is. The strip then moves down.
+    const [zone] = zoned?.outlines.values() ?? [];
+    const excess = (zone?.height ?? 0) - field.height;
+    if (excess > 0.5)
+      return placeMachines(
+        machines,
+        { ...area, height: area.height + excess },
+        machinery,
+        rows,
+        needs,
+      );
     placed.push(...(zoned?.placed ?? []));
     return zoned && finish(zoned.outlines);
   }

@@ -32,7 +32,7 @@ test('in the cloud, a disk follows its Pod to a node that arrives, and rewinding
   await expect(machines).toHaveCount(4);
   await expect(disk('attached')).not.toHaveAttribute('transform', before!);
 
-  await page.getByRole('slider').first().press('Home');
+  await page.getByRole('slider', { name: 'Position on the timeline' }).press('Home');
   await expect(machines).toHaveCount(3);
   await expect(stage.locator('g.disk')).toHaveCount(0);
   expect(errors).toEqual([]);

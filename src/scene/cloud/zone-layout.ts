@@ -55,9 +55,7 @@ export const createZoneLayout =
         for (const [column, machine] of line.entries()) {
           const x = left + ZONE_PAD + sum(widths.slice(0, column)) + NODE_GAP * column;
           const box = { x, y, width: widths[column] as number, height };
-          const cableY = isLast
-            ? Math.max(trunkY, y + height + SHELF + 6)
-            : y + height + ROW_GAP / 2;
+          const cableY = isLast ? trunkY : y + height + ROW_GAP / 2;
           const one = machineBoxOf(machine, box, cableY);
           placed.push(leastWidthOf ? { ...one, detail: 'full' } : one);
         }

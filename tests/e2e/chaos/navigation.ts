@@ -1,6 +1,6 @@
 /** Going to lessons, dialogs and other sessions, and using the browser's own buttons. */
 import type { Locator } from '@playwright/test';
-import { storeText } from '../page.ts';
+import { advance, storeText } from '../page.ts';
 import { names } from './names.ts';
 import { expectSameView, readView } from './same-view.ts';
 import { goToLatest, isInWhatIf, replayButton } from './time-travel.ts';
