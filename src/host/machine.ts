@@ -84,6 +84,8 @@ export class Machine {
   reach: (host: string) => Reachability = () => ({});
   /** Returns a machine that is off to its first state. The world sets this for a disposable machine. */
   erase: (() => void) | undefined;
+  /** Installs a spare machine's software, which most sessions never need. The world sets this. */
+  beforeFirstCreation: (() => void) | undefined;
   /** The world's hollow nodes and zones, if it has any. The world sets this. */
   fleet: Fleet | undefined;
   /** The power switches of the hollow nodes, on the machine that hosts them. */
@@ -170,6 +172,8 @@ export class Machine {
   /** Makes a spare or deleted machine exist, and powers it on. */
   create(): void {
     if (this.exists) return;
+    this.beforeFirstCreation?.();
+    this.beforeFirstCreation = undefined;
     this.exists = true;
     this.site.trace({ type: 'instance', machine: this.name, exists: true });
     this.powerUp();

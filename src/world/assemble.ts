@@ -299,10 +299,14 @@ function install(
   if (description.isManaged) installProviderHost(definition, machine, store);
   else if (description.isStandalone) installKarmadaHost(definition, machine, store);
   if (!isNode(description)) return machine;
-  if (definition.setup === 'rig') {
-    installSystemd(machine, rigUnits(store.servers, description.ip));
-  } else if (isMinikube) installMinikubeNode(machine, store, new Cni(stack));
-  else installNode(definition, machine, store, new Cni(stack));
+  const installSoftware = (): void => {
+    if (definition.setup === 'rig')
+      installSystemd(machine, rigUnits(store.servers, description.ip));
+    else if (isMinikube) installMinikubeNode(machine, store, new Cni(stack));
+    else installNode(definition, machine, store, new Cni(stack));
+  };
+  if (description.isSpare) machine.beforeFirstCreation = installSoftware;
+  else installSoftware();
   if (startsWithoutCluster(definition) && !isMinikube) traceInventory(machine);
   return machine;
 }

@@ -114,7 +114,9 @@ export const slowChecks = [
     turns: 1,
     // A disk takes half a minute to move, so these runs are longer.
     steps: () =>
-      [1, 21].map((seed) => kubarium(`chaos --world cloud@latest --for 6m --seed ${seed} --seeds 20`)),
+      [1, 21].map((seed) =>
+        kubarium(`chaos --world cloud@latest --for 6m --seed ${seed} --seeds 20`),
+      ),
   },
   {
     name: 'raft',
