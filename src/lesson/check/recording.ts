@@ -19,7 +19,7 @@ export interface Recording {
   readonly hardware: readonly (readonly [string, MachineState])[];
   readonly facts: readonly (readonly [string, MachineFacts])[];
   /** The machines with etcd data, in a world with one cluster. */
-  readonly etcdMachines: readonly string[];
+  readonly etcdMachines?: readonly string[];
   readonly items: RecordingItem[];
 }
 
@@ -69,7 +69,7 @@ export const startRecording = (state: ClusterState): Recording => ({
 
 /** Replays a recording against the current lesson, and returns the result at each checkpoint. */
 export function replayRecording(
-  { objects, clusters, hardware, facts, etcdMachines, items }: Recording,
+  { objects, clusters, hardware, facts, etcdMachines = [], items }: Recording,
   lesson: Lesson,
 ): Map<string, StepResult> {
   const cluster = new ClusterState();
