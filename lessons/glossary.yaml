@@ -1860,3 +1860,49 @@ masquerading:
   zh:
     name: 地址伪装
     definition: 一种源地址转换：把源地址换成数据包出口设备的地址。
+
+# managed-cluster
+managed-cluster:
+  en:
+    name: managed cluster
+    definition: A cluster whose control plane a cloud provider runs for you.
+  zh:
+    name: 托管集群
+    definition: 由云厂商替你运行控制平面的集群。
+availability-zone:
+  en:
+    name: availability zone
+    definition: A part of a provider's region with its own power and network, such as one data centre. Also called a zone.
+  zh:
+    name: 可用区
+    definition: 云厂商的一个区域中，拥有独立供电和网络的部分，例如一座数据中心。
+node-pool:
+  en:
+    name: node pool
+    definition: A group of nodes of the same type, which the provider creates and deletes for you.
+  zh:
+    name: 节点池
+    definition: 一组规格相同的节点，由云厂商替你创建和删除。
+
+# disk-follows-pod
+volume-attachment:
+  en:
+    name: VolumeAttachment
+    definition: An object that asks for a disk to be attached to a node, and records whether it is.
+  zh:
+    name: VolumeAttachment
+    definition: 请求把一块磁盘挂接到某个节点，并记录是否已挂接的对象。
+out-of-service-taint:
+  en:
+    name: out-of-service taint
+    definition: A taint with which you confirm that a node is off. Kubernetes then deletes its Pods and detaches their disks without waiting.
+  zh:
+    name: out-of-service 污点
+    definition: 用来确认节点已关机的污点。Kubernetes 见到它就不再等待，直接删除节点上的 Pod 并解除磁盘的挂接。
+volume-expansion:
+  en:
+    name: volume expansion
+    definition: Enlarging a volume by raising the request in its claim. The StorageClass must allow it.
+  zh:
+    name: 卷扩容
+    definition: 通过调高申领中的请求量来扩大卷。存储类必须允许这样做。

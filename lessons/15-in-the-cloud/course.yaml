@@ -1,0 +1,9 @@
+id: in-the-cloud
+order: 15
+title:
+  en: In the cloud
+  zh: 在云上
+lessons:
+  - managed-cluster
+  - disk-follows-pod
+builtIn: true
