@@ -1898,7 +1898,7 @@ out-of-service-taint:
     definition: A taint with which you confirm that a node is off. Kubernetes then deletes its Pods and detaches their disks without waiting.
   zh:
     name: out-of-service 污点
-    definition: 用来确认节点已关机的污点。Kubernetes 见到它就不再等待，直接删除节点上的 Pod 并解除磁盘的挂接。
+    definition: 用来确认节点已关机的污点。Kubernetes 见到它就不再等待，直接删除节点上的 Pod 并分离它们的磁盘。
 volume-expansion:
   en:
     name: volume expansion

@@ -4,23 +4,33 @@ import { LessonFolder, readerOf } from '../../src/cli/lesson/folder.ts';
 import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
 import { type LessonSource, readLesson } from '../../src/lesson/read/index.ts';
 import { diagnose } from '../../src/views/diagnosis/diagnose.ts';
+import type { RootCause } from '../../src/views/diagnosis/diagnosis.ts';
 import type { ObservedWorld } from '../../src/views/observed-world.ts';
 import { plantedCauses } from './planted-causes.ts';
 
 const ids = new LessonFolder('lessons').ids('challenges');
 const step = 'mend';
 
-/** In these challenges, the last cause, a finalizer or a probe, is named only after some seconds. */
+/** In these challenges, the last cause, a finalizer, a probe or a disk, is named only after some seconds. */
 const lastCauseComesLater = [
   'a-long-goodbye',
+  'new-version-never-starts',
   'no-morning-person',
   'password-rejected',
   'still-here',
 ];
 
+/** Returns the diagnoses, without the remarks on the size of a node pool in which nothing is stuck. */
+const faultsIn = async (world: ObservedWorld): Promise<RootCause[]> =>
+  (await diagnose(world)).filter(
+    ({ cause }) =>
+      cause.is !== 'scaleDownVerdict' ||
+      !/^(AtMinimum|AutoscalingOff|Unneeded)$/.test(cause.verdict),
+  );
+
 /** Returns the known causes in order, each with the object that has it. */
 const namedCauses = async (world: ObservedWorld): Promise<object[]> =>
-  (await diagnose(world))
+  (await faultsIn(world))
     .filter(({ cause }) => cause.is !== 'unknown')
     .map(({ cause, chain }) => ({ ...cause, at: `${chain.at(-1)?.kind} ${chain.at(-1)?.name}` }));
 
@@ -59,6 +69,6 @@ test.each(ids)('%s', async (id) => {
       learner.until(() => learner.isSolved, proofs.waits[step] ?? 0),
       name,
     ).toBe(true);
-    expect.soft(await diagnose(world), `after ${name}`).toEqual([]);
+    expect.soft(await faultsIn(world), `after ${name}`).toEqual([]);
   }
 });

@@ -67,6 +67,7 @@ export const plantedCauses: Readonly<Record<string, readonly ExpectedCause[]>> =
       line: 'failed complete: open /var/lib/kube-proxy/config.yaml: no such file or directory',
     },
   ],
+  'new-version-never-starts': [{ is: 'diskHeldByOldPod', at: 'Pod wiki-.*', node: 'worker-1' }],
   'no-comment': [{ is: 'componentManifestMissing', at: 'Pod kube-scheduler-control-plane' }],
   'no-morning-person': [{ is: 'probeTooEarly', at: 'Pod web-.*', probe: 'livenessProbe' }],
   'nobody-is-ill': [{ is: 'quotaExceeded', at: 'ReplicaSet web-.*', quota: 'team', hard: '2' }],
@@ -91,6 +92,10 @@ export const plantedCauses: Readonly<Record<string, readonly ExpectedCause[]>> =
     { is: 'probeFails', at: 'Pod shop-.*', probe: 'readinessProbe' },
   ],
   // The cause is in a kustomization on the laptop. The cluster itself is healthy.
+  'pending-beside-empty-nodes': [
+    { is: 'diskInOtherZone', at: 'Pod orders-0', zone: 'zone-c', why: 'noNode' },
+    { is: 'scaleUpVerdict', at: 'Pod orders-0', verdict: 'AutoscalingOff' },
+  ],
   'release-changes-nothing': [],
   'rollback-has-no-effect': [{ is: 'statefulPodOutdated', at: 'Pod db-2' }],
   'site-answers-503': [

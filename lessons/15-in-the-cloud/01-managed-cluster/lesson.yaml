@@ -71,7 +71,7 @@ steps:
       - {id: deleted-the-volume, when: '"blog" in pvc && !has(start.pvc["blog"].metadata.deletionTimestamp) && persistentvolumes.exists(v, has(v.metadata.deletionTimestamp))'}
     wait: 30s
   - id: your-turn
-    subject: {show: cloud, path: provider, of: [deploy/shop, pvc/shop, svc/shop], fields: [pool, disks, load-balancer], numbers: []}
+    subject: {show: cloud, path: provider, of: [deploy/shop, pvc/shop, svc/shop, svc/demo -n fair], fields: [disks, load-balancer], numbers: []}
     setup:
       files: [shop.yaml, {path: /tmp/demo.yaml, from: blog.yaml}]
       run:
