@@ -91,9 +91,11 @@ test('the provider’s add-ons are folded, and its control plane can only be wat
 test('the suggestions move a disk, grow the pool, and replace its nodes', () => {
   followSuggestion(/database\.yaml$/);
   followSuggestion(/^kubectl drain worker-\d /);
+  // On a phone, the disk does not reduce its Pod to a dot.
+  expect(frameAt([390, 270]).pods.filter(({ parts }) => parts)).toHaveLength(1);
   const seen = followSuggestion(/apply -f large-pods\.yaml$/);
   expect([...seen]).toEqual(
-    expect.arrayContaining(['detached', 'being created', 'attaching', 'attached']),
+    expect.arrayContaining(['detached', 'creating', 'attaching', 'attached']),
   );
   followSuggestion(/delete -f large-pods\.yaml$/);
   expect(model.machines.size).toBeGreaterThan(6);

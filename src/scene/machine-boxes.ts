@@ -95,7 +95,7 @@ export const sum = (values: readonly number[]): number => values.reduce((a, b) =
 /** Returns the width of a name plate: the name, and a status unless the machine is healthy. */
 export function plateWidth(machine: MachineView): number {
   const { name, isOn, isCableCut, nodeStatus = 'Ready', pool } = machine;
-  if (pool?.phase === 'Creating') return textWidth(name) + 16 + 92;
+  if (pool?.phase === 'Creating') return textWidth(name) + 16 + 62;
   return textWidth(name) + 16 + (isOn && !isCableCut && nodeStatus === 'Ready' ? 0 : 78);
 }
 

@@ -35,6 +35,8 @@ const DAEMONS_WIDTH = 144;
 const KUBELET_WIDTH = 76;
 /** The least room for a group of Pods, a diagram's panel, or the inventory of a bare machine. */
 const PANEL = { width: 150, height: 58 };
+/** The height of a node's disks, above its footer. */
+export const DISK_ROW = 22;
 /** The reserved share of a machine is shown from this value on. */
 const FULL = 0.6;
 
@@ -120,9 +122,11 @@ export function neededWidth(
   );
   const hasRow = hasComponents && machine.role === 'control-plane';
   const isBare = machine.inventory !== undefined && machine.nodeStatus === undefined;
+  // A row of disks fits any width.
+  const hasWidePanel = panel > 0 && (machine.zone === undefined || panel > DISK_ROW);
   const least = hasRow
     ? CONTROL_PLANE_WIDTH.row
-    : panel > 0 || isBare || (machine.role === 'worker' && needsDaemons(machine))
+    : hasWidePanel || isBare || (machine.role === 'worker' && needsDaemons(machine))
       ? PANEL.width
       : 0;
   const pods = occupancy.shownOn(machine.name);

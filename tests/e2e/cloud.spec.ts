@@ -19,14 +19,13 @@ test('in the cloud, a disk follows its Pod to a node that arrives, and rewinding
   await page.keyboard.press('Escape');
 
   const suggestion = page.locator('.try');
-  const follow = () =>
-    untilFinished(page, () => suggestion.getByRole('button', { name: /^Run/ }).click());
+  const follow = () => untilFinished(page, () => suggestion.locator('button.command').click());
   const disk = (state: string) => stage.locator(`g.disk[data-state="${state}"]`);
   await follow();
   await advanceUntil(page, suggestion.getByText('Drain that node'));
   const before = await disk('attached').getAttribute('transform');
   await follow();
-  await advanceUntil(page, stage.locator('g.cloud-part', { hasText: 'being created' }));
+  await advanceUntil(page, stage.locator('g.cloud-part', { hasText: 'creating' }));
   await advanceUntil(page, disk('detached'));
   await advanceUntil(page, disk('attached'));
   await expect(machines).toHaveCount(4);

@@ -5,7 +5,7 @@ import type { DiskGlyph, Figure, Frame, MachineGlyph, Overlay } from '../frame.t
 import { machineKey, type Viewport, type ViewState } from '../frame.ts';
 import { type Box, centreOf, overlaps } from '../geometry.ts';
 import { type MachineBox, ZOOM_BUTTONS } from '../machine-boxes.ts';
-import { footerHeight } from '../machine-contents.ts';
+import { DISK_ROW, footerHeight } from '../machine-contents.ts';
 import type { SceneModel } from '../model.ts';
 import { fitText, path, rect, text, widthOf } from '../overlay/shapes.ts';
 import { DISK_HEIGHT, placeDisks } from './disks.ts';
@@ -28,8 +28,7 @@ export function composeCloud(
     share: (_, { ownerArea }) => ({ ownerArea, finish: (frame) => frame }),
     ...base,
     placeNodes: createZoneLayout(provider.zones),
-    heightIn: (each) =>
-      otherHeight(each) + (disksOn(each.machine.name).length > 0 ? DISK_HEIGHT + 4 : 0),
+    heightIn: (each) => otherHeight(each) + (disksOn(each.machine.name).length > 0 ? DISK_ROW : 0),
   };
   const frame = compose(withComingMachines(model, provider), viewport, { ...viewState, overlay });
   const exists = ({ machine }: MachineGlyph): boolean => model.machines.has(machine.name);
@@ -53,8 +52,11 @@ export function composeCloud(
           (viewState.annotation?.heightIn(machineBox) ?? 0)
         : 0;
     const y = box.y + box.height - below - DISK_HEIGHT - 2;
-    const row = { x: box.x + 8, y, width: box.width - 16, height: DISK_HEIGHT };
-    return placeDisks(disksOn(machine.name), row, messages);
+    const own = disksOn(machine.name);
+    // A low box has only the icons, beside its Pods' dots.
+    const width = detail === 'full' || box.height >= 64 ? box.width - 16 : 22 * own.length;
+    const row = { x: box.x + box.width - 8 - width, y, width, height: DISK_HEIGHT };
+    return placeDisks(own, row, messages);
   });
   for (const [zone, box] of frame.zones ?? []) {
     const detached = provider.disks.filter(
@@ -81,12 +83,17 @@ function withComingMachines(model: SceneModel, { coming }: ProviderView): SceneM
     isCableCut: false,
     taints: [],
     components: [],
+    pool: { phase: 'Creating', revision: 0, isOutdated: false },
   } as const;
   for (const { name, zone } of coming) machines.set(name, { ...blank, name, zone });
   for (const [name, { notReady: _, ...machine }] of model.machines)
     if (machine.pool?.phase === 'Creating') machines.set(name, machine);
   return { ...model, machines };
 }
+
+/** Whether a control plane's components are beside its name. */
+const isThinBar = ({ detail, box, plateTaken }: MachineGlyph): boolean =>
+  detail === 'bar' && box.height < 30 && Boolean(plateTaken);
 
 /** Replaces a machine's address, which nobody needs here, with its phase and its revision. */
 function describeMachine(
@@ -100,7 +107,9 @@ function describeMachine(
   );
   const facts = [
     ...(pool && isReplacing ? [messages.revision(pool.revision)] : []),
-    ...(provider && glyph.detail !== 'full' ? messages.provider.slice(-1) : []),
+    ...(provider && glyph.detail !== 'full' && !isThinBar(glyph)
+      ? messages.provider.slice(-1)
+      : []),
     ...glyph.facts.filter((fact) => fact !== ip),
   ];
   const phase = pool?.phase ?? 'Running';
@@ -121,8 +130,8 @@ function comingFigure({ key, box, machine }: MachineGlyph, messages: CloudMessag
 
 /** Says who runs the control plane: at the top of its box, or beside a bar that has no room for it. */
 function providerFigures(glyph: MachineGlyph, frame: Frame, messages: CloudMessages): Figure[] {
-  const { machine, box, detail, plateTaken } = glyph;
-  if (machine.provider === undefined || (detail !== 'full' && !plateTaken)) return [];
+  const { machine, box, detail } = glyph;
+  if (machine.provider === undefined || (detail !== 'full' && !isThinBar(glyph))) return [];
   const top = Math.min(
     ...frame.components.map((each) => (overlaps(each.box, box) ? each.box.y : Infinity)),
   );

@@ -35,7 +35,7 @@ export const createZoneLayout =
     const zoneWidths = shareWidth(
       lines.map((own) =>
         Math.max(
-          leastWidthOf ? EMPTY_WIDTH : 0,
+          own.length === 0 && leastWidthOf ? EMPTY_WIDTH : 0,
           ...own.map((line) => sum(leastOf(line)) + NODE_GAP * (line.length - 1)),
         ),
       ),

@@ -88,10 +88,13 @@ function drawPlate(g: SVGGElement, glyph: MachineGlyph): void {
       : detail === 'bar' || isFull;
   const y = isBelow ? round(box.height - 8) : isFull ? 23 : 16;
   const widthOf = (words: string): number => textWidth(words) * (isRoomy ? 13 / 11 : 1);
+  const beside = room - widthOf(machine.name) - 8;
+  const phase = machine.isOn && !machine.isCableCut ? glyph.phase : undefined;
   const status = glyph.isPlain
     ? ''
-    : (machine.isOn && !machine.isCableCut && glyph.phase) ||
-      statusText(machine, messages, room - widthOf(machine.name) - 8);
+    : phase === undefined
+      ? statusText(machine, messages, beside)
+      : firstFitting([phase], beside);
   const name = childOf(g, 'text', 'name');
   setAttrs(name, { x: edge, y, 'data-roomy': `${isRoomy}` });
   const left = room - (status === '' ? 0 : sansWidth(status) + 8);

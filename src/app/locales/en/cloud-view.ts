@@ -4,7 +4,7 @@ export const messages: CloudMessages = {
   provider: ['run by the provider, not a node', 'run by the provider'],
   zone: (name) => name,
   noNodes: 'no nodes',
-  phases: { Creating: 'being created', Draining: 'draining', Deleting: 'deleting' },
+  phases: { Creating: 'creating', Draining: 'draining', Deleting: 'deleting' },
   revision: (revision) => `revision ${revision}`,
   disk: 'disk',
   diskStates: {

@@ -173,7 +173,8 @@ function machineActions(machine: MachineView, words: PageMessages): Action[] {
   return [
     ...faults,
     ...(kubelet === undefined ? [] : [unitAction(name, 'kubelet', kubelet.isRunning, words)]),
-    ...nodeActions(nodeName, machine.nodeStatus, words),
+    // A provider's add-ons have emptyDir volumes, which would stop every drain.
+    ...nodeActions(nodeName, machine.nodeStatus, words, machine.pool && ' --delete-emptydir-data'),
   ];
 }
 
@@ -200,12 +201,21 @@ const powerAction = (
       }
     : { id: 'on', text: words.powerOn, fault: { do: 'power-on', machine: name } };
 
-function nodeActions(nodeName: string, status: string, words: PageMessages): Action[] {
+function nodeActions(
+  nodeName: string,
+  status: string,
+  words: PageMessages,
+  drainFlags = '',
+): Action[] {
   return [
     status.includes('SchedulingDisabled')
       ? { id: 'uncordon', text: words.uncordon, command: `kubectl uncordon ${nodeName}` }
       : { id: 'cordon', text: words.cordon, command: `kubectl cordon ${nodeName}` },
-    { id: 'drain', text: words.drain, command: `kubectl drain ${nodeName} --ignore-daemonsets` },
+    {
+      id: 'drain',
+      text: words.drain,
+      command: `kubectl drain ${nodeName} --ignore-daemonsets${drainFlags}`,
+    },
     { id: 'describe', text: words.describe, command: `kubectl describe node ${nodeName}` },
   ];
 }
