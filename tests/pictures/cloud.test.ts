@@ -137,6 +137,14 @@ test('a replacement shows each node’s revision, and keeps the deleted nodes', 
   expect(picture).toMatch(/1\. The pool added[^]*5\. The provider deleted worker-\d\.$/);
 });
 
+test('a node shows its use beside its requests', async () => {
+  const since = run('kubectl run busy --image=polinux/stress -- stress --cpu 2', 'sleep 30');
+  const picture = await print({ of: ['Pod/busy'], since, fields: ['requests', 'usage'] }, []);
+  run('kubectl delete pod busy --now');
+  expect(picture.match(/(9\d|100)% of CPU in use/g)).toHaveLength(1);
+  expect(picture.match(/ \d% of CPU in use/g)).toHaveLength(2);
+});
+
 test('seven nodes fit a laptop with all that explains the autoscaler', async () => {
   run(
     'nodepool autoscale --min 3 --max 7',

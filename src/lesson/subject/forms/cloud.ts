@@ -13,6 +13,7 @@ export const cloud: FormKeys = {
     'node-hours',
     'hpa',
     'requests',
+    'usage',
     'verdicts',
     'revisions',
     'budget',

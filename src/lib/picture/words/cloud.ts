@@ -26,6 +26,7 @@ export interface CloudWords {
   draining: [];
   deleting: [];
   offFor: [seconds: number];
+  shareUsed: [percent: number];
   shareRequested: [percent: number];
   cpuRequested: [requested: string, allocatable: string];
   /** The verdicts are those of `api/autoscaler-report.ts`. */

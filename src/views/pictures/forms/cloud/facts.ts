@@ -9,6 +9,7 @@ import type { FormContext } from '../../form.ts';
 import { isDeleted } from '../../object-items.ts';
 import { namedOf } from '../network/shared.ts';
 import { refusedEvictions } from '../placement/budget.ts';
+import { readCpuUsage } from '../placement/fit-facts.ts';
 import { type PlacedPod, readPods } from '../placement/pod-facts.ts';
 import { type PoolNode, readPoolNodes } from './node-facts.ts';
 import { type DiskFacts, readDisks, readShares, type VolumeFacts } from './volume-facts.ts';
@@ -31,6 +32,8 @@ export interface CloudFacts {
   readonly context: FormContext;
   readonly pool: NodePool | undefined;
   readonly nodes: readonly PoolNode[];
+  /** With the field `usage`: the millicores that each node's containers use. */
+  readonly usage: ReadonlyMap<string, number>;
   readonly pods: readonly PlacedPod[];
   /** When the scheduler first found no node for a Pod. */
   readonly pendingAt: ReadonlyMap<PlacedPod, Ms>;
@@ -45,16 +48,19 @@ export interface CloudFacts {
 export const isWorkload = ({ kind }: ApiObject): boolean =>
   /^(Pod|Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob)$/.test(kind);
 
-export function readFacts(context: FormContext): CloudFacts {
+export async function readFacts(context: FormContext): Promise<CloudFacts> {
   const { fields, changes, observer } = context;
   const pods = readSubjectPods(context);
   const isUnschedulable = (pod: ApiObject | undefined): boolean =>
     pod !== undefined && podCondition(pod as Pod, 'PodScheduled')?.reason === 'Unschedulable';
+  const nodes = readPoolNodes(context);
+  const running = nodes.filter(({ phase }) => phase === 'Running').map(({ name }) => name);
   return {
     context,
     pods,
     pool: observer.provider?.pool,
-    nodes: readPoolNodes(context),
+    nodes,
+    usage: await readCpuUsage(context, running),
     pendingAt: new Map(
       pods.flatMap((placed) => {
         const write = changes

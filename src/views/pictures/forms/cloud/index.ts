@@ -16,8 +16,8 @@ export const cloud: Form = {
       context.objects.some(({ kind }) => /^(Node|PersistentVolume)/.test(kind)) ||
       subjectPods(context).length > 0),
 
-  draw(context) {
-    const facts = readFacts(context);
+  async draw(context) {
+    const facts = await readFacts(context);
     const moments = new Moments(facts);
     const arrange = context.path === 'provider' ? arrangeProvider : arrangeZones;
     return withShownMoments(

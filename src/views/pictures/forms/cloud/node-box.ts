@@ -99,6 +99,19 @@ function requestsItem({ name, phase }: PoolNode, sheet: Sheet): Item | false {
   );
 }
 
+/** The CPU that its containers use, against its allocatable. */
+function usageItem({ name }: PoolNode, sheet: Sheet): Item | false {
+  const used = sheet.usage.get(name);
+  const allocatable = sheet.context.observer.machineViewOf(name)?.cpu?.allocatable;
+  if (used === undefined || !allocatable) return false;
+  const share = Math.min(1, used / allocatable);
+  const width = sheet.density.detail === 'full' ? 56 : 36;
+  return row([
+    !isBrief(sheet) && { type: 'meter', share, width, tone: share > 0.75 ? 'warning' : 'node' },
+    text('caption', say('shareUsed', Math.round(share * 100))),
+  ]);
+}
+
 function verdictItem(node: PoolNode, sheet: Sheet): Item | false {
   const { context, moments } = sheet;
   const { report, unneededAt, phase } = node;
@@ -156,12 +169,13 @@ export function nodeBox(node: PoolNode, sheet: Sheet): Group {
   const podGrid =
     pods.length > 0 && grid(podColumns, pods, { gap: [10, 5], padding, keepsSize: true });
   const [requests, verdict] = [requestsItem(node, sheet), verdictItem(node, sheet)];
+  const usage = usageItem(node, sheet);
   const stateColumns = detail === 'narrow' || isAcross ? 1 : 3;
   const isInHead = stateColumns > 1 && states.length + name.filter(Boolean).length <= 3;
   const head = row([...name, ...(isInHead ? states : [])], { gap: 8, minHeight: 22 });
   const below = !isInHead && states.length > 0 && grid(stateColumns, states, { gap: [8, 1] });
   if (detail === 'full' || detail === 'narrow')
-    return nodeFrame(node, [head, below, podGrid, requests, verdict], sheet);
+    return nodeFrame(node, [head, below, podGrid, requests, usage, verdict], sheet);
   const isSharing = states.length === 0 || pods.length === 0;
   return nodeFrame(
     node,
@@ -169,6 +183,7 @@ export function nodeBox(node: PoolNode, sheet: Sheet): Group {
       isSharing ? row([head, requests], { gap: 10 }) : head,
       below,
       podGrid && row([podGrid, !isSharing && requests], { gap: 10 }),
+      usage,
       verdict,
     ],
     sheet,

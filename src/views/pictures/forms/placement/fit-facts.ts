@@ -36,20 +36,12 @@ export async function readFit(facts: Facts): Promise<FitFacts> {
     : facts.pods.filter(({ isGone, pod }) => !isGone && !pod.metadata.deletionTimestamp);
   const machines = nodes.map(({ name }) => name);
   const pods = readPods({ ...context, objects: [], machines }, context.changes);
-  const measured = context.fields.has('usage') ? machines.slice(0, 8) : [];
-  const usage = await Promise.all(
-    measured.map(async (name) => {
-      const details = await context.world.queryMachine(name, { type: 'usage' });
-      const samples = details?.usage?.containers ?? [];
-      return [name, samples.reduce((sum, { cpu }) => sum + cpu, 0)] as const;
-    }),
-  );
   const own = new Set(facts.pods.map(({ pod }) => pod));
   return {
     ...facts,
     ...indexPods([...facts.pods, ...pods.filter(({ pod }) => !own.has(pod))]),
     focus: living.findLast(({ machine }) => machine === '') ?? living.at(-1),
-    usage: new Map(usage),
+    usage: await readCpuUsage(context, machines),
   };
 }
 
@@ -138,4 +130,20 @@ export function labelsOn(
       removedAt: now.has(pair) ? undefined : writes.findLast(({ before }) => before.has(pair))?.at,
     }),
   );
+}
+
+/** With the field `usage`, returns the millicores that the containers of the first eight machines use. */
+export async function readCpuUsage(
+  context: FormContext,
+  machines: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
+  const measured = context.fields.has('usage') ? machines.slice(0, 8) : [];
+  const usage = await Promise.all(
+    measured.map(async (name) => {
+      const details = await context.world.queryMachine(name, { type: 'usage' });
+      const samples = details?.usage?.containers ?? [];
+      return [name, samples.reduce((sum, { cpu }) => sum + cpu, 0)] as const;
+    }),
+  );
+  return new Map(usage);
 }
