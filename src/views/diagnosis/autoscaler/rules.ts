@@ -18,7 +18,8 @@ const read = (object: ApiObject, { cluster, world }: Examination): Verdict[] =>
   verdictsOn(object, cluster, world.epoch + world.now);
 
 function findingOf({ about, cause }: Verdict): RuleFinding {
-  const isFinal = /^(AtMaximum|ZoneFull|ClusterUnhealthy)$/.test(cause.verdict);
+  // Unlike a budget or an annotation, a volume is not meant to keep its node.
+  const isFinal = /^(AtMaximum|ZoneFull|ClusterUnhealthy|LocalStorage)$/.test(cause.verdict);
   const hasEvent = /^(AtMaximum|ZoneFull|NodeComing|FitsNoNewNode)$/.test(cause.verdict);
   return {
     cause,
