@@ -1242,6 +1242,34 @@ horizontal-pod-autoscaler:
     name: HorizontalPodAutoscaler
     forms: [HPA]
     definition: 自动调整 Deployment 等对象的副本数，使 CPU 用量等指标接近目标值的对象。
+cluster-autoscaler:
+  en:
+    name: cluster autoscaler
+    definition: "A program that adds nodes for Pods that fit on no existing node, and removes nodes that are not needed."
+  zh:
+    name: 集群自动扩缩器
+    definition: 当 Pod 在现有节点上放不下时增加节点，并移除不再需要的节点的程序。
+node-hour:
+  en:
+    name: node-hour
+    definition: "One node that exists for one hour, busy or idle. Providers charge for this time."
+  zh:
+    name: 节点小时
+    definition: 一个节点存在一小时，不论忙闲。云厂商按这个时间收费。
+surge-upgrade:
+  en:
+    name: surge upgrade
+    definition: "An upgrade of a node pool that adds a new node before it drains and deletes each old one."
+  zh:
+    name: 浪涌升级
+    definition: 节点池的一种升级方式：每次先增加一个新节点，再腾空并删除一个旧节点。
+drain-timeout:
+  en:
+    name: drain timeout
+    definition: "How long a provider waits for a node's Pods to be evicted. Then it deletes the node anyway, or the upgrade fails."
+  zh:
+    name: 腾空超时
+    definition: 云厂商等待节点上的 Pod 被驱逐的最长时间。超时后，它要么照样删除节点，要么让升级失败。
 stabilization-window:
   en:
     name: stabilization window

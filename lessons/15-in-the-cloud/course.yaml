@@ -6,4 +6,8 @@ title:
 lessons:
   - managed-cluster
   - disk-follows-pod
+  - more-pods-more-nodes
+  - replace-all-nodes
+demos:
+  - cloud-demo
 builtIn: true
