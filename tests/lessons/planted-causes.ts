@@ -112,6 +112,11 @@ export const plantedCauses: Readonly<Record<string, readonly ExpectedCause[]>> =
     { is: 'finalizerRemains', at: 'ConfigMap settings', finalizer: 'example.com/cleanup' },
   ],
   'stuck-after-review': [{ is: 'rootNotAllowed', at: 'Pod worker-.*' }],
+  'the-bill-stays-high': [1, 2, 3, 4, 5].map((number) => ({
+    is: 'scaleDownVerdict',
+    at: `Node worker-${number}`,
+    verdict: 'LocalStorage',
+  })),
   'the-fix-has-no-effect': [
     {
       is: 'componentManifestDuplicated',
