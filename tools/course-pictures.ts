@@ -27,6 +27,7 @@ const steps: Readonly<Record<string, Choice>> = {
   'write-your-own': ['own-webhook', 'register-it'],
   'harden-a-cluster': ['least-privilege-token', 'use-the-token'],
   'follow-a-packet': ['packet-on-one-node', 'ask-for-the-mac-address', 'full'],
+  'in-the-cloud': ['more-pods-more-nodes', 'pending-pod'],
 };
 
 async function take([lesson, step, room = 'shared']: Choice): Promise<Picture> {
