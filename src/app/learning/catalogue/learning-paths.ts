@@ -36,6 +36,7 @@ export const COURSE_PATHS = [
       'dns-and-networking',
       'storage-and-scheduling',
       'keep-it-running',
+      'in-the-cloud',
     ],
   },
   {
