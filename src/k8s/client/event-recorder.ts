@@ -62,6 +62,9 @@ const seriesMax = 4_096;
 /** Upstream's queue of events (watch.DropIfChannelFull). */
 const queueMax = 1_000;
 
+/** The names of each machine's Events at its latest instant. Unlike real components, two may record in the same nanosecond. */
+const usedNames = new WeakMap<object, { readonly at: number; readonly names: Set<string> }>();
+
 export class EventRecorder {
   private readonly client: ApiClient;
   private readonly source: EventSource;
@@ -211,11 +214,17 @@ export class EventRecorder {
 
   /** Returns a unique name from the time in nanoseconds, such as `web-0.17f3c1d2a4b5c6d7`. */
   private nameFor(name: string): string {
-    const { clock, now } = this.client.process.site;
+    const { site } = this.client.process;
+    const { clock, now } = site;
     let nanos = BigInt(clock) * 1_000_000n + BigInt(Math.floor((now % 1) * 1_000_000));
     if (nanos <= this.lastNanos) nanos = this.lastNanos + 1n;
+    let used = usedNames.get(site);
+    if (used?.at !== now) usedNames.set(site, (used = { at: now, names: new Set() }));
+    const candidate = (): string => `${name}.${nanos.toString(16)}`;
+    while (used.names.has(candidate())) nanos += 1n;
+    used.names.add(candidate());
     this.lastNanos = nanos;
-    return `${name}.${nanos.toString(16)}`;
+    return candidate();
   }
 
   private post(key: string, namespace = 'default', body: object): void {
