@@ -3,7 +3,7 @@ kind: Deployment
 metadata:
   name: checkout
 spec:
-  replicas: 1
+  replicas: 2
   selector:
     matchLabels:
       app: checkout

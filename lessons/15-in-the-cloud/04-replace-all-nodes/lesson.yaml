@@ -111,9 +111,6 @@ steps:
         - {wait: 35s}
       visitors: {to: svc/checkout, rate: 3}
     open: checkout.yaml
-    # The new rate starts a new count. Scaling the old Pod template, which has no probe, may lose requests before that.
-    faults:
-      - {when: 'pool.status.phase == "Replacing"', visitors: svc/checkout, rate: 4}
     goals:
       - id: budget-works
         cel: >-
@@ -121,11 +118,11 @@ steps:
           && poddisruptionbudgets.filter(b, selects(b.spec.selector, deploy["checkout"].spec.template))
           .map(b, b.status.desiredHealthy >= 1 && b.status.desiredHealthy < deploy["checkout"].spec.replicas) == [true]
       - *replaced
-      - {id: none-failed, cel: 'visitors.rate == 4 && visitors.sinceRateChange.failed == 0'}
+      - {id: none-failed, cel: 'visitors.failed == 0 && visitors.served > 0'}
     hints:
       - {id: four-things}
       - {id: rollout-first}
-      - {id: requests-failed, when: 'visitors.rate == 4 && visitors.sinceRateChange.failed > 0'}
+      - {id: requests-failed, when: 'visitors.failed > 0'}
       - id: held-up
         when: >-
           pool.status.machines.exists(m, has(m.message) && m.message.contains("cannot evict Pod default/checkout"))
@@ -150,7 +147,7 @@ solutions:
     let-it-finish: ['kubectl scale deployment web --replicas=3']
     your-turn:
       - {write: checkout.yaml, from: solutions/checkout.yaml}
-      - "sed -e 's/maxUnavailable: 1/minAvailable: 2/' -e 's/replicas: 2/replicas: 3/' checkout.yaml | kubectl apply -f -"
+      - "sed 's/maxUnavailable: 1/minAvailable: 1/' checkout.yaml | kubectl apply -f -"
       - *rolled-out
       - *no-wait
 rejects:
@@ -162,6 +159,6 @@ rejects:
     your-turn: {run: [*no-wait], fails: [budget-works, replaced], hint: held-up}
   no-probe:
     your-turn:
-      run: ["sed -e 's/maxUnavailable: 0/maxUnavailable: 1/' -e 's/replicas: 1/replicas: 2/' checkout.yaml | kubectl apply -f -", *replace]
+      run: ["sed 's/maxUnavailable: 0/maxUnavailable: 1/' checkout.yaml | kubectl apply -f -", *replace]
       fails: [none-failed]
       hint: requests-failed
