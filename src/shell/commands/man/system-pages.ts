@@ -46,6 +46,7 @@ dpkg-reconfigure -f noninteractive tzdata :: apply the time zone's settings agai
 dpkg -l [PACKAGE]... :: list installed packages
 etcdctl [OPTION]... COMMAND :: read, change and back up etcd
 etcdutl snapshot restore|status FILE :: restore or inspect a snapshot of etcd
+exportfs [-a] [-r] [-u] [-v] :: export the directories in /etc/exports over NFS, or list them
 firewall-cmd [--permanent] --add-port=PORT/tcp | --list-all | --reload :: configure firewalld
 firewalld :: the firewall service; see man firewall-cmd
 free [-h] :: show used and free memory and swap
@@ -65,6 +66,11 @@ host,nslookup NAME [SERVER] :: look up a name in DNS
 hostname [-i] :: print the machine's name or address
 hostnamectl [set-hostname NAME] :: show or change the machine's name
 ab [-n REQUESTS] [-c CONCURRENCY] URL :: send many requests to a web server
+mount.nfs SERVER:PATH DIRECTORY [-o OPTIONS] :: mount an NFS export
+rpc.nfsd :: the NFS server
+rpcbind :: tell clients the ports of NFS
+rpcinfo -p [HOST] :: list the RPC programs of a machine
+showmount -e [HOST] :: list the exports of an NFS server
 stress [--cpu N] [--vm N --vm-bytes SIZE] [--timeout TIME] :: use CPU and memory in a container
 stress-ng [--cpu N] [--vm N --vm-bytes SIZE] [--timeout TIME] :: use CPU and memory in a container
 htpasswd -b [-c] FILE USER PASSWORD :: write a password file for HTTP basic authentication
@@ -101,7 +107,7 @@ lsof [-t] [-i :PORT] [-p PID] :: list the sockets and files that processes have 
 minikube COMMAND :: run a local cluster
 mkswap FILE :: prepare a file for use as swap
 modprobe [-r] MODULE :: load or remove a kernel module
-mount :: list the mounted file systems
+mount [-a | -t nfs SERVER:PATH DIRECTORY] :: list the mounted file systems, or mount an NFS export
 mongo [ADDRESS] [--eval STATEMENT] [FILE]... :: the shell of MongoDB 5 and older
 mongoimport [ADDRESS] [-d DATABASE] [-c COLLECTION] [FILE] :: load JSON documents into MongoDB
 mongosh [ADDRESS] [--eval STATEMENT] [FILE]... :: store and find documents in MongoDB
@@ -170,6 +176,7 @@ top [-b] [-n COUNT] :: show the processor and memory use of processes
 traceroute HOST :: list the routers on the way to a host
 ufw status|enable|disable|allow PORT :: configure Ubuntu's firewall
 ufw-init start|stop :: load the firewall's rules at boot
+umount DIRECTORY :: unmount an NFS export
 uname [-a] :: print the kernel's name and version
 update-ca-certificates :: trust the CAs in /usr/local/share/ca-certificates
 update-grub :: apply /etc/default/grub to the next boot
