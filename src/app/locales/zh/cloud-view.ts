@@ -1,7 +1,7 @@
 import type { CloudMessages } from '../../../scene/cloud/messages.ts';
 
 export const messages: CloudMessages = {
-  provider: ['由云服务商运行，不是节点', '由云服务商运行'],
+  provider: ['由云厂商运行，不是节点', '由云厂商运行'],
   zone: (name) => `可用区 ${name}`,
   noNodes: '没有节点',
   phases: { Creating: '创建中', Draining: '腾空中', Deleting: '删除中' },

@@ -182,7 +182,7 @@ export const messages: LessonMessages = {
     '这个控制平面没有节点，所以 Deployment 还没有 Pod。用 PropagationPolicy 指定由哪些成员集群运行它：',
   tryLoseMember:
     '右键点击或长按某个成员集群的控制平面节点，给它断电。看看 Karmada 报告了什么，副本会不会迁移。',
-  tryDatabase: '这个集群由云服务商运行。启动一个数据库，云服务商会为它创建磁盘：',
+  tryDatabase: '这个集群由云厂商运行。启动一个数据库，云厂商会为它创建磁盘：',
   tryDrainDatabase: '磁盘已挂接到数据库所在的节点。腾空这个节点，Pod 能去哪里？',
   tryWatchDisk: '磁盘离不开它的可用区，所以 Pod 需要同一可用区的另一个节点。看看磁盘怎样跟过去。',
   tryLargePods: '请求比所有节点加起来还多的 CPU：',

@@ -34,7 +34,7 @@ function who(activity: Activity): Phrase {
   if (activity.isAutomatic) return [{ text: 'Kubarium 的初始化命令', tone: 'who' }];
   if (isYou(activity)) return [{ text: '你', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: '模拟故障', tone: 'who' }];
-  if (activity.by === 'provider') return [{ text: '云服务商', tone: 'who' }];
+  if (activity.by === 'provider') return [{ text: '云厂商', tone: 'who' }];
   const program = programOf(activity.by);
   const [first = '', ...others] = program === 'kubelet' ? machinesOf(activity) : [];
   if (first === '') return [{ text: program, tone: 'who' }, ' '];

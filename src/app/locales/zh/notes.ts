@@ -12,7 +12,7 @@ export const messages: typeof english = {
     restartAll:
       '在这里，RestartAllContainers 会重启容器，但不会设置 Pod 状况，之前的日志也会丢失。',
     nodePoolRestored:
-      '这里不能删除节点池，因此云服务商已恢复该 NodePool。要移除所有节点，请运行：nodepool autoscale --off; nodepool resize 0',
+      '这里不能删除节点池，因此云厂商已恢复该 NodePool。要移除所有节点，请运行：nodepool autoscale --off; nodepool resize 0',
     nodeRelease:
       '这里的 Node.js {version} 使用当前的 JavaScript 和模块。在这里能运行的代码，在真实的该版本中可能会失败。',
     kernelParameter: '在这里，内核参数 {name} 只保存取值，不会改变网络行为。',
@@ -121,7 +121,7 @@ export const messages: typeof english = {
 
     noEffect: 'Kubarium 没有模拟 {program} 的{kind} {setting}，它在这里不起作用。',
     nodeAutoscaler:
-      '你自己安装的自动扩缩器在这里无法添加节点。在集群环境 cloud 中，云服务商已在运行集群自动扩缩器。"nodepool status" 会显示它的上下限。',
+      '你自己安装的自动扩缩器在这里无法添加节点。在集群环境 cloud 中，云厂商已在运行集群自动扩缩器。"nodepool status" 会显示它的上下限。',
     lackingImage:
       'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，可以运行 "standin --all-tags {image}" 让 Pod 启动，但其中不会运行真实的程序。"standin --auto" 对所有这类镜像生效。',
     addedStandIns: '已创建替身镜像，相当于运行 "{command}"。真实的程序不会运行。',
@@ -163,7 +163,7 @@ export const messages: typeof english = {
     hollowVisitors:
       '空心节点上的 Pod 不接收流量，访问它们会超时。完整模拟的工作节点是 {first} 和 {second}。',
     managedMachine:
-      '{machine} 由云服务商运行，你不能登录或关闭它。可以在集群视图中观察它，并通过 kubectl 使用它的 API。',
+      '{machine} 由云厂商运行，你不能登录或关闭它。可以在集群视图中观察它，并通过 kubectl 使用它的 API。',
     absentMachine: '目前没有名为 {machine} 的机器。',
     invalidVisitors: '无法发送这些访客请求：{problem}',
     calicoAddress: 'calico-node 用 {method} 找不到地址。每台机器的网络接口都是 eth0。',
@@ -207,7 +207,7 @@ export const messages: typeof english = {
     useDesktop: '世界 desktop 中有一个集群，可以通过 localhost 访问它的 Service。',
     useKubeadm: '要在普通服务器上搭建集群，请在世界 bare 中使用 kubeadm。',
     noCloud:
-      '这里不模拟任何真实的云服务商。世界 cloud 中有一个托管集群，可以用 nodepool 命令管理它的节点。',
+      '这里不模拟任何真实的云厂商。世界 cloud 中有一个托管集群，可以用 nodepool 命令管理它的节点。',
     useManifests: '请用清单描述对象，再使用 kubectl apply 或 helm。世界 cloud 中有一个托管集群。',
     useSsh: '请在 for 循环中用 ssh 到每台机器上运行命令。',
     useDockerBuild:
@@ -253,7 +253,7 @@ export const messages: typeof english = {
     useHpa: '请用 HorizontalPodAutoscaler 按 CPU 或内存扩缩容：kubectl autoscale。',
     useSetResources: '请用 kubectl top 查看用量，再用 kubectl set resources 修改资源请求。',
     useCloudAutoscaler:
-      '在集群环境 cloud 中，云服务商已在运行集群自动扩缩器，无需安装。"nodepool status" 会显示它的上下限。',
+      '在集群环境 cloud 中，云厂商已在运行集群自动扩缩器，无需安装。"nodepool status" 会显示它的上下限。',
     useTlsSecret: '请用 openssl 创建证书，再用 kubectl create secret tls 保存。',
     useOpenssl: '请使用 openssl 或 cfssl。',
     useSecrets: '请使用 Secret，并通过 EncryptionConfiguration 对其进行静态加密。',

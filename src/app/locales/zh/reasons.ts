@@ -107,11 +107,11 @@ export const messages: ReasonDictionary = {
   '{} of {} nodes of the pool are ready': (ready, desired) =>
     `节点池期望 ${desired} 个节点，已有 ${ready} 个就绪`,
   '{} is a machine of the node pool': (node) => `${node} 是节点池中的机器`,
-  'the machine of {} is powered off': (node) => `云服务商发现 ${node} 的机器已关机`,
+  'the machine of {} is powered off': (node) => `云厂商发现 ${node} 的机器已关机`,
   'the machine of {} is about to be deleted': (node) =>
     `${node} 已腾空，删除机器之前须先将它移出负载均衡器`,
-  'the provider has no machine {}': (node) => `云服务商没有名为 ${node} 的机器`,
-  'the provider keeps the node pool {}': (pool) => `云服务商在集群中维护 NodePool ${pool} 及其定义`,
+  'the provider has no machine {}': (node) => `云厂商没有名为 ${node} 的机器`,
+  'the provider keeps the node pool {}': (pool) => `云厂商在集群中维护 NodePool ${pool} 及其定义`,
   // Cluster autoscaler
   '{} needs a new node: {} grows from {} to {}': (pod, zone, from, to) =>
     `Pod ${pod} 没有合适的节点，但新节点能容纳它，所以 ${zone} 从 ${from} 个节点增加到 ${to} 个`,
@@ -210,7 +210,7 @@ export const messages: ReasonDictionary = {
   'none of its resources is left': () => '它的资源已全部删除',
   // Commands
   '{} {} is in the files no more': (apiVersion, name) => `${apiVersion} ${name} 已不在文件里`,
-  'the provider installs it in every cluster': () => '云服务商在每个集群中都会安装它',
+  'the provider installs it in every cluster': () => '云厂商在每个集群中都会安装它',
   'its load balancer must be deleted before it': () => '删除它之前必须先删除它的负载均衡器',
   'its load balancer is deleted': () => '它的负载均衡器已删除',
   'kubeadm init: add-ons': () => 'kubeadm init：插件',
