@@ -123,6 +123,24 @@ test('a disk stays attached to a node without power', async () => {
 
 const web = ['Deployment/web', 'Service/web'];
 
+test('a shared volume lies across the zones whose Pods use it', async () => {
+  const since = world.engine.now;
+  world.apply(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files}, spec: {
+    storageClassName: shared, accessModes: [ReadWriteMany], resources: {requests: {storage: 1Gi}}}}`);
+  for (const zone of ['b', 'c'])
+    world.apply(`{apiVersion: v1, kind: Pod, metadata: {name: reader-${zone}}, spec: {
+      nodeSelector: {topology.kubernetes.io/zone: zone-${zone}},
+      volumes: [{name: files, persistentVolumeClaim: {claimName: files}}],
+      containers: [{name: nginx, image: nginx, volumeMounts: [{name: files, mountPath: /files}]}]}}`);
+  run('sleep 40');
+  const request = { of: ['Pod/reader-b', 'Pod/reader-c'], since, fields: ['disks', 'claims'] };
+  const picture = await print(request, []);
+  expect(picture).toContain('shared volume (NFS) claim files used on 2 nodes');
+  expect(picture.match(/(?<=nodes → )zone-\w/g)).toEqual(['zone-b', 'zone-c']);
+  expect(picture).not.toContain('FLAW');
+  run('kubectl delete pod/reader-b pod/reader-c pvc/files');
+});
+
 test('a replacement shows each node’s revision, and keeps the deleted nodes', async () => {
   run(
     'kubectl create deploy web --image=nginx --replicas=3',

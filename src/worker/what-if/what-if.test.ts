@@ -111,6 +111,19 @@ describe('What if?', { timeout: 120_000 }, () => {
     });
   });
 
+  it('compares the node-hours in a cloud', async () => {
+    const learner = await Learner.open({ world: 'cloud', seed: 1 });
+    await learner.do('kubectl create deploy web --image=nginx', 60);
+    await learner.goBackBefore('create deploy');
+    await learner.do('nodepool resize 4', 50);
+    const [three, four] = (await learner.replay()).branches.map(
+      ({ nodeHours = 0, from, until }) => (nodeHours * 3_600_000) / (until - from),
+    );
+    expect(three).toBeCloseTo(3);
+    expect(four).toBeGreaterThan(3.5);
+    expect(four).toBeLessThan(4.01);
+  });
+
   it('continues after a reload between the change and the replay', async () => {
     const learner = await Learner.withShop(manifest(1, '1.0', probe));
     await learner.do(`kubectl delete pod ${(await learner.pod()).name}`, 15);

@@ -37,6 +37,7 @@ const podVerdicts: Record<PodVerdict, string> = {
 export const messages: Wording<CloudWords> = {
   title: 'Zones, nodes and disks',
   yours: 'You manage',
+  nothingYet: 'nothing yet',
   providers: 'The provider runs',
   controlPlane: 'control plane',
   noLogin: 'not a node, no login',

@@ -37,6 +37,7 @@ const podVerdicts: Record<PodVerdict, string> = {
 export const messages: Wording<CloudWords> = {
   title: '可用区、节点和磁盘',
   yours: '由你管理',
+  nothingYet: '还没有对象',
   providers: '由云厂商运行',
   controlPlane: '控制平面',
   noLogin: '不是节点，不能登录',

@@ -3,6 +3,7 @@ import { phrasesOf } from '../phrase.ts';
 export interface CloudWords {
   title: [];
   yours: [];
+  nothingYet: [];
   providers: [];
   controlPlane: [];
   noLogin: [];

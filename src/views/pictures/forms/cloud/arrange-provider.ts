@@ -6,7 +6,7 @@ import { box, column, grid, type Items, row, text } from '../../../../lib/pictur
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
-import { isDeleted, partOf, shortName } from '../../object-items.ts';
+import { isDeleted, partOf, shorten, shortName } from '../../object-items.ts';
 import { moreText } from '../placement/folding.ts';
 import type { PlacedPod } from '../placement/pod-facts.ts';
 import { balancerCard, balancerId } from './cards.ts';
@@ -36,18 +36,27 @@ function objectBox(object: ApiObject, items: Items, sheet: Sheet): Group {
   const isNew = context.changes.hasCreated(object.metadata.uid);
   const kind = object.kind === 'PersistentVolumeClaim' ? say('claim') : object.kind;
   const name = text('name', shortName(object, 16));
-  const title = grid(isBrief(sheet) && !isWorkload(object) ? 1 : 2, [text('caption', kind), name], {
-    gap: [7, 0],
-  });
-  return box('card', [title, ...items], {
-    ...partOf(object, context),
-    names: [object.metadata.name, object.kind],
-    ...moments.marks('created', isNew ? first : undefined, object),
-    removedIn: isDeleted(object, context) ? moments.at(last ?? 0) : undefined,
-    padding: [10, 5],
-    gap: 5,
-    keepsSize: true,
-  });
+  const title = grid(
+    isBrief(sheet) && object.kind === 'Service' ? 1 : 2,
+    [text('caption', kind), name],
+    {
+      gap: [7, 0],
+    },
+  );
+  const { namespace = 'default' } = object.metadata;
+  return box(
+    'card',
+    [title, namespace !== 'default' && text('value', `-n ${shorten(namespace, 14)}`), ...items],
+    {
+      ...partOf(object, context),
+      names: [object.metadata.name, object.kind],
+      ...moments.marks('created', isNew ? first : undefined, object),
+      removedIn: isDeleted(object, context) ? moments.at(last ?? 0) : undefined,
+      padding: [10, 5],
+      gap: 5,
+      keepsSize: true,
+    },
+  );
 }
 
 function controlPlaneBox(sheet: Sheet): Group {
@@ -131,7 +140,6 @@ function poolBox(sheet: Sheet, pods: readonly PlacedPod[]): readonly [Group, str
 function arrange(sheet: Sheet): Arrangement {
   const { context, balancers, density } = sheet;
   const { fields, objects } = context;
-  const idOf = (object: ApiObject): string => partOf(object, context).id;
   const zoneOf = ({ machine }: PlacedPod): string =>
     sheet.nodes.find(({ name }) => name === machine)?.zone ?? '';
   const living = sheet.pods.filter(({ isGone }) => !isGone);
@@ -162,7 +170,8 @@ function arrange(sheet: Sheet): Arrangement {
   const isLoose = (placed: PlacedPod): boolean => !owners.some((each) => isOf(each)(placed));
   const [disks, shares] = [sheet.disks.slice(-2), sheet.shares.slice(0, 1)];
   const claims = new Map(
-    [...objects, ...[...disks, ...shares].flatMap(({ claim }) => claim ?? [])]
+    // In the order of their volumes, so that no links cross.
+    [...[...disks, ...shares].flatMap(({ claim }) => claim ?? []), ...objects]
       .filter((each): each is PersistentVolumeClaim => each.kind === 'PersistentVolumeClaim')
       .map((claim) => [claim.metadata.uid, claim]),
   );
@@ -207,22 +216,27 @@ function arrange(sheet: Sheet): Arrangement {
     ...disks.map((disk) => diskBox(disk, sheet, true)),
     ...shares.map((share) => ({ ...shareBox(share, sheet, false), keepsSize: true })),
   ];
-  const link = (from: string, to: string, tone: Link['tone']): Link => ({
-    from,
-    to,
-    tone,
-    style: 'dashed',
-    axis: 'y',
+  const link = (from: ApiObject | string, to: string, tone: Link['tone']): Link => ({
+    ...{ to, style: 'dashed', axis: 'y' },
+    from: typeof from === 'string' ? from : partOf(from, context).id,
+    tone: typeof from !== 'string' && isDeleted(from, context) ? 'quiet' : tone,
   });
   const padding = [isBrief(sheet) ? 6 : 14, 7] as const;
   return {
     root: column(
       [
-        box('area', [text('title', say('yours')), row(yours, { gap: 2 * gap })], {
-          id: 'yours',
-          padding,
-          gap: 6,
-        }),
+        box(
+          'area',
+          [
+            text('title', say('yours')),
+            yours.some(Boolean) ? row(yours, { gap: 2 * gap }) : text('caption', say('nothingYet')),
+          ],
+          {
+            id: 'yours',
+            padding,
+            gap: 6,
+          },
+        ),
         box(
           'area',
           [
@@ -244,14 +258,12 @@ function arrange(sheet: Sheet): Arrangement {
       ...(hasKubectl
         ? [link('kubectl', nodeId(context.observer.provider?.machine ?? ''), 'plain')]
         : []),
-      ...balancers.map((each) => link(idOf(each.service), balancerId(each), 'network')),
+      ...balancers.map((each) => link(each.service, balancerId(each), 'network')),
       ...pods.flatMap(({ pod, machine }) =>
-        drawnNodes.includes(machine) ? link(idOf(pod), nodeId(machine), 'ready') : [],
+        drawnNodes.includes(machine) ? link(pod, nodeId(machine), 'ready') : [],
       ),
-      ...disks.flatMap((disk) => (disk.claim ? link(idOf(disk.claim), diskId(disk), 'node') : [])),
-      ...shares.flatMap((share) =>
-        share.claim ? link(idOf(share.claim), shareId(share), 'node') : [],
-      ),
+      ...disks.flatMap((disk) => (disk.claim ? link(disk.claim, diskId(disk), 'node') : [])),
+      ...shares.flatMap((share) => (share.claim ? link(share.claim, shareId(share), 'node') : [])),
     ],
   };
 }

@@ -168,7 +168,9 @@ function arrange(sheet: Sheet): Arrangement {
     .flatMap(({ disks }) => disks.flatMap((disk) => diskLinks(disk, isAcross ? 'y' : 'x', sheet)))
     .filter(({ to }) => drawn.has(to));
   const shareWays = shares.flatMap((share) => {
-    const users = sheet.nodes.filter(({ name }) => nodesUsing(share).includes(name));
+    const users = sheet.nodes.filter(
+      (node) => nodesUsing(share).includes(node.name) && !elsewhere.includes(node),
+    );
     return [...new Set(users.map(({ zone }) => zone))].map((zone): Link => ({
       from: shareId(share),
       to: `zone/${zone}`,

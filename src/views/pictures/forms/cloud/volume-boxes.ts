@@ -45,18 +45,24 @@ export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
     moments.marks('resized', resized?.at, disk),
   );
   const [waiting] = podsWaitingFor(disk);
+  const zone = hasZone && text('caption', disk.zone);
+  // Outside its zone on a phone, its attachment stays only if that has a number.
+  const isSmall = hasZone && sheet.density.detail === 'narrow';
+  const tells = (id: string): boolean => !isSmall || moments.badge(id, disk) !== undefined;
   return box(
     'card',
     [
-      row([text('title', say('disk')), size, hasZone && text('caption', disk.zone)]),
+      row([text('title', say('disk')), size, !isSmall && zone]),
+      isSmall && zone,
       claimItem(disk, sheet),
       detached &&
+        tells('detached') &&
         text(
           'caption',
           say('detachedFrom', detached.from),
           moments.marks('detached', detached.at, disk),
         ),
-      attachmentText(disk, sheet),
+      (disk.state === 'deleted' || tells('attached')) && attachmentText(disk, sheet),
       waiting &&
         !isBrief(sheet) &&
         text('caption', say('podWaits', shortName(waiting.pod, 14)), { tone: 'warning' }),
