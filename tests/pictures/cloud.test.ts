@@ -147,7 +147,16 @@ test('a replacement shows each node’s revision, and keeps the deleted nodes', 
     'kubectl expose deploy web --port=80 --type=LoadBalancer',
     'sleep 30',
   );
-  const since = run('nodepool replace');
+  const since = run(
+    'kubectl create pdb web --selector app=web --min-available 3',
+    'nodepool replace > /dev/null &',
+  );
+  waitUntil(() => JSON.stringify(observer.provider?.pool?.status).includes('Pod default/web-'));
+  const blocked = { of: [...web, 'PodDisruptionBudget/web'], since, fields: ['budget'] };
+  expect(await print(blocked, ['refused'])).toMatch(
+    /0 may be evicted[^]*draining\n +web-POD ✗ eviction refused[^]*1\. The budget did not allow/,
+  );
+  run('kubectl delete pdb web', 'wait');
   const numbers = ['node-requested', 'node-ready', 'cordoned', 'evicted', 'node-removed'];
   const picture = await print({ of: web, since, fields: ['revisions', 'pool'] }, numbers);
   expect(picture.match(/revision 1.* deleted/g)).toHaveLength(3);

@@ -71,12 +71,28 @@ export async function readFacts(context: FormContext): Promise<CloudFacts> {
         return write && !placed.isGone ? [[placed, write.at] as const] : [];
       }),
     ),
-    refusals: refusedEvictions(context),
+    refusals: new Map([...refusedEvictions(context), ...refusalsOfPool(context)]),
     disks: fields.has('disks') ? readDisks(pods, context) : [],
     shares: fields.has('disks') ? readShares(pods, context) : [],
     balancers: fields.has('load-balancer') ? readBalancers(context) : [],
     hpas: fields.has('hpa') ? readHpas(context) : [],
   };
+}
+
+/** Only users' requests are reported, so the pool's refused evictions come from its status. */
+function refusalsOfPool({ observer, changes, fields }: FormContext): (readonly [string, Ms])[] {
+  const pool = fields.has('budget') ? observer.provider?.pool : undefined;
+  if (pool === undefined) return [];
+  const versions = [
+    [changes.before(pool), changes.start] as const,
+    ...changes.writesOf(pool).map(({ at, record }) => [record.object as NodePool, at] as const),
+  ];
+  return versions.toReversed().flatMap(([version, at]) =>
+    (version?.status?.machines ?? []).flatMap(({ message = '' }) => {
+      const name = /^cannot evict Pod [^/]+\/([^:]+):/.exec(message)?.[1];
+      return name === undefined ? [] : [[name, at] as const];
+    }),
+  );
 }
 
 /** A subject without Pods or workloads has all of the user's Pods. */
