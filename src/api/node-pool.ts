@@ -61,6 +61,8 @@ export interface PoolMachine {
   readonly phase: PoolMachinePhase;
   /** When the phase began, in RFC 3339. */
   readonly since: string;
+  /** While the machine is powered off: when the provider noticed it, in RFC 3339. */
+  readonly stoppedSince?: string;
   /** While it is `Creating`: the node that will be drained when this one is Ready. */
   readonly replaces?: string;
   /** The reason why the machine waits, or its problem. */

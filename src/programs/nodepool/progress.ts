@@ -17,14 +17,15 @@ import { countNodes, describeAutoscaling, describeSizes } from './changes.ts';
 export function formatStatus({ spec, status }: NodePool, nowMs: number): string {
   const machines = status?.machines ?? [];
   const hasMessages = machines.some(({ message }) => message !== undefined);
-  const rows = machines.map(({ name, zone, revision, phase, since, message = '' }) => [
-    name,
-    zone,
-    revision,
-    phase,
-    humanDuration(nowMs - (parseTime(since) ?? nowMs)),
-    message,
-  ]);
+  const rows = machines.map((machine) => {
+    const { name, zone, revision, stoppedSince, message = '' } = machine;
+    const { phase, since } =
+      machine.phase === 'Running' && stoppedSince !== undefined
+        ? { phase: 'Stopped', since: stoppedSince }
+        : machine;
+    const age = humanDuration(nowMs - (parseTime(since) ?? nowMs));
+    return [name, zone, revision, phase, age, message];
+  });
   const table = new TabWriter(tableTabs);
   for (const row of [['NAME', 'ZONE', 'REVISION', 'PHASE', 'FOR', 'MESSAGE'], ...rows])
     table.write(`${row.slice(0, hasMessages ? 6 : 5).join('\t')}\n`);

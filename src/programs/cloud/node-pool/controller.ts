@@ -41,7 +41,8 @@ interface MachineRecord extends MachineSlot {
   sinceMs: number;
   replaces?: string | undefined;
   exists: boolean;
-  isPoweredOff?: boolean;
+  /** When the provider noticed that it is powered off. */
+  stoppedMs?: number | undefined;
   /** Why the machine leaves the pool. */
   because?: Reason;
   waitsFor?: string | undefined;
@@ -155,8 +156,9 @@ export class PoolController {
 
   private *checkPower(machine: MachineRecord): Coroutine {
     const { name, exists } = machine;
-    machine.isPoweredOff =
+    const isOff =
       exists && !this.isReady(name) && (yield* this.client.command(name, 'status'))?.isOn === false;
+    machine.stoppedMs = isOff ? (machine.stoppedMs ?? this.now) : undefined;
   }
 
   private *syncNode(node: Node): Coroutine {
@@ -169,7 +171,7 @@ export class PoolController {
       yield* this.client.write(deleteNode(name));
       return;
     }
-    const writes = nodeWrites(node, this.statusOf(machine), machine.isPoweredOff === true);
+    const writes = nodeWrites(node, this.statusOf(machine), machine.stoppedMs !== undefined);
     if (machine.because !== undefined && !node.spec?.unschedulable)
       writes.push(patchNode(name, { spec: { unschedulable: true } }, machine.because));
     if (machine.phase === 'Deleting' && labels?.[excludedLabel] === undefined) {
@@ -223,7 +225,7 @@ export class PoolController {
   }
 
   private statusOf(machine: MachineRecord): PoolMachine {
-    const { name, zone, revision, phase, sinceMs, replaces } = machine;
+    const { name, zone, revision, phase, sinceMs, stoppedMs, replaces } = machine;
     const message = machine.waitsFor ?? this.problemOf(machine);
     const since = formatTime(sinceMs);
     return {
@@ -232,14 +234,15 @@ export class PoolController {
       revision,
       phase,
       since,
+      ...(stoppedMs !== undefined && { stoppedSince: formatTime(stoppedMs) }),
       ...(replaces && { replaces }),
       ...(message && { message }),
     };
   }
 
-  private problemOf({ name, phase, isPoweredOff }: MachineRecord): string | undefined {
+  private problemOf({ name, phase, stoppedMs }: MachineRecord): string | undefined {
     if (this.isReady(name) || phase === 'Draining' || phase === 'Deleting') return undefined;
-    if (isPoweredOff) return 'the machine is powered off';
+    if (stoppedMs !== undefined) return 'the machine is powered off';
     const hasNode = this.nodes.store.get(name) !== undefined;
     if (phase === 'Creating') return hasNode ? 'waiting for its Node to be Ready' : undefined;
     return hasNode

@@ -81,6 +81,7 @@ const machine: JsonObject = {
     revision: integer("The pool's revision when the machine was created."),
     phase: text('Creating (until its Node is Ready), Running, Draining or Deleting.'),
     since: text('The time at which the phase began.'),
+    stoppedSince: text('While the machine is powered off: when the provider noticed it.'),
     replaces: text('The node that will be drained when this one is Ready.'),
     message: text('What the machine waits for, or what is wrong with it.'),
   },
