@@ -198,3 +198,23 @@ test('seven nodes fit a laptop with all that explains the autoscaler', async () 
     expect(shapes.filter(({ id }) => /^machine\/worker-\d+$/.test(id))).toHaveLength(7);
   }
 });
+
+test('existing disks are drawn before deleted ones, and a replaced claim is left out', async () => {
+  const create = (name: string): void =>
+    void world.apply(`{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}, spec: {
+      storageClassName: at-once, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`);
+  world.apply(`{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: at-once},
+    provisioner: disk.csi.kubarium.dev}`);
+  for (const name of ['forgotten', 'shop']) {
+    create(name);
+    run('sleep 15');
+  }
+  const since = run('kubectl delete pvc shop', 'sleep 20');
+  create('shop');
+  run('sleep 15');
+  const of = ['PersistentVolumeClaim/shop'];
+  const picture = await print({ of, since, fields: ['disks'], path: 'provider' }, []);
+  expect(picture).toContain('claim forgotten, 1Gi');
+  expect(picture).toContain('billed to you');
+  expect(picture).not.toContain('deleted');
+});

@@ -39,6 +39,7 @@ export const messages: Wording<CloudWords> = {
   yours: 'You manage',
   nothingYet: 'nothing yet',
   providers: 'The provider runs',
+  billed: 'Run by the provider, billed to you',
   controlPlane: 'control plane',
   noLogin: 'not a node, no login',
   loadBalancer: 'load balancer',

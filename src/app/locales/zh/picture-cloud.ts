@@ -39,6 +39,7 @@ export const messages: Wording<CloudWords> = {
   yours: '由你管理',
   nothingYet: '还没有对象',
   providers: '由云厂商运行',
+  billed: '由云厂商运行，向你收费',
   controlPlane: '控制平面',
   noLogin: '不是节点，不能登录',
   loadBalancer: '负载均衡器',

@@ -5,6 +5,7 @@ export interface CloudWords {
   yours: [];
   nothingYet: [];
   providers: [];
+  billed: [];
   controlPlane: [];
   noLogin: [];
   loadBalancer: [];

@@ -137,9 +137,18 @@ function poolBox(sheet: Sheet, pods: readonly PlacedPod[]): readonly [Group, str
   ];
 }
 
+const hasSameName = (a: ApiObject, b: ApiObject): boolean =>
+  a.kind === b.kind &&
+  a.metadata.namespace === b.metadata.namespace &&
+  a.metadata.name === b.metadata.name;
+
 function arrange(sheet: Sheet): Arrangement {
   const { context, balancers, density } = sheet;
-  const { fields, objects } = context;
+  const { fields } = context;
+  const isReplaced = (object: ApiObject): boolean =>
+    isDeleted(object, context) &&
+    context.objects.some((each) => hasSameName(each, object) && !isDeleted(each, context));
+  const objects = context.objects.filter((each) => !isReplaced(each));
   const zoneOf = ({ machine }: PlacedPod): string =>
     sheet.nodes.find(({ name }) => name === machine)?.zone ?? '';
   const living = sheet.pods.filter(({ isGone }) => !isGone);
@@ -168,7 +177,12 @@ function arrange(sheet: Sheet): Arrangement {
     (placed: PlacedPod): boolean =>
       placed.owner?.uid === object.metadata.uid;
   const isLoose = (placed: PlacedPod): boolean => !owners.some((each) => isOf(each)(placed));
-  const [disks, shares] = [sheet.disks.slice(-2), sheet.shares.slice(0, 1)];
+  // A deleted disk is drawn only if the existing ones leave room.
+  const newest = sheet.disks
+    .toSorted((a, b) => Number(b.state === 'deleted') - Number(a.state === 'deleted'))
+    .slice(-2);
+  const disks = sheet.disks.filter((disk) => newest.includes(disk));
+  const shares = sheet.shares.slice(0, 1);
   const claims = new Map(
     // In the order of their volumes, so that no links cross.
     [...[...disks, ...shares].flatMap(({ claim }) => claim ?? []), ...objects]
@@ -241,7 +255,7 @@ function arrange(sheet: Sheet): Arrangement {
           'area',
           [
             row(theirs, { gap, verticalAlign: 'start' }),
-            text('title', say('providers'), { tone: 'node' }),
+            text('title', say(hasControlPlane ? 'providers' : 'billed'), { tone: 'node' }),
           ],
           {
             id: 'provider',
