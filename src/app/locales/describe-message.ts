@@ -184,7 +184,7 @@ export function describeDiagnosis(
 }
 
 function describeGoal(
-  { goal, why, finding, isBroken, hasAdvice, isNeutral }: HelpMessage & GoalFact,
+  { goal, why, finding, isBroken, hasAdvice, isExplained, isNeutral }: HelpMessage & GoalFact,
   texts: HelpTexts,
   step: Step | undefined,
 ): readonly (string | readonly Span[])[] {
@@ -193,8 +193,10 @@ function describeGoal(
   const found = finding ? describeFinding(finding, texts.findings) : '';
   const [before = '', after = ''] = isBroken ? texts.lost : texts.unmet;
   const namesGoal = why.is !== 'wrong' && (isBroken || isNeutral || found === '');
+  const named = [before, ...(step?.goals[goal] ?? [goal]), after];
+  if (isExplained) return [named, step?.fails[goal] ?? []];
   return [
-    namesGoal ? [before, ...(step?.goals[goal] ?? [goal]), after] : '',
+    namesGoal ? named : '',
     found && isBroken ? texts.findings.atThatTime(found) : found || describeReason(reason, texts),
     hasAdvice ? (step?.fails[goal] ?? []).map((span) => fillValues(span, reason)) : '',
   ];

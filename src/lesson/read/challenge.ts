@@ -152,8 +152,8 @@ class ChallengeParser {
           ...wrong.map(({ name, why }) => [name, why[language]] as const),
         ]),
         done: doneText[language],
-        // The reason would give away the cause, so it is replaced by an empty text.
-        fails: Object.fromEntries(everyGoal.map(({ goal }) => [goal.id, []])),
+        // A reason would give away the cause, so only a trial may have a text.
+        fails: Object.fromEntries(everyGoal.map(({ goal, tried }) => [goal.id, tried[language]])),
         cues: {},
         notes: {},
       };
@@ -230,12 +230,14 @@ class ChallengeParser {
     condition: YamlPart;
     texts: Bilingual<YamlPart>;
     said: Bilingual<readonly Span[]>;
+    /** The text that stands in place of its trial's commands. */
+    tried: Bilingual<readonly Span[]>;
   } {
     const isOwn = part.entries().some(([key]) => key === 'id');
     const { name, value } = isOwn
       ? { name: '', value: part.data() }
       : this.shared.instantiate('goals', part);
-    const { en, zh, ...rest } = value as Record<string, unknown>;
+    const { en, zh, fail, ...rest } = value as Record<string, unknown>;
     const condition = part.withData({ id: name, ...rest });
     const goal = readGoal(condition);
     const key = earlierEdition
@@ -244,8 +246,16 @@ class ChallengeParser {
     if (this.places.has(key)) part.report(`duplicate goal "${goal.id}"`);
     this.places.set(key, part.place);
     const said = bilingualFields(part.withData({ en, zh }), this.onlyLanguage);
+    if (fail !== undefined && !('trial' in rest))
+      part.report('in a challenge, only a goal with a trial may have "fail"');
+    const tried =
+      fail === undefined ? undefined : bilingualFields(part.withData(fail), this.onlyLanguage);
     return {
       goal,
+      tried: {
+        en: tried ? readSentence(tried.en, this.problems) : [],
+        zh: tried ? readSentence(tried.zh, this.problems) : [],
+      },
       condition,
       texts: said,
       said: { en: readSentence(said.en, this.problems), zh: readSentence(said.zh, this.problems) },

@@ -24,6 +24,10 @@ export function goalMessage(
   const allowed =
     goal.finding && text && withoutSpoilers(goal.finding, level, statedText(text, text.numbers));
   const isBroken = isLost(goal);
+  const advice = text?.fails[goal.id] ?? [];
+  // The author's words say why a goal was lost, which a field's value at that time rarely does.
+  const isExplained =
+    isBroken && goal.finding?.is === 'value' && advice.length > 0 && !quotesFinding(advice);
   return {
     is: 'goal',
     id,
@@ -34,7 +38,8 @@ export function goalMessage(
     },
     finding: allowed && withoutObscure(allowed),
     isBroken,
-    hasAdvice: isAsked && quotesFinding(text?.fails[goal.id]),
+    hasAdvice: isAsked && quotesFinding(advice),
+    ...(isExplained && { isExplained }),
     action: { do: isBroken ? 'restart' : 'more' },
   };
 }

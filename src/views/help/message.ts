@@ -71,6 +71,8 @@ export interface GoalFact {
   readonly isBroken: boolean;
   /** Whether the author's `fail` text follows, because it quotes the values that were found. */
   readonly hasAdvice: boolean;
+  /** Whether the author's `fail` text takes the place of the finding. */
+  readonly isExplained?: boolean;
 }
 
 export type HelpFact =
