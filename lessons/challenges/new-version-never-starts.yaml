@@ -41,7 +41,7 @@ goals:
   - id: has-its-pages
     request: {to: deploy/wiki, port: 80, body: '4711'}
     en: It still serves the team's pages
-    zh: 它仍然能返回团队的页面
+    zh: wiki 原有的页面仍能访问
   - id: next-update
     about: cause
     trial:
@@ -53,6 +53,9 @@ goals:
       && runningContainersOf(deploy["wiki"]).all(c, c.files["/usr/share/nginx/html/index.html"].contains("4711"))
     en: The next update also finishes by itself, on another node too
     zh: 下一次更新也能自行完成，即使换了节点
+    fail:
+      en: On a copy of your cluster, another update had to move the Pod to a different node.
+      zh: 在集群的副本上又更新了一次，这次 Pod 必须换到另一个节点。
 repairs:
   - - >-
       kubectl patch deployment wiki -p '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null}}}'
@@ -83,8 +86,8 @@ complaint:
     added a node. A short interruption is fine, but we must keep our pages.”
   zh: “我把 `wiki` 更新到了 `nginx:1.31`，可新的 Pod 始终起不来。以前更新都很顺利，之后我们只是加了一个节点。短暂中断没关系，但页面不能丢。”
 hints:
-  - en: Compare the nodes of the old Pod and the new one. Then read the new Pod's events.
-    zh: 比较新旧两个 Pod 所在的节点，再看看新 Pod 的事件。
+  - en: An update starts a new Pod beside the old one. Compare their nodes, and read `kubectl get events`, which also covers Pods that are gone.
+    zh: 更新时，新 Pod 会在旧 Pod 还在时启动。比较它们所在的节点，再看看 `kubectl get events`，已消失的 Pod 也有记录。
     look: kubectl get pods -o wide
   - en: The new Pod waits for a disk that the old Pod has. What does the old Pod wait for? Read the Deployment's strategy.
     zh: 新 Pod 在等旧 Pod 占着的磁盘。那旧 Pod 又在等什么？看看 Deployment 的更新策略。
@@ -105,4 +108,4 @@ mended:
   zh: |-
     这就是常说的 `Multi-Attach error`，从 Kubernetes 1.37 起，事件里写的是 `Waiting for detach`。**访问模式**为 `ReadWriteOnce` 的磁盘同一时间只能挂接到一个节点，而新 Pod 在另一个节点上。**滚动更新**又要等新 Pod 就绪才停掉旧 Pod，于是双方互相等待。以前这个可用区只有一个节点，两个 Pod 可以共用磁盘。
     `Recreate` 策略会先停掉旧 Pod，代价是短暂的中断。StatefulSet 也是这样做的。
-    延伸阅读：[重新创建 Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#recreate-deployment)、[这类故障的一份公开报告](https://github.com/harvester/vm-import-controller/issues/23)
+    延伸阅读：[Deployment 的 Recreate 策略](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#recreate-deployment)、[一份同类故障的公开报告](https://github.com/harvester/vm-import-controller/issues/23)

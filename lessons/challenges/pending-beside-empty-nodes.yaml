@@ -1,10 +1,10 @@
 # After the failure reported in https://github.com/freelawproject/courtlistener/issues/3245.
-minutes: 7
+minutes: 5
 world: cloud
 version: 1.37
 random: by-purpose
 topic: scheduling
-difficulty: intermediate
+difficulty: beginner
 requires: [disk-follows-pod]
 bullets: [A1.3]
 apply:
@@ -28,11 +28,15 @@ run:
   - kubectl rollout status statefulset orders
   - kubectl uncordon worker-1 worker-2
   - kubectl exec orders-0 -- sh -c 'redis-cli set orders 4711; redis-cli save'
+  # A Pod that waits during the drain would keep an Event about four nodes.
+  - kubectl scale statefulset orders --replicas=0
   - nodepool resize 2 --zone zone-a
   - nodepool resize 0 --zone zone-c
+  - kubectl scale statefulset orders --replicas=1
 symptom: >-
   "worker-4" in no && !("worker-3" in no) && po["orders-0"].status.conditions.exists(c, c.reason == "Unschedulable")
   && custom["NodePool"].all(p, p.status.phase == "Stable")
+  && events.exists(e, e.reason == "FailedScheduling" && e.message.startsWith("0/3 nodes"))
 wait: 100s
 goals:
   - id: runs
@@ -88,4 +92,4 @@ mended:
   zh: |-
     磁盘在**可用区** `zone-c`，替换上来的节点却建在了 `zone-a`，于是没有节点符合持久卷的**节点亲和性**。较早的 Kubernetes 版本把这种情况叫作 `volume node affinity conflict`。
     有磁盘的可用区都要保留节点，或者让**节点池**自动扩容。删除申领也能让 Pod 启动，但得到的是一块空磁盘。
-    延伸阅读：[跨区域的存储访问](https://kubernetes.io/zh-cn/docs/setup/best-practices/multiple-zones/#storage-access-for-zones)、[这类故障的一份公开报告](https://github.com/freelawproject/courtlistener/issues/3245)
+    延伸阅读：[跨区域的存储访问](https://kubernetes.io/zh-cn/docs/setup/best-practices/multiple-zones/#storage-access-for-zones)、[一份同类故障的公开报告](https://github.com/freelawproject/courtlistener/issues/3245)

@@ -11,11 +11,12 @@ import { plantedCauses } from './planted-causes.ts';
 const ids = new LessonFolder('lessons').ids('challenges');
 const step = 'mend';
 
-/** In these challenges, the last cause, a finalizer, a probe or a disk, is named only after some seconds. */
+/** In these challenges, the last cause, such as a finalizer, a probe or a disk, is named only after some seconds. */
 const lastCauseComesLater = [
   'a-long-goodbye',
   'new-version-never-starts',
   'no-morning-person',
+  'pending-beside-empty-nodes',
   'password-rejected',
   'still-here',
 ];

@@ -88,7 +88,7 @@ steps:
         - {wait: 15s}
     goals:
       - id: same-resources
-        cel: &kept >-
+        always: >-
           svc["shop"].metadata.uid == start.svc["shop"].metadata.uid && svc["shop"].spec.type == "LoadBalancer"
           && pvc["shop"].metadata.uid == start.pvc["shop"].metadata.uid && [pvc["shop"]].all(c, !has(c.metadata.deletionTimestamp))
           && allServices.byName("ingress-nginx", "ingress-nginx-controller").spec.type == "LoadBalancer"

@@ -131,7 +131,7 @@ steps:
           && (!pods.exists(p, p.metadata.name == "carts-0" && p.spec.nodeName == "worker-3")
           || !nodes.exists(n, n.metadata.name == "worker-3" && n.spec.taints.all(t, t.key != "node.kubernetes.io/out-of-service")))
     hints:
-      - {id: is-it-off, for: [moved]}
+      - {id: is-it-off, for: [moved, safely]}
       - {id: then-the-claim, for: [is-larger]}
       - {id: still-running, when: *unsafe}
     camera:
