@@ -1,4 +1,5 @@
 /** Prints the pool's state, and each step of a running change. */
+import type { NodeReport } from '../../api/autoscaler-report.ts';
 import { humanDuration } from '../../api/duration.ts';
 import {
   drainLimitMinutes,
@@ -6,6 +7,7 @@ import {
   type PoolMachine,
   nodePools,
   poolName,
+  totalSizeOf,
 } from '../../api/node-pool.ts';
 import { Inbox, type Process, select } from '../../host/index.ts';
 import { type ApiClient, Informer } from '../../k8s/client/index.ts';
@@ -13,6 +15,26 @@ import { parseTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { TabWriter, tableTabs } from '../../lib/go/tab-writer.ts';
 import { countNodes, describeAutoscaling, describeSizes } from './changes.ts';
+
+function formatTable(rows: readonly (readonly (string | number)[])[], columns: number): string {
+  const table = new TabWriter(tableTabs);
+  for (const row of rows) table.write(`${row.slice(0, columns).join('\t')}\n`);
+  return `\n${table.flush().replaceAll(/ +$/gm, '')}`;
+}
+
+/** Returns nothing if the lines about the whole pool already say why each node stays. */
+function formatVerdicts(nodes: readonly NodeReport[]): string {
+  if (nodes.every(({ verdict }) => /^(AtMinimum|AutoscalingOff|Replacing)$/.test(verdict)))
+    return '';
+  const rows = nodes.map(({ name, utilization, verdict, pod = '' }) => [
+    name,
+    `${utilization}%`,
+    verdict,
+    pod,
+  ]);
+  const columns = nodes.some(({ pod }) => pod !== undefined) ? 4 : 3;
+  return `\nThe autoscaler's verdicts:${formatTable([['NAME', 'REQUESTED', 'VERDICT', 'POD'], ...rows], columns)}`;
+}
 
 export function formatStatus({ spec, status }: NodePool, nowMs: number): string {
   const machines = status?.machines ?? [];
@@ -26,14 +48,15 @@ export function formatStatus({ spec, status }: NodePool, nowMs: number): string 
     const age = humanDuration(nowMs - (parseTime(since) ?? nowMs));
     return [name, zone, revision, phase, age, message];
   });
-  const table = new TabWriter(tableTabs);
-  for (const row of [['NAME', 'ZONE', 'REVISION', 'PHASE', 'FOR', 'MESSAGE'], ...rows])
-    table.write(`${row.slice(0, hasMessages ? 6 : 5).join('\t')}\n`);
+  const head = ['NAME', 'ZONE', 'REVISION', 'PHASE', 'FOR', 'MESSAGE'];
+  const table = machines.length === 0 ? '' : formatTable([head, ...rows], hasMessages ? 6 : 5);
+  const ready = status?.ready ?? 0;
+  const extra = status?.phase === 'Replacing' ? ready - totalSizeOf(spec) : 0;
   return `Pool:         ${poolName}, revision ${spec.revision}
 Size:         ${describeSizes(spec.sizes)}
 Autoscaling:  ${describeAutoscaling(spec.autoscaling)}
-Status:       ${status?.phase ?? 'Unknown'}, ${countNodes(status?.ready ?? 0)} Ready
-${machines.length === 0 ? '' : `\n${table.flush().replaceAll(/ +$/gm, '')}`}`;
+Status:       ${status?.phase ?? 'Unknown'}, ${countNodes(ready)} Ready${extra > 0 ? ` (${extra} extra until an old one is deleted)` : ''}
+${table}${formatVerdicts(status?.autoscaler?.nodes ?? [])}`;
 }
 
 /** How long an ordinary wait, such as for a Pod to terminate, lasts before it is printed. */
