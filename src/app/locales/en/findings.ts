@@ -103,6 +103,7 @@ export const findings = {
       recent: 'in the last 10 seconds',
       sinceRollout: 'since the rollout began',
       sinceRateChange: 'at this rate',
+      sinceReplacement: 'since the latest replacement began',
     },
     none: (when: string) => `No request has ended ${when}.`,
     served: (count: number, when: string) =>
@@ -126,6 +127,7 @@ export const findings = {
     } as Readonly<Record<string, (value: number, need: string) => string>>,
     countsAgain: {
       sinceRollout: 'The count starts again with the next rollout.',
+      sinceReplacement: 'The count starts again with the next replacement.',
     } as Readonly<Record<string, string>>,
   },
   atThatTime: (fact: string) => `At that time: ${fact.replace(/ at the moment\b/, '')}`,

@@ -80,6 +80,7 @@ export const findings: FindingMessages = {
       recent: '最近 10 秒内',
       sinceRollout: '本次更新开始以来',
       sinceRateChange: '在当前速率下',
+      sinceReplacement: '最近一次替换开始以来',
     },
     none: (when) => `${when}，还没有请求结束。`,
     served: (count, when) => `${when}，${count} 个请求全部成功。`,
@@ -97,6 +98,7 @@ export const findings: FindingMessages = {
     },
     countsAgain: {
       sinceRollout: '下一次更新时会重新计数。',
+      sinceReplacement: '下一次替换时会重新计数。',
     },
   },
   atThatTime: (fact) => `当时的情况：${fact.replace('目前', '')}`,

@@ -15,7 +15,7 @@ export interface CountValue {
 }
 
 /** The periods that are counted besides the whole step. */
-export const periods = ['recent', 'sinceRollout', 'sinceRateChange'] as const;
+export const periods = ['recent', 'sinceRollout', 'sinceRateChange', 'sinceReplacement'] as const;
 export type Period = (typeof periods)[number];
 export type VisitorsValue = CountValue & Readonly<Record<Period, CountValue>>;
 
@@ -82,4 +82,5 @@ export const noVisitors: VisitorsValue = {
   recent: none,
   sinceRollout: none,
   sinceRateChange: none,
+  sinceReplacement: none,
 };

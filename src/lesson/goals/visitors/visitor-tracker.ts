@@ -2,6 +2,8 @@
  * Counts what a lesson's visitors got. Expressions see new counts at each whole second, and at the
  * first failure in it, so the cost of goals does not grow with the rate.
  */
+import { isNodePool, type NodePool, nodePools } from '../../../api/node-pool.ts';
+import type { ApiObject } from '../../../api/object.ts';
 import { type Ms, second, type TraceEntry } from '../../../kernel/index.ts';
 import { countsTarget, wholeSession } from '../../../lib/traffic/count-period.ts';
 import type {
@@ -23,7 +25,11 @@ const countsFrom = (at: Ms): Record<'step' | Exclude<Period, 'recent'>, VisitorC
   step: new VisitorCount(at),
   sinceRollout: new VisitorCount(at),
   sinceRateChange: new VisitorCount(at),
+  sinceReplacement: new VisitorCount(at),
 });
+
+const revisionOf = (pool: ApiObject | undefined): number | undefined =>
+  pool && isNodePool(pool) ? (pool as NodePool).spec.revision : undefined;
 
 export class VisitorTracker {
   /** When the next update is due; Infinity while there are no recent requests. */
@@ -33,12 +39,14 @@ export class VisitorTracker {
   private period: CountPeriod = wholeSession;
   private counts = countsFrom(0);
   private rate = 0;
+  private poolRevision: number;
   private recent: VisitorRequest[] = [];
   /** Failures before this time wait for the next update. */
   private quietUntil: Ms = 0;
 
   constructor(cluster: ClusterState) {
     this.log = new VisitorLog(cluster);
+    this.poolRevision = revisionOf([...cluster.of(nodePools.kind).values()][0]) ?? 1;
     this.rollouts = new RolloutDetector(cluster, () => this.streams.flatMap(({ to }) => to ?? []));
   }
 
@@ -56,7 +64,9 @@ export class VisitorTracker {
     if (entry.record.type === 'visitor' && entry.record['step'] === 'stream')
       return this.updateRate(entry.at);
     const record = recordOf(entry);
-    if (record?.type !== 'write' || !this.rollouts.handleWrite(record.object)) return false;
+    if (record?.type !== 'write') return false;
+    if (isNodePool(record.object)) return this.updateRevision(record.object, entry.at);
+    if (!this.rollouts.handleWrite(record.object)) return false;
     this.counts.sinceRollout = new VisitorCount(entry.at);
     return true;
   }
@@ -68,12 +78,13 @@ export class VisitorTracker {
     const recent = new VisitorCount();
     for (const request of this.recent) recent.add(request);
     const { rate } = this;
-    const { step, sinceRollout, sinceRateChange } = this.counts;
+    const { step, sinceRollout, sinceRateChange, sinceReplacement } = this.counts;
     return {
       ...step.toValue(rate),
       recent: recent.toValue(rate),
       sinceRollout: sinceRollout.toValue(rate),
       sinceRateChange: sinceRateChange.toValue(rate),
+      sinceReplacement: sinceReplacement.toValue(rate),
     };
   }
 
@@ -83,6 +94,15 @@ export class VisitorTracker {
     if (rate === this.rate) return false;
     this.rate = rate;
     this.counts.sinceRateChange = new VisitorCount(now);
+    return true;
+  }
+
+  /** Returns whether a replacement of the pool's nodes has begun. */
+  private updateRevision(pool: ApiObject, now: Ms): boolean {
+    const before = this.poolRevision;
+    this.poolRevision = revisionOf(pool) ?? before;
+    if (this.poolRevision <= before) return false;
+    this.counts.sinceReplacement = new VisitorCount(now);
     return true;
   }
 
