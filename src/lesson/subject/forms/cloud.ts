@@ -30,6 +30,8 @@ export const cloud: FormKeys = {
     'started',
     'refused',
     'evicted',
+    'successor',
+    'evicted-next',
     'deleted',
     'node-requested',
     'node-ready',

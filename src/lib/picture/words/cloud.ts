@@ -42,6 +42,9 @@ export interface CloudWords {
   waitsForDisk: [];
   diskIsIn: [zone: string];
   started: [];
+  later: [seconds: number];
+  readyInTime: [];
+  readyTooLate: [];
   startedAfter: [seconds: number];
   disk: [];
   claim: [];

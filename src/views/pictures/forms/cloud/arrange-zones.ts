@@ -50,10 +50,13 @@ const stackedDensities: readonly Density[] = [
   ...counted('narrow', 1),
 ];
 
-export const arrangeZones = (facts: CloudFacts, moments: Moments): Arrangement[] =>
-  [...(facts.disks.length > 0 ? acrossDensities : []), ...stackedDensities].map((density) =>
-    arrange({ ...facts, moments, density }),
-  );
+export function arrangeZones(facts: CloudFacts, moments: Moments): Arrangement[] {
+  // Consecutive evictions happen in different zones, so one zone would hide their numbers.
+  const needsAllZones = moments.all.some(({ id }) => id === 'evicted-next');
+  return [...(facts.disks.length > 0 ? acrossDensities : []), ...stackedDensities]
+    .filter(({ isOneZone }) => !(isOneZone && needsAllZones))
+    .map((density) => arrange({ ...facts, moments, density }));
+}
 
 /** Returns the items with the highest ranks, in their own order. */
 function keep<T>(items: readonly T[], count: number, rankOf: (item: T) => number): T[] {

@@ -45,6 +45,9 @@ export class Moments {
       ...of(telling, (each) => arrivalMoments(each, facts)),
       ...of(numbers?.includes('pending') ? [] : pods, (each) => arrivalMoments(each, facts)),
       ...of(pods, (each) => departureMoments(each, facts)),
+      ...nextEvictionMoments(facts).flatMap(([owner, occurrence]) =>
+        of([owner], () => [occurrence]),
+      ),
       ...of(disks, diskMoments),
     ];
     this.all = candidates
@@ -164,6 +167,34 @@ function departureMoments(placed: PlacedPod, { refusals }: CloudFacts): Occurren
       ? ['evicted', deletedAt, placement('podWasEvicted', name)]
       : ['deleted', deletedAt, placement('podWasDeleted', name)],
   ];
+}
+
+/** Returns the first two evicted Pods, and the Pod that was created between these evictions. */
+export function evictionsOf({
+  pods,
+}: CloudFacts): Partial<Record<'first' | 'successor' | 'next', PlacedPod | undefined>> {
+  const [first, next] = pods
+    .filter(({ evictedBy, deletedAt }) => evictedBy && deletedAt !== undefined)
+    .toSorted((a, b) => (a.deletedAt ?? 0) - (b.deletedAt ?? 0));
+  const [from, to] = [first?.deletedAt ?? Infinity, next?.deletedAt ?? Infinity];
+  const successor = pods.find(({ createdAt = -1 }) => createdAt >= from && createdAt < to);
+  return { first, successor, next };
+}
+
+/** These exist only in a subject that asks for them. */
+function nextEvictionMoments(facts: CloudFacts): (readonly [PlacedPod, Occurrence])[] {
+  if (facts.context.numbers === undefined) return [];
+  const { successor, next } = evictionsOf(facts);
+  const moments: (readonly [PlacedPod, Occurrence])[] = [];
+  if (successor) {
+    const sentence = placement('podWasScheduled', successor.pod.metadata.name, successor.machine);
+    moments.push([successor, ['successor', successor.scheduledAt, sentence]]);
+  }
+  if (next) {
+    const sentence = placement('podWasEvicted', next.pod.metadata.name);
+    moments.push([next, ['evicted-next', next.deletedAt, sentence]]);
+  }
+  return moments;
 }
 
 const diskMoments = (disk: DiskFacts): Occurrence[] => [

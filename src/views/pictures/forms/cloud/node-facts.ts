@@ -54,6 +54,7 @@ const isOutOfService = (node: Node | undefined): boolean =>
 const isReady = (node: Node | undefined): boolean =>
   node?.status?.conditions !== undefined && notReadyOf(node) === undefined;
 
+/** Returns the oldest first. Names are used again, so they say nothing about age. */
 export function readPoolNodes(context: FormContext): PoolNode[] {
   const { observer, changes } = context;
   const pool = observer.provider?.pool;
@@ -66,7 +67,7 @@ export function readPoolNodes(context: FormContext): PoolNode[] {
   const [pools, nodes] = [versionsOf<NodePool>(nodePools.kind), versionsOf<Node>('Node')];
   const switches = observer.changeLog.since(0).ofType('power');
 
-  return observer.definition.machines.flatMap(({ name, zone }): PoolNode | [] => {
+  const found = observer.definition.machines.flatMap(({ name, zone }): PoolNode | [] => {
     const memberOf = (version: NodePool | undefined): PoolMachine | undefined =>
       version?.status?.machines?.find((each) => each.name === name);
     const reportOf = (version: NodePool | undefined): NodeReport | undefined =>
@@ -102,4 +103,10 @@ export function readPoolNodes(context: FormContext): PoolNode[] {
       removedAt: isThere ? undefined : instance?.at,
     };
   });
+  const creations = observer.changeLog.since(0).ofType('instance');
+  const createdAt = ({ name, phase }: PoolNode): Ms =>
+    phase === 'Creating'
+      ? context.world.now
+      : (creations.findLast(({ record }) => record.machine === name && record.exists)?.at ?? 0);
+  return found.toSorted((a, b) => createdAt(a) - createdAt(b));
 }

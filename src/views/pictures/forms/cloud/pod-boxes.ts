@@ -1,5 +1,6 @@
 /** Draws the Pods on a node, and those that wait for one. */
 import { podCondition } from '../../../../api/kinds/pod/queries.ts';
+import type { Pod } from '../../../../api/types.gen.ts';
 import { parseTime } from '../../../../kernel/calendar.ts';
 import { box, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Text } from '../../../../lib/picture/picture.ts';
@@ -10,6 +11,7 @@ import { partOf, podState, shorten, shortName } from '../../object-items.ts';
 import { sampleOf } from '../../sample.ts';
 import { moreText } from '../placement/folding.ts';
 import type { PlacedPod } from '../placement/pod-facts.ts';
+import { evictionsOf } from './moments.ts';
 import type { PoolNode } from './node-facts.ts';
 import { isBrief, secondsBetween, type Sheet } from './sheet.ts';
 import { podsWaitingFor } from './volume-facts.ts';
@@ -84,23 +86,46 @@ function startText(pods: PodGroup, { moments, context, density }: Sheet): Text |
   return text('caption', phrase, { tone: 'accent', badge: 'started', addedIn: 'started' });
 }
 
+/** Says how soon the second eviction came, and whether the first Pod's successor was ready by then. */
+function paceText(pods: PodGroup, sheet: Sheet): Text | false {
+  const { moments, context } = sheet;
+  const isNext = moments.badge('evicted-next', ...pods) !== undefined;
+  if (!isNext && moments.badge('successor', ...pods) === undefined) return false;
+  const { first, successor, next } = evictionsOf(sheet);
+  const [from, to] = [first?.deletedAt, next?.deletedAt];
+  if (from === undefined || to === undefined || successor === undefined) return false;
+  const addedIn = moments.at(to);
+  if (isNext) return text('caption', say('later', secondsBetween(from, to)), { addedIn });
+  const ready = context.changes
+    .writesOf(successor.pod)
+    .find(({ record }) => podCondition(record.object as Pod, 'Ready')?.status === 'True');
+  return ready !== undefined && ready.at <= to
+    ? text('caption', say('readyInTime'), { tone: 'ready', addedIn })
+    : text('caption', say('readyTooLate'), { tone: 'failed', addedIn });
+}
+
 export function podBox(pods: PodGroup, node: PoolNode | undefined, sheet: Sheet): Group {
   const { moments, context, density, refusals } = sheet;
   const [first] = pods;
   const state = stateOf(first, node, sheet);
   const refused = pods.find(({ pod }) => refusals.has(pod.metadata.name));
+  const pace = paceText(pods, sheet);
+  const isSuccessor = moments.badge('successor', ...pods) !== undefined;
   const lines = [
+    isSuccessor && pace,
     state,
     node !== undefined && waitText(first, sheet),
     startText(pods, sheet),
+    !isSuccessor && pace,
     refused !== undefined &&
       text('caption', placement(refused.deletedAt ? 'evictionWaited' : 'evictionRefused'), {
         tone: 'failed',
         ...moments.marks('refused', refusals.get(refused.pod.metadata.name), ...pods),
       }),
   ].filter((line) => line !== undefined && line !== false);
-  const left = moments.badge('evicted', ...pods) ?? moments.badge('deleted', ...pods);
-  const arrival = moments.marks('scheduled', first.scheduledAt, ...pods);
+  const left = ['evicted', 'evicted-next', 'deleted'].find((id) => moments.badge(id, ...pods));
+  const arrivalId = isSuccessor ? 'successor' : 'scheduled';
+  const arrival = moments.marks(arrivalId, first.scheduledAt, ...pods);
   const isStacked = density.detail === 'narrow' || density.isAcross || lines.length > 1;
   return box('pod', [grid(isStacked ? 1 : 2, [nameText(pods, sheet), ...lines], { gap: [7, 0] })], {
     ...partOf(first.pod, context),
