@@ -1262,7 +1262,7 @@ surge-upgrade:
     definition: "An upgrade of a node pool that adds a new node before it drains and deletes each old one."
   zh:
     name: 浪涌升级
-    definition: 节点池的一种升级方式：每次先增加一个新节点，再腾空并删除一个旧节点。
+    definition: 节点池“先增后删”的升级方式：每次先增加一个新节点，再腾空并删除一个旧节点。
 drain-timeout:
   en:
     name: drain timeout

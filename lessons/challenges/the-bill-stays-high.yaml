@@ -4,7 +4,7 @@ version: 1.37
 random: by-purpose
 topic: cluster
 difficulty: intermediate
-requires: [more-pods-more-nodes, init-containers-and-sidecars]
+requires: [more-pods-more-nodes]
 bullets: [A3.3]
 names:
   pool: 'custom["NodePool"]'
@@ -93,6 +93,16 @@ wrong:
       && !deploy["web"].spec.template.metadata.annotations.exists(k, k.contains("safe-to-evict"))
     en: That frees only the present Pods. New ones come from the Pod template, and will keep their nodes again.
     zh: 这只对现有的 Pod 有效。新 Pod 来自 Pod 模板，还会再次留住节点。
+  no-prefix:
+    run:
+      - >-
+        kubectl patch deployment web -p '{"spec": {"template": {"metadata": {"annotations": {"safe-to-evict": "true"}}}}}'
+    misses: [three-nodes, next-time]
+    when: >-
+      deploy["web"].spec.template.metadata.annotations.exists(k, k.contains("safe-to-evict"))
+      && !deploy["web"].spec.template.metadata.annotations.exists(k, k.startsWith("cluster-autoscaler.kubernetes.io/"))
+    en: The autoscaler ignores this annotation. Its name must begin with `cluster-autoscaler.kubernetes.io/`.
+    zh: 扩缩器不认这个注解。注解名必须以 `cluster-autoscaler.kubernetes.io/` 开头。
   removed-the-volume:
     run:
       - >-
@@ -114,7 +124,7 @@ complaint:
 hints:
   - en: The autoscaler has a verdict on each node. Which Pod does it name?
     zh: 扩缩器对每个节点都有一个判断。它提到了哪个 Pod？
-    look: kubectl describe nodepool workers
+    look: nodepool status
   - en: What would this Pod lose if it moved to another node? Look at its volumes.
     zh: 如果这个 Pod 换到别的节点，它会丢掉什么？看看它的卷。
     look: kubectl describe deployment web
@@ -125,11 +135,12 @@ mended:
     Each Pod had an **emptyDir** volume, whose files are lost in an eviction. By default, the **cluster autoscaler** keeps
     the node of a Pod with such local storage, and every node had one. Some providers change this default.
 
-    The annotation `safe-to-evict-local-volumes` names the volumes that may be lost. The team of a UK government platform
+    The annotation `cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes` names the volumes that may be lost.
+    `cluster-autoscaler.kubernetes.io/safe-to-evict: "true"` also works, as does `medium: Memory` on the volume. The team of a UK government platform
     [reported this failure](https://github.com/alphagov/gsp/pull/1005) in 2020: Istio's sidecar gave their Pods an emptyDir.
 
     Read more: [Cluster Autoscaler FAQ](https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#what-types-of-pods-can-prevent-ca-from-removing-a-node)
   zh: |-
     每个 Pod 都有一个 **emptyDir** 卷，驱逐会丢掉其中的文件。默认情况下，**集群自动扩缩器**不会移除带有这类本地存储的 Pod 所在的节点，而每个节点上都有一个这样的 Pod。有些云厂商改了这个默认设置。
-    注解 `safe-to-evict-local-volumes` 用来列出可以丢弃的卷。2020 年，英国政府的一个平台团队[报告过这种故障](https://github.com/alphagov/gsp/pull/1005)：Istio 的边车给他们的 Pod 都加上了 emptyDir。
+    注解 `cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes` 用来列出可以丢弃的卷。也可以用 `cluster-autoscaler.kubernetes.io/safe-to-evict: "true"`，或给卷设置 `medium: Memory`。2020 年，英国政府的一个平台团队[报告过这种故障](https://github.com/alphagov/gsp/pull/1005)：Istio 的边车给他们的 Pod 都加上了 emptyDir。
     延伸阅读：[Cluster Autoscaler 常见问题](https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md#what-types-of-pods-can-prevent-ca-from-removing-a-node)

@@ -110,7 +110,7 @@ steps:
       - {cue: unneeded, when: 'pool.status.autoscaler.nodes.exists(n, n.verdict == "Unneeded")', speed: 60}
     wait: 20m
   - id: your-turn
-    subject: {show: cloud, of: [deploy/checkout, svc/checkout], fields: [pool, requests, visitors, node-hours], numbers: []}
+    subject: {show: cloud, of: [deploy/checkout, svc/checkout], fields: [pool, requests, usage, visitors, node-hours], numbers: []}
     setup:
       files: [checkout.yaml]
       run:
@@ -151,7 +151,7 @@ solutions:
     the-sale: [&open 'kubectl label service web sale=open']
     the-maximum: ['nodepool autoscale --min 3 --max 6']
     and-back: ['kubectl label service web sale-']
-    your-turn: [{write: checkout.yaml, from: solutions/checkout.yaml}, 'kubectl apply -f checkout.yaml']
+    your-turn: ['nodepool status', {write: checkout.yaml, from: solutions/checkout.yaml}, 'kubectl apply -f checkout.yaml']
   by-command:
     busy-nodes: [*start-report]
     pending-pod: ['kubectl set resources deployment report --requests=cpu=1.5']

@@ -26,7 +26,9 @@ steps:
     goals:
       - &replaced
         id: replaced
-        cel: 'pool.status.phase == "Stable" && size(nodes) >= 3 && nodes.all(n, start.nodes.all(old, old.metadata.uid != n.metadata.uid))'
+        cel: >-
+          pool.status.phase == "Stable" && pool.status.observedGeneration == pool.metadata.generation
+          && size(nodes) >= 3 && nodes.all(n, start.nodes.all(old, old.metadata.uid != n.metadata.uid))
       - &served-again
         id: served-again
         needs: [replaced]
@@ -37,7 +39,7 @@ steps:
       - &replacing {cue: replacing, when: 'pool.status.phase == "Replacing"', speed: 8}
     wait: 3m
   - id: two-replicas
-    subject: {show: cloud, of: [deploy/web, svc/web], fields: [revisions, visitors], numbers: []}
+    subject: {show: cloud, of: [deploy/web, svc/web], fields: [visitors], numbers: [evicted, successor, evicted-next]}
     setup:
       run:
         # The two oldest nodes are replaced first.
@@ -63,7 +65,7 @@ steps:
     camera: [*replacing]
     wait: 3m
   - id: strict-budget
-    subject: &with-budget {show: cloud, of: [deploy/web, svc/web, pdb], fields: [revisions, budget, visitors], numbers: []}
+    subject: {show: cloud, of: [deploy/web, svc/web, pdb], fields: [revisions, budget, visitors], numbers: []}
     setup: {files: [budget.yaml]}
     open: budget.yaml
     diagnosis: on-request
@@ -84,7 +86,7 @@ steps:
       - {cue: refused, when: *is-refused, speed: 1}
     wait: 4m
   - id: let-it-finish
-    subject: *with-budget
+    subject: {show: cloud, of: [deploy/web, svc/web, pdb], fields: [budget, visitors], numbers: [evicted, successor, evicted-next]}
     open: budget.yaml
     goals:
       - id: budget-works
@@ -118,11 +120,11 @@ steps:
           && poddisruptionbudgets.filter(b, selects(b.spec.selector, deploy["checkout"].spec.template))
           .map(b, b.status.desiredHealthy >= 1 && b.status.desiredHealthy < deploy["checkout"].spec.replicas) == [true]
       - *replaced
-      - {id: none-failed, cel: 'visitors.failed == 0 && visitors.served > 0'}
+      - {id: none-failed, cel: 'visitors.sinceReplacement.failed == 0 && visitors.sinceReplacement.served > 0'}
     hints:
       - {id: four-things}
       - {id: rollout-first}
-      - {id: requests-failed, when: 'visitors.failed > 0'}
+      - {id: requests-failed, when: 'visitors.sinceReplacement.failed > 0'}
       - id: held-up
         when: >-
           pool.status.machines.exists(m, has(m.message) && m.message.contains("cannot evict Pod default/checkout"))
@@ -146,6 +148,9 @@ solutions:
     strict-budget: [*budget, *no-wait]
     let-it-finish: ['kubectl scale deployment web --replicas=3']
     your-turn:
+      # The first try, without a probe, loses requests.
+      - &no-probe "sed 's/maxUnavailable: 0/maxUnavailable: 1/' checkout.yaml | kubectl apply -f -"
+      - *replace
       - {write: checkout.yaml, from: solutions/checkout.yaml}
       - "sed 's/maxUnavailable: 1/minAvailable: 1/' checkout.yaml | kubectl apply -f -"
       - *rolled-out
@@ -159,6 +164,6 @@ rejects:
     your-turn: {run: [*no-wait], fails: [budget-works, replaced], hint: held-up}
   no-probe:
     your-turn:
-      run: ["sed 's/maxUnavailable: 0/maxUnavailable: 1/' checkout.yaml | kubectl apply -f -", *replace]
+      run: [*no-probe, *replace]
       fails: [none-failed]
       hint: requests-failed
