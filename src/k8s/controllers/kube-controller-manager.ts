@@ -115,19 +115,28 @@ function run(client: ApiClient, options: ControllerManagerOptions, isEnabled: Is
     if (!options.hasOwnAccounts || account === '') run({ client: own, informers });
     else useServiceAccount(client, own, account, () => run({ client: own, informers }));
   };
-  for (const [name, entry] of Object.entries(reconcilers)) {
-    const { account, make, isOnRequest = false, startsWith } = entry;
-    const controller = make(options);
-    if (controller === undefined || !isEnabled(name, isOnRequest)) continue;
+  const enabled = Object.entries(reconcilers).flatMap(([name, entry]) => {
+    const controller = entry.make(options);
+    if (controller === undefined || !isEnabled(name, entry.isOnRequest ?? false)) return [];
     const kinds = [...Object.keys(controller.watches), ...(controller.reads ?? [])] as KindName[];
-    if (!servesAll(options.served, kinds)) continue;
-    const begin = () =>
-      startController(account, (context) =>
-        new ControllerRunner(context, controller, name).start(),
-      );
-    if (startsWith === undefined) begin();
-    else onFirstMatch(informers, startsWith, begin);
-  }
+    return servesAll(options.served, kinds) ? [{ ...entry, name, controller, kinds }] : [];
+  });
+  const eager = enabled.filter(({ startsWith }) => startsWith === undefined);
+  /** Lets the other controllers wait for their first object, in the informer that `watcher` has opened. */
+  const awaitObjects = (watcher: (typeof enabled)[number] | undefined): void => {
+    for (const one of enabled) {
+      const { startsWith } = one;
+      if (startsWith && eager.find(({ kinds }) => kinds.includes(startsWith.kind)) === watcher)
+        onFirstMatch(informers, startsWith, () => begin(one));
+    }
+  };
+  const begin = (one: (typeof enabled)[number]): void =>
+    startController(one.account, (context) => {
+      new ControllerRunner(context, one.controller, one.name).start();
+      awaitObjects(one);
+    });
+  for (const one of eager) begin(one);
+  awaitObjects(undefined);
   for (const [name, { account, loop, rateFactor }] of Object.entries(loops)) {
     if (isEnabled(name)) startController(account, (context) => loop(context, options), rateFactor);
   }
