@@ -174,3 +174,5 @@ rejects:
       run: ['kubectl delete deployment checkout', {wait: 10s}, {write: checkout.yaml, from: solutions/checkout.yaml}, 'kubectl apply -f checkout.yaml']
       fails: [none-failed]
       hint: requests-failed
+waive:
+  G4 your-turn/drop: The command only shows the autoscaler's verdicts.

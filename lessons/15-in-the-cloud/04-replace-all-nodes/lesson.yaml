@@ -148,9 +148,6 @@ solutions:
     strict-budget: [*budget, *no-wait]
     let-it-finish: ['kubectl scale deployment web --replicas=3']
     your-turn:
-      # The first try, without a probe, loses requests.
-      - &no-probe "sed 's/maxUnavailable: 0/maxUnavailable: 1/' checkout.yaml | kubectl apply -f -"
-      - *replace
       - {write: checkout.yaml, from: solutions/checkout.yaml}
       - "sed 's/maxUnavailable: 1/minAvailable: 1/' checkout.yaml | kubectl apply -f -"
       - *rolled-out
@@ -164,6 +161,6 @@ rejects:
     your-turn: {run: [*no-wait], fails: [budget-works, replaced], hint: held-up}
   no-probe:
     your-turn:
-      run: [*no-probe, *replace]
+      run: ["sed 's/maxUnavailable: 0/maxUnavailable: 1/' checkout.yaml | kubectl apply -f -", *replace]
       fails: [none-failed]
       hint: requests-failed
