@@ -1,0 +1,35 @@
+/** What Kubarium assumes about the program that a stand-in replaces. docs/image-descriptions.md explains it for users. */
+
+/** `none` says that the program does not call a Service, although its manifest names it. */
+export type CallNeed = 'required' | 'optional' | 'none';
+
+export interface AssumedCall {
+  readonly namespace: string;
+  readonly service: string;
+  readonly port: number;
+  readonly need: CallNeed;
+  /** Where the Service is named: a variable's name, an argument, a file's path, or the description. */
+  readonly source: { readonly in: 'env' | 'args' | 'file' | 'description'; readonly name: string };
+  /** Whether the user's description has set `need`. */
+  readonly isDescribed: boolean;
+}
+
+/** The facts about a program that a description can set, besides its calls. */
+export type AssumedField = 'startTime' | 'memory' | 'readiness' | 'sigterm' | 'requestCpu';
+
+/** The assumptions under which one container runs. */
+export interface Assumptions {
+  readonly container: string;
+  /** The image as the Pod names it. */
+  readonly image: string;
+  readonly calls: readonly AssumedCall[];
+  readonly startMs: number;
+  readonly memoryBytes: number;
+  /** The value of the description's field, or its default. */
+  readonly readiness: string;
+  readonly sigterm: string;
+  /** The fields that the user has set. The others are guesses. */
+  readonly described: readonly AssumedField[];
+  /** The programs that the stand-in has skipped so far. */
+  readonly skipped: readonly string[];
+}
