@@ -28,36 +28,36 @@ export interface Experiment {
 /** The causes that a finding can have, each with the lesson that teaches it. */
 export const weaknessLessons = {
   /** A Pod has no controller, so nothing replaces it. */
-  'no-controller': '',
-  'single-replica': '',
+  'no-controller': 'one-too-many',
+  'single-replica': 'drain-with-a-budget',
   /** A new Pod gets requests before its program listens. */
-  'no-readiness-probe': '',
+  'no-readiness-probe': 'rollout-without-errors',
   /** A Pod stops listening while it still gets requests. */
-  'no-stop-delay': '',
+  'no-stop-delay': 'rollout-without-errors',
   /** A rollout stops the old Pods before a new one is ready. */
-  'rollout-strategy': '',
+  'rollout-strategy': 'a-new-coat-of-paint',
   /** A rollout never ends, because its new Pod cannot start beside the old ones. `detail` has the cluster's message. */
-  'stalled-rollout': '',
+  'stalled-rollout': 'a-new-coat-of-paint',
   /** A liveness probe restarts a container that is only starting, or whose dependency is down. */
-  'liveness-probe': '',
+  'liveness-probe': 'liveness-probe-outage',
   /** A drain evicts all replicas at once. */
-  'no-budget': '',
+  'no-budget': 'drain-with-a-budget',
   /** A disruption budget allows no eviction, so a drain never ends. */
-  'blocking-budget': '',
-  'same-node': '',
-  'same-zone': '',
+  'blocking-budget': 'drain-with-a-budget',
+  'same-node': 'survive-a-node-failure',
+  'same-zone': 'survive-a-node-failure',
   /** The Pods may run only on the node or in the zone that was lost. `detail` names the field. */
-  pinned: '',
+  pinned: 'affinity-and-taints',
   /** Data is in the container or in an emptyDir. */
-  'no-claim': '',
+  'no-claim': 'persistent-volumes',
   /** Data is in a directory of one node. */
-  'node-storage': '',
+  'node-storage': 'disk-follows-pod',
   /** A CPU limit slows the Pods until requests fail, and nothing adds Pods. */
-  'cpu-limit': '',
+  'cpu-limit': 'traffic-spike',
   /** A HorizontalPodAutoscaler cannot add Pods. `detail` has its condition's message. */
-  'autoscaler-stuck': '',
+  'autoscaler-stuck': 'autoscaling',
   /** Requests failed for a reason that none of the others explains. */
-  unexplained: '',
+  unexplained: 'logs-and-events',
 } as const;
 
 export type Weakness = keyof typeof weaknessLessons;
