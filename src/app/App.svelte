@@ -30,6 +30,7 @@
   import type { Shortcut } from './workspace/layout/shortcuts.ts';
   import { shownDiagram } from './workspace/diagrams/shown.svelte.ts';
   import { shownPicture } from './workspace/picture/shown.svelte.ts';
+  import { imageCard } from './workspace/image-card/image-card.svelte.ts';
   import Timeline from './workspace/timeline/Timeline.svelte';
   import { i18n } from './locales/i18n.svelte.ts';
   import LoadingProgress from './workspace/cluster-view/LoadingProgress.svelte';
@@ -231,6 +232,12 @@
     onact={act}
     onclose={() => (menu = undefined)}
     onzoom={zoomTo}
+  />
+{/if}
+{#if imageCard.opened}
+  <Lazy
+    load={() => import('./workspace/image-card/ImageCard.svelte')}
+    image={imageCard.opened.image}
   />
 {/if}
 {#if pageOptions.embed !== undefined}
