@@ -1,0 +1,295 @@
+/** Turns the report of experiments into sentences, for the page and the command line. Text in backticks is code. */
+import type { AssumedField } from '../../lib/assumptions.ts';
+import {
+  type Experiment,
+  type FailedVisits,
+  type Finding,
+  type Moment,
+  type ObjectName,
+  type Obstacle,
+  type Premise,
+  type TestReport,
+  type UnavoidableLoss,
+  type Weakness,
+  weaknessLessons,
+} from '../../lib/experiments/report.ts';
+import type { messages } from './en/test-report.ts';
+
+export type ReportWords = typeof messages;
+
+export interface PremiseText {
+  readonly text: string;
+  /** The image and the part of its description that corrects the premise. No field corrects one about data. */
+  readonly image: string;
+  readonly field?: AssumedField | 'calls';
+}
+
+export interface FindingText {
+  readonly finding: Finding;
+  readonly title: string;
+  /** What visitors saw or which data was lost, and in which experiment. */
+  readonly loss: string;
+  /** The other experiments with a loss. Empty if there are none. */
+  readonly alsoIn: string;
+  /** The mechanism, which is the same for the whole group. */
+  readonly why: string;
+  /** The cluster's own field or message. May be empty. */
+  readonly detail: string;
+  /** If there are none, show `words.noPremises`. */
+  readonly premises: readonly PremiseText[];
+  /** The sentences before `finding.remedy`'s diff, or why there is none. */
+  readonly remedy: string;
+  /** The lesson's id. */
+  readonly lesson: string;
+}
+
+/** The findings with one weakness. */
+export interface GroupText {
+  readonly weakness: Weakness;
+  readonly name: string;
+  readonly why: string;
+  readonly lesson: string;
+  readonly findings: readonly FindingText[];
+}
+
+export interface UnavoidableText {
+  readonly why: string;
+  readonly losses: readonly { readonly text: string; readonly moment: Moment }[];
+}
+
+/** A sentence, and the list that follows it. */
+export interface ListText {
+  readonly text: string;
+  readonly items: readonly string[];
+}
+
+export interface ReportText {
+  readonly summary: string;
+  /** The current step. Empty when the report is finished. */
+  readonly progress: string;
+  readonly obstacle?: ListText;
+  /** In the order of their first findings. */
+  readonly groups: readonly GroupText[];
+  readonly unavoidable: readonly UnavoidableText[];
+  readonly leftOut?: ListText;
+  /** What was tested and what was not, and what the numbers mean. Empty with an obstacle. */
+  readonly scope: readonly string[];
+}
+
+const maxAlsoIn = 4;
+const maxUnvisited = 12;
+
+const code = (text: string): string => `\`${text.replaceAll('`', "'") || '""'}\``;
+
+const sentences = (texts: readonly (string | false)[], words: ReportWords): string =>
+  texts.filter(Boolean).join(words.space);
+
+function list(items: readonly string[], limit: number, words: ReportWords): string {
+  if (items.length <= limit + 1) return items.join(words.separator);
+  return words.more(items.slice(0, limit).join(words.separator), items.length - limit);
+}
+
+function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): [Key, Item[]][] {
+  return [...new Set(items.map(keyOf))].map((key) => [
+    key,
+    items.filter((item) => keyOf(item) === key),
+  ]);
+}
+
+function describeDuration(ms: number, words: ReportWords): string {
+  const seconds = Math.max(1, Math.round(ms / 1000));
+  return seconds < 120 ? words.seconds(seconds) : words.minutes(Math.round(seconds / 60));
+}
+
+/** Returns an object's kind and name, and its namespace if the application has several. */
+export function describeObject(
+  { kind, namespace, name }: ObjectName,
+  { workloads }: Pick<TestReport, 'workloads'>,
+  words: ReportWords,
+): string {
+  const subject = `${kind} ${code(name)}`;
+  const isClear = namespace === '' || workloads.every((each) => each.namespace === namespace);
+  return isClear ? subject : words.inNamespace(subject, code(namespace));
+}
+
+/** Returns an experiment's name, such as "drain the node `worker-1`". */
+export const describeExperiment = ({ kind, target }: Experiment, words: ReportWords): string =>
+  words.experiments[kind](code(target));
+
+const describeOccasion = ({ kind, target }: Experiment, words: ReportWords): string =>
+  words.occasions[kind](code(target));
+
+function countFailures(loss: FailedVisits, experiment: Experiment, words: ReportWords): string {
+  const duration = loss.failed > 1 ? describeDuration(loss.durationMs, words) : '';
+  return words.failedVisits(describeOccasion(experiment, words), loss.failed, loss.sent, duration);
+}
+
+function describeLoss({ loss, experiment }: Finding, words: ReportWords): string {
+  const occasion = describeOccasion(experiment, words);
+  switch (loss.is) {
+    case 'requests':
+      return sentences(
+        [
+          countFailures(loss, experiment, words),
+          loss.status === undefined
+            ? loss.problem !== undefined && words.problems[loss.problem]
+            : words.status(loss.status),
+          loss.path.length > 1 && words.path(loss.path.map(code).join(' → ')),
+          loss.isLasting && words.lasting,
+        ],
+        words,
+      );
+    case 'data':
+      return words.lostData(occasion, code(loss.directory), code(loss.container));
+    case 'blocked': {
+      const waited = describeDuration(loss.waitedMs, words);
+      const { kind, target } = experiment;
+      if (kind === 'drain') return words.blockedDrain(code(target), waited);
+      if (kind === 'rollout') return words.blockedRollout(code(target), waited);
+      return (kind === 'load' ? words.blockedAutoscaler : words.blocked)(occasion, waited);
+    }
+  }
+}
+
+function describePremise(premise: Premise, words: ReportWords): PremiseText {
+  const { image } = premise;
+  switch (premise.is) {
+    case 'call': {
+      const { need, service, source, isDescribed } = premise.call;
+      const origin =
+        isDescribed || source.in === 'description'
+          ? words.described
+          : words.callSources[source.in](code(source.name));
+      const claim = words.calls[need](code(premise.caller), code(service));
+      return { image, field: 'calls', text: sentences([claim, origin], words) };
+    }
+    case 'field': {
+      const { field, value, isDescribed } = premise;
+      const claim =
+        words.fieldValues[field]?.[value]?.(code(image)) ??
+        words.fields[field](code(image), code(value));
+      const origin = isDescribed ? words.described : words.guessed;
+      return { image, field, text: sentences([claim, origin], words) };
+    }
+    case 'data':
+      return { image, text: words.keepsData(code(image), code(premise.directory)) };
+  }
+}
+
+function describeRemedy({ weakness, remedy, noRemedy }: Finding, words: ReportWords): string {
+  if (!remedy) return noRemedy ? words.noRemedy[noRemedy] : words.remedyPending;
+  const change = words.weaknesses[weakness].remedy;
+  return sentences([change, words.remedyPassed(remedy.passed.sent)], words);
+}
+
+export function describeTestFinding(
+  finding: Finding,
+  report: Pick<TestReport, 'workloads'>,
+  words: ReportWords,
+): FindingText {
+  const { title, why } = words.weaknesses[finding.weakness];
+  const others = finding.alsoIn.map((each) => describeExperiment(each, words));
+  return {
+    finding,
+    title: title(describeObject(finding.workload, report, words)),
+    loss: describeLoss(finding, words),
+    alsoIn: others.length > 0 ? words.alsoIn(list(others, maxAlsoIn, words)) : '',
+    why,
+    detail: finding.detail && words.detail(code(finding.detail)),
+    premises: finding.premises.map((each) => describePremise(each, words)),
+    remedy: describeRemedy(finding, words),
+    lesson: weaknessLessons[finding.weakness],
+  };
+}
+
+export function describeProgress({ progress }: TestReport, words: ReportWords): string {
+  const { step, experiment } = progress;
+  if (step === 'copying') return words.progress.copying;
+  return words.progress[step](experiment ? describeExperiment(experiment, words) : '');
+}
+
+function describeSummary(report: TestReport, { summary }: ReportWords): string {
+  const { findings, results } = report;
+  if (report.obstacle) return summary.untested;
+  if (!report.isFinished) return summary.soFar(findings.length);
+  if (findings.length > 0)
+    return summary.findings(findings.length, new Set(findings.map((each) => each.weakness)).size);
+  if (results.length === 0) return summary.untested;
+  return report.leftOut.length > 0 ? summary.partial : summary.clean(results.length);
+}
+
+const describeSubjects = (
+  subjects: Obstacle['subjects'],
+  report: TestReport,
+  words: ReportWords,
+): string[] =>
+  subjects.map(({ object, message }) => {
+    const name = describeObject(object, report, words);
+    return message ? words.subject(name, code(message)) : name;
+  });
+
+const describeUnavoidable = (
+  losses: readonly UnavoidableLoss[],
+  words: ReportWords,
+): UnavoidableText[] =>
+  groupBy(losses, (each) => each.reason).map(([reason, group]) => ({
+    why: words.unavoidable[reason],
+    losses: group.map(({ loss, experiment, moment }) => ({
+      text: countFailures(loss, experiment, words),
+      moment,
+    })),
+  }));
+
+function describeScope(report: TestReport, words: ReportWords): string[] {
+  const { results, workloads, entries, unvisited } = report;
+  const names = (objects: readonly ObjectName[]): string =>
+    list(
+      objects.map((each) => describeObject(each, report, words)),
+      maxUnvisited,
+      words,
+    );
+  return [
+    sentences(
+      [
+        results.length > 0 && words.tested(results.length, workloads.length),
+        entries.length > 0 && words.entries(names(entries)),
+      ],
+      words,
+    ),
+    ...groupBy(report.skipped, (each) => each.reason).map(([reason, group]) =>
+      words.skipped[reason](group.map(({ kind }) => words.kinds[kind]).join(words.separator)),
+    ),
+    unvisited.length > 0 ? words.unvisited(names(unvisited)) : '',
+    words.limits,
+  ].filter(Boolean);
+}
+
+export function describeTestReport(report: TestReport, words: ReportWords): ReportText {
+  const { obstacle, leftOut } = report;
+  return {
+    summary: describeSummary(report, words),
+    progress: report.isFinished ? '' : describeProgress(report, words),
+    ...(obstacle && {
+      obstacle: {
+        text: words.obstacles[obstacle.reason],
+        items: describeSubjects(obstacle.subjects, report, words),
+      },
+    }),
+    groups: groupBy(report.findings, (each) => each.weakness).map(([weakness, findings]) => ({
+      weakness,
+      name: words.weaknesses[weakness].name,
+      why: words.weaknesses[weakness].why,
+      lesson: weaknessLessons[weakness],
+      findings: findings.map((each) => describeTestFinding(each, report, words)),
+    })),
+    unavoidable: describeUnavoidable(report.unavoidable, words),
+    ...(leftOut.length > 0 &&
+      !obstacle && {
+        leftOut: {
+          text: words.leftOut(leftOut.length),
+          items: describeSubjects(leftOut, report, words),
+        },
+      }),
+    scope: obstacle ? [] : describeScope(report, words),
+  };
+}
