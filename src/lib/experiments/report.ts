@@ -21,7 +21,7 @@ export interface ObjectName {
 
 export interface Experiment {
   readonly kind: ExperimentKind;
-  /** The name of a workload, node or zone. Empty for `load`. */
+  /** The name of a workload, node or zone. Empty for `load`. Two nodes that are drained together are joined by `, `. */
   readonly target: string;
 }
 
@@ -48,12 +48,17 @@ export const weaknessLessons = {
   'same-zone': 'survive-a-node-failure',
   /** The Pods may run only on the node or in the zone that was lost. `detail` names the field. */
   pinned: 'affinity-and-taints',
-  /** Data is in the container or in an emptyDir. */
+  /**
+   * Data is in the container or in an emptyDir. A user declares it disposable with an emptyDir whose name has
+   * `cache`, `tmp` or `scratch`, or with the Pod's annotation `cluster-autoscaler.kubernetes.io/safe-to-evict: "true"`.
+   */
   'no-claim': 'persistent-volumes',
-  /** Data is in a directory of one node. */
+  /** Data is in a directory of one node, so it is lost or its Pod cannot move. */
   'node-storage': 'disk-follows-pod',
-  /** A CPU limit slows the Pods until requests fail, and nothing adds Pods. */
+  /** A CPU limit slows the Pods until requests fail. `detail` is the limit. */
   'cpu-limit': 'traffic-spike',
+  /** The Pods cannot answer the tripled load in time, although no CPU limit slows them. */
+  overloaded: 'traffic-spike',
   /** A HorizontalPodAutoscaler cannot add Pods. `detail` has its condition's message. */
   'autoscaler-stuck': 'autoscaling',
   /** Requests failed for a reason that none of the others explains. */
@@ -82,7 +87,7 @@ export type Loss =
   | FailedVisits
   /** A file that the experiment had written to this directory is gone. */
   | { readonly is: 'data'; readonly container: string; readonly directory: string }
-  /** The experiment's own operation, or the autoscaler, got nowhere in this time. */
+  /** The experiment's own operation, a Pod's replacement or the autoscaler got nowhere in this time. */
   | { readonly is: 'blocked'; readonly waitedMs: number };
 
 /** Something that Kubarium cannot know, and without which a finding might not occur. */
@@ -131,20 +136,29 @@ export interface Finding {
   readonly premises: readonly Premise[];
   /** Absent while it is untested, if there is no usual one, and if the experiment failed with it too. */
   readonly remedy?: Remedy;
-  /** Why a finished report has no remedy. `stateful`: a second replica would have its own data. */
-  readonly noRemedy?: 'none-known' | 'stateful' | 'failed';
+  /** Why a finished report has no remedy. */
+  readonly noRemedy?: 'none-known' | 'failed';
 }
 
 /** A loss that no manifest could prevent. It is no finding. */
 export interface UnavoidableLoss {
-  /** `undetected-node`: requests went to a dead node before the cluster noticed. `zonal-disk`: a disk stays in its zone. */
-  readonly reason: 'undetected-node' | 'zonal-disk';
+  readonly reason: /** Requests went to a dead node before the cluster noticed. */
+    | 'undetected-node'
+    /** The only Pod of a workload with data was away. A second replica helps only if the program replicates its data. */
+    | 'one-copy-of-data'
+    /** The cluster's own DNS or Ingress controller was disturbed. */
+    | 'cluster-service';
+  /** Set for `one-copy-of-data`. */
+  readonly workload?: ObjectName;
+  /** The first experiment in which it occurred. The loss and the moment are those of this one. */
   readonly experiment: Experiment;
   readonly loss: FailedVisits;
   readonly moment: Moment;
+  readonly alsoIn: readonly Experiment[];
 }
 
 export interface ExperimentResult {
+  /** The loss of a zone with one node is the same run as the loss of that node. */
   readonly experiment: Experiment;
   readonly sent: number;
   readonly failed: number;
@@ -157,9 +171,18 @@ export interface SkippedExperiment {
   readonly reason: 'one-node' | 'no-zones' | 'no-visitors';
 }
 
+/** The most workloads and Pods that an application may have. */
+export const testLimits = { workloads: 40, pods: 150 } as const;
+
 /** Why nothing was tested. `subjects` names the workloads or Services, with the cluster's messages. */
 export interface Obstacle {
-  readonly reason: 'no-cluster' | 'no-workloads' | 'not-ready' | 'requests-fail' | 'too-large';
+  readonly reason:
+    | 'no-cluster'
+    | 'no-workloads'
+    | 'not-ready'
+    | 'requests-fail'
+    | 'too-large'
+    | 'several-clusters';
   readonly subjects: readonly { readonly object: ObjectName; readonly message: string }[];
 }
 
@@ -173,7 +196,7 @@ export interface TestReport {
   };
   readonly obstacle?: Obstacle;
   readonly workloads: readonly ObjectName[];
-  /** The workloads that were not ready before any experiment, and were left out. */
+  /** The workloads that were not ready before any experiment, and the public Services and Ingresses whose requests failed. */
   readonly leftOut: Obstacle['subjects'];
   /** The workloads that no visitor's request reached. Only their data and operations were tested. */
   readonly unvisited: readonly ObjectName[];
