@@ -5,9 +5,11 @@
  */
 import { EventExpiry } from './event-expiry.ts';
 import type { ApiObject } from '../api/object.ts';
+import type { Pod } from '../api/types.gen.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import { factsAfter, type MachineFacts } from './machine-facts.ts';
-import { recordOf } from './records.ts';
+import { type ContainerRecord, recordOf } from './records.ts';
+import { type SkippedWriter, skippedWriterOf } from './skipped-writers.ts';
 import { isResetDone, type KubeadmRecord } from './setup-records.ts';
 import { currentRevision } from '../lib/corrections.ts';
 
@@ -35,6 +37,8 @@ export class ClusterState {
   readonly hollowNodesOff = new Set<string>();
   /** The facts of each machine, by name. A change replaces the object. */
   readonly facts: Map<string, MachineFacts>;
+  /** The stand-ins that were allowed to write Secrets or ConfigMaps. They outlast their Jobs and roles. */
+  readonly skippedWriters = new Map<string, SkippedWriter>();
   private readonly events = new EventExpiry();
   private readonly kinds = new Map<string, Map<string, ApiObject>>();
   /**
@@ -152,6 +156,9 @@ export class ClusterState {
       case 'cable':
         this.change(record.machine, { isCableCut: record.isCut });
         return undefined;
+      case 'container':
+        if (record.isStandIn) this.noteStandIn(record);
+        return undefined;
       case 'daemon':
         if (record.name === 'etcd' && record.isRunning) own.stores.set(record.machine, 'kept');
         return undefined;
@@ -162,6 +169,14 @@ export class ClusterState {
       default:
         return undefined;
     }
+  }
+
+  private noteStandIn(record: ContainerRecord): void {
+    const pod = this.of<Pod>('Pod').get(record.uid);
+    if (pod === undefined) return;
+    const own = this.forCluster(this.clusterOf(pod));
+    const writer = skippedWriterOf(record, pod, own);
+    if (writer !== undefined) own.skippedWriters.set(writer.id, writer);
   }
 
   private followReset(record: KubeadmRecord): void {

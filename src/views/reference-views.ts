@@ -1,11 +1,6 @@
 /** The parts of views that say how an application's objects refer to each other. */
 
-/** A ConfigMap, Secret or claim that must exist, or one of its keys. */
-export interface Requirement {
-  readonly kind: string;
-  readonly name: string;
-  readonly key?: string;
-}
+export type { Requirement } from '../api/kinds/pod/requirements.ts';
 
 /** One port of a Service, and the Pods' port that it forwards to. */
 export interface PortMapping {

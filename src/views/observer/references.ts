@@ -1,59 +1,8 @@
 /** Reads the references that the application view draws. */
+import { required } from '../../api/kinds/pod/requirements.ts';
 import type { ApiObject } from '../../api/object.ts';
-import type { Container, Ingress, IngressBackend, Pod, Volume } from '../../api/types.gen.ts';
-import type { BackendView, CardView, Requirement } from '../views.ts';
-
-interface Source {
-  readonly name?: string | undefined;
-  readonly optional?: boolean;
-  readonly key?: string;
-  readonly items?: readonly { readonly key: string }[];
-}
-
-function required(kind: string, source: Source | undefined): Requirement[] {
-  if (!source?.name || source.optional === true) return [];
-  const { name, key, items = [] } = source;
-  const keys = key === undefined ? items.map((item) => item.key) : [key];
-  return keys.length === 0 ? [{ kind, name }] : keys.map((each) => ({ kind, name, key: each }));
-}
-
-const requiredByVolume = ({
-  configMap,
-  secret,
-  persistentVolumeClaim,
-  projected,
-}: Volume): Requirement[] => [
-  ...required('ConfigMap', configMap),
-  ...required('Secret', { ...secret, name: secret?.secretName }),
-  ...required('PersistentVolumeClaim', { name: persistentVolumeClaim?.claimName }),
-  ...(projected?.sources ?? []).flatMap((source) => [
-    ...required('ConfigMap', source.configMap),
-    ...required('Secret', source.secret),
-  ]),
-];
-
-const requiredByEnvironment = ({ env = [], envFrom = [] }: Container): Requirement[] => [
-  ...envFrom.flatMap(({ configMapRef, secretRef }) => [
-    ...required('ConfigMap', configMapRef),
-    ...required('Secret', secretRef),
-  ]),
-  ...env.flatMap(({ valueFrom }) => [
-    ...required('ConfigMap', valueFrom?.configMapKeyRef),
-    ...required('Secret', valueFrom?.secretKeyRef),
-  ]),
-];
-
-const containersOf = ({ spec }: Pod): Container[] => [
-  ...(spec?.initContainers ?? []),
-  ...(spec?.containers ?? []),
-];
-
-/** Returns a Pod's references that are not optional. */
-export const requirementsOf = (pod: Pod): Requirement[] =>
-  [
-    ...(pod.spec?.volumes ?? []).flatMap(requiredByVolume),
-    ...containersOf(pod).flatMap(requiredByEnvironment),
-  ].filter(({ name }) => name !== 'kube-root-ca.crt');
+import type { Ingress, IngressBackend } from '../../api/types.gen.ts';
+import type { BackendView, CardView } from '../views.ts';
 
 type Routing = Pick<CardView, 'backends' | 'gateways' | 'needs'>;
 

@@ -13,7 +13,7 @@ import type {
   StatefulSet,
 } from '../../../api/types.gen.ts';
 import { findNewSet } from '../../../k8s/controllers/deployment/rollout.ts';
-import { requirementsOf } from '../../observer/references.ts';
+import { requirementsOf } from '../../../api/kinds/pod/requirements.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
 import { via } from '../findings.ts';

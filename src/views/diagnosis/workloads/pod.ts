@@ -3,7 +3,7 @@ import { isPodActive, isPodReady, podPhase } from '../../../api/kinds/pod/querie
 import { unpulledImagesOf } from '../../../api/kinds/pod/unpulled-images.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
 import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
-import { requirementsOf } from '../../observer/references.ts';
+import { requirementsOf } from '../../../api/kinds/pod/requirements.ts';
 import { withScaleUpVerdict } from '../autoscaler/rules.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
