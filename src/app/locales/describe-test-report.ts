@@ -9,7 +9,6 @@ import {
   type Obstacle,
   type Premise,
   type TestReport,
-  type UnavoidableLoss,
   type Weakness,
   weaknessLessons,
 } from '../../lib/experiments/report.ts';
@@ -112,19 +111,27 @@ export function describeObject(
   return isClear ? subject : words.inNamespace(subject, code(namespace));
 }
 
-/** Returns an experiment's name, such as "drain the node `worker-1`". */
-export const describeExperiment = ({ kind, target }: Experiment, words: ReportWords): string =>
-  words.experiments[kind](code(target));
+const describeTarget = ({ target }: Experiment, words: ReportWords): string =>
+  target.split(', ').map(code).join(words.and);
 
-const describeOccasion = ({ kind, target }: Experiment, words: ReportWords): string =>
-  words.occasions[kind](code(target));
+/** Returns an experiment's name, such as "drain `worker-1`". */
+export const describeExperiment = (experiment: Experiment, words: ReportWords): string =>
+  words.experiments[experiment.kind](describeTarget(experiment, words));
+
+const describeOccasion = (experiment: Experiment, words: ReportWords): string =>
+  words.occasions[experiment.kind](describeTarget(experiment, words));
+
+function describeAlsoIn(experiments: readonly Experiment[], words: ReportWords): string {
+  const names = experiments.map((each) => describeExperiment(each, words));
+  return names.length > 0 ? words.alsoIn(list(names, maxAlsoIn, words)) : '';
+}
 
 function countFailures(loss: FailedVisits, experiment: Experiment, words: ReportWords): string {
   const duration = loss.failed > 1 ? describeDuration(loss.durationMs, words) : '';
   return words.failedVisits(describeOccasion(experiment, words), loss.failed, loss.sent, duration);
 }
 
-function describeLoss({ loss, experiment }: Finding, words: ReportWords): string {
+function describeLoss({ loss, experiment, weakness }: Finding, words: ReportWords): string {
   const occasion = describeOccasion(experiment, words);
   switch (loss.is) {
     case 'requests':
@@ -143,10 +150,11 @@ function describeLoss({ loss, experiment }: Finding, words: ReportWords): string
       return words.lostData(occasion, code(loss.directory), code(loss.container));
     case 'blocked': {
       const waited = describeDuration(loss.waitedMs, words);
-      const { kind, target } = experiment;
-      if (kind === 'drain') return words.blockedDrain(code(target), waited);
-      if (kind === 'rollout') return words.blockedRollout(code(target), waited);
-      return (kind === 'load' ? words.blockedAutoscaler : words.blocked)(occasion, waited);
+      const target = describeTarget(experiment, words);
+      if (weakness === 'blocking-budget') return words.blockedDrain(target, waited);
+      if (weakness === 'autoscaler-stuck') return words.blockedAutoscaler(occasion, waited);
+      if (experiment.kind === 'rollout') return words.blockedRollout(target, waited);
+      return (weakness === 'unexplained' ? words.blocked : words.notReplaced)(occasion, waited);
     }
   }
 }
@@ -188,12 +196,11 @@ export function describeTestFinding(
   words: ReportWords,
 ): FindingText {
   const { title, why } = words.weaknesses[finding.weakness];
-  const others = finding.alsoIn.map((each) => describeExperiment(each, words));
   return {
     finding,
     title: title(describeObject(finding.workload, report, words)),
     loss: describeLoss(finding, words),
-    alsoIn: others.length > 0 ? words.alsoIn(list(others, maxAlsoIn, words)) : '',
+    alsoIn: describeAlsoIn(finding.alsoIn, words),
     why,
     detail: finding.detail && words.detail(code(finding.detail)),
     premises: finding.premises.map((each) => describePremise(each, words)),
@@ -228,16 +235,17 @@ const describeSubjects = (
     return message ? words.subject(name, code(message)) : name;
   });
 
-const describeUnavoidable = (
-  losses: readonly UnavoidableLoss[],
-  words: ReportWords,
-): UnavoidableText[] =>
-  groupBy(losses, (each) => each.reason).map(([reason, group]) => ({
+const describeUnavoidable = (report: TestReport, words: ReportWords): UnavoidableText[] =>
+  groupBy(report.unavoidable, (each) => each.reason).map(([reason, group]) => ({
     why: words.unavoidable[reason],
-    losses: group.map(({ loss, experiment, moment }) => ({
-      text: countFailures(loss, experiment, words),
-      moment,
-    })),
+    losses: group.map(({ workload, loss, experiment, moment, alsoIn }) => {
+      const failures = countFailures(loss, experiment, words);
+      const text = sentences([failures, describeAlsoIn(alsoIn, words)], words);
+      return {
+        text: workload ? words.subject(describeObject(workload, report, words), text) : text,
+        moment,
+      };
+    }),
   }));
 
 function describeScope(report: TestReport, words: ReportWords): string[] {
@@ -282,11 +290,11 @@ export function describeTestReport(report: TestReport, words: ReportWords): Repo
       lesson: weaknessLessons[weakness],
       findings: findings.map((each) => describeTestFinding(each, report, words)),
     })),
-    unavoidable: describeUnavoidable(report.unavoidable, words),
+    unavoidable: describeUnavoidable(report, words),
     ...(leftOut.length > 0 &&
       !obstacle && {
         leftOut: {
-          text: words.leftOut(leftOut.length),
+          text: words.leftOut,
           items: describeSubjects(leftOut, report, words),
         },
       }),

@@ -1,12 +1,13 @@
 /** The report of *Test my application* and `kubarium try`. Text in backticks is shown as code. */
 import type { AssumedCall, AssumedField } from '../../../lib/assumptions.ts';
-import type {
-  ExperimentKind,
-  Finding,
-  Obstacle,
-  SkippedExperiment,
-  UnavoidableLoss,
-  Weakness,
+import {
+  type ExperimentKind,
+  type Finding,
+  type Obstacle,
+  type SkippedExperiment,
+  testLimits,
+  type UnavoidableLoss,
+  type Weakness,
 } from '../../../lib/experiments/report.ts';
 import { type VisitorProblem, visitorTimeoutMs } from '../../../lib/traffic/visitors.ts';
 
@@ -110,14 +111,20 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
   'node-storage': {
     name: 'Data that stays on one node',
     title: (workload) => `The data of ${workload} stays on one node`,
-    why: 'The volume is a directory on one node, and does not move with the Pod. A Pod on another node cannot read that data.',
+    why: 'The volume is a directory on one node, and does not move with the Pod. So the Pod must either wait for that node, or start elsewhere without its data.',
     remedy: 'Use a PersistentVolumeClaim for a disk that can be attached to another node.',
   },
   'cpu-limit': {
     name: 'A CPU limit leaves no room for more visitors',
     title: (workload) => `${workload} reaches its CPU limit`,
-    why: 'A container that has used up its CPU limit must wait, even on an idle node. Requests then queue until they fail, and nothing adds Pods.',
+    why: 'A container that has used up its CPU limit must wait, even on an idle node. Requests then queue until they fail.',
     remedy: 'Give the workload more CPU, with a higher limit or with more Pods.',
+  },
+  overloaded: {
+    name: 'Too few Pods for more visitors',
+    title: (workload) => `${workload} cannot keep up with three times the load`,
+    why: 'Each request needs CPU time. When requests arrive faster than the Pods can answer them, they queue until they fail.',
+    remedy: 'Run more Pods, so that each gets fewer requests.',
   },
   'autoscaler-stuck': {
     name: 'An autoscaler that cannot add Pods',
@@ -159,6 +166,7 @@ export const messages = {
   /** Between the items of a list, and between sentences. */
   separator: ', ',
   space: ' ',
+  and: ' and ',
   more: (list: string, others: number) => `${list} and ${count(others)} more`,
   inNamespace: (subject: string, namespace: string) => `${subject} (namespace ${namespace})`,
   seconds: (value: number) => counted(value, 'second'),
@@ -168,7 +176,7 @@ export const messages = {
   experiments: {
     'delete-pod': (target) => `delete a Pod of ${target}`,
     rollout: (target) => `roll out ${target}`,
-    drain: (target) => `drain the node ${target}`,
+    drain: (target) => `drain ${target}`,
     'lose-node': (target) => `lose the node ${target}`,
     'lose-zone': (target) => `lose the zone ${target}`,
     load: (_target) => 'triple the load',
@@ -177,7 +185,7 @@ export const messages = {
   occasions: {
     'delete-pod': (target) => `When a Pod of ${target} was deleted`,
     rollout: (target) => `During a rollout of ${target}`,
-    drain: (target) => `When the node ${target} was drained`,
+    drain: (target) => `During a drain of ${target}`,
     'lose-node': (target) => `When the node ${target} lost power`,
     'lose-zone': (target) => `When the zone ${target} lost power`,
     load: (_target) => 'With three times as many visitors',
@@ -210,13 +218,16 @@ export const messages = {
   blocked: (occasion: string, waited: string) =>
     `${occasion}, the operation had not finished after ${waited}.`,
   blockedDrain: (node: string, waited: string) =>
-    `The drain of the node ${node} had not finished after ${waited}.`,
+    `The drain of ${node} had not finished after ${waited}.`,
   blockedRollout: (workload: string, waited: string) =>
     `The rollout of ${workload} had not finished after ${waited}.`,
+  notReplaced: (occasion: string, waited: string) =>
+    `${occasion}, a Pod was lost, and no replacement was ready after ${waited}.`,
   blockedAutoscaler: (occasion: string, waited: string) =>
     `${occasion}, the autoscaler had added no Pod after ${waited}.`,
   detail: (detail: string) => `In the cluster: ${detail}`,
-  alsoIn: (experiments: string) => `It also caused a loss in: ${experiments}.`,
+  alsoIn: (experiments: string) =>
+    `The same cause led to a loss in these experiments: ${experiments}.`,
 
   calls: {
     required: (caller: string, service: string) => `${caller} cannot answer without ${service}.`,
@@ -241,7 +252,7 @@ export const messages = {
   guessed: 'That is a guess.',
   described: 'Your image description says so.',
   keepsData: (image: string, directory: string) =>
-    `${image} keeps data in ${directory} that must outlive the Pod. A cache may not need that.`,
+    `${image} keeps data in ${directory} that must outlive the Pod. If it is only a cache, use an \`emptyDir\` volume with \`cache\` in its name.`,
   noPremises: 'This finding rests on no guess about your programs.',
 
   remedyPassed: (sent: number): string =>
@@ -251,8 +262,6 @@ export const messages = {
   remedyPending: 'No remedy has been tested yet.',
   noRemedy: {
     'none-known': 'Kubarium knows no usual change for this case.',
-    stateful:
-      'A second replica would have its own, separate data, so Kubarium does not offer one. Use the program’s own replication or a managed service, or let its callers work without it.',
     failed:
       'Kubarium tried the usual change, but the experiment failed with it too. So it does not offer that change.',
   } satisfies Record<NonNullable<Finding['noRemedy']>, string>,
@@ -260,8 +269,10 @@ export const messages = {
   unavoidable: {
     'undetected-node':
       'The cluster needs about 50 seconds to notice a dead node. Until then, its Pods count as ready and get their share of the requests. No manifest changes that, but clients can retry.',
-    'zonal-disk':
-      'A disk can be attached only in its own zone, so its Pod must wait until the zone is back. Only a copy of the data in another zone helps, and the program or the storage must make that copy.',
+    'one-copy-of-data':
+      'A workload that keeps data has only one Pod, and nothing answers while that Pod is away. A second replica would have its own, separate data. Only the program’s own replication or a managed service helps.',
+    'cluster-service':
+      'The cluster’s own DNS or Ingress controller was disturbed. Its operator can prevent that, but your application’s manifests cannot.',
   } satisfies Record<UnavoidableLoss['reason'], string>,
 
   skipped: {
@@ -278,12 +289,12 @@ export const messages = {
       'The application is not ready, even before any experiment. Fix that first, and test again.',
     'requests-fail':
       'Requests fail even before any experiment, so an experiment would show nothing. Fix the cause, or correct an assumed call, and test again.',
-    'too-large':
-      'The cluster or its history is too large to copy. Test a part of the application in a new cluster.',
+    'too-large': `A test can have at most ${testLimits.workloads} workloads and ${testLimits.pods} Pods. Test a part of the application in a new cluster.`,
+    'several-clusters':
+      'This world has several clusters. Test the application in a world with one.',
   } satisfies Record<Obstacle['reason'], string>,
   subject: (object: string, message: string) => `${object}: ${message}`,
-  leftOut: (workloads: number) =>
-    `${counted(workloads, 'workload')} ${workloads === 1 ? 'was' : 'were'} not ready before the experiments, and ${workloads === 1 ? 'was' : 'were'} not tested:`,
+  leftOut: 'These did not work even before the experiments, so they were not tested:',
   unvisited: (workloads: string) =>
     `No visitor’s request reached ${workloads}, so an outage there would go unnoticed. Only data, rollouts and drains were checked. If a program calls one of them, add that call to its image description.`,
   tested: (experiments: number, workloads: number) =>

@@ -1,3 +1,4 @@
+import { testLimits } from '../../../lib/experiments/report.ts';
 import { visitorTimeoutMs } from '../../../lib/traffic/visitors.ts';
 import type { messages as english } from '../en/test-report.ts';
 
@@ -13,6 +14,7 @@ export const messages: typeof english = {
   },
   separator: '、',
   space: '',
+  and: ' 和 ',
   more: (list, others) => `${list} 以及另外 ${others} 个`,
   inNamespace: (subject, namespace) => `${subject}（命名空间 ${namespace}）`,
   seconds: (value) => `${value} 秒`,
@@ -99,14 +101,20 @@ export const messages: typeof english = {
     'node-storage': {
       name: '数据只存在一个节点上',
       title: (workload) => `${workload} 的数据只存在一个节点上`,
-      why: '这个卷是某个节点上的目录，不会跟着 Pod 走。Pod 换到别的节点后，就读不到这些数据了。',
+      why: '这个卷是某个节点上的目录，不会跟着 Pod 走。所以 Pod 要么等这个节点恢复，要么丢下数据在别处启动。',
       remedy: '改用 PersistentVolumeClaim，申请一块能挂接到其他节点的磁盘。',
     },
     'cpu-limit': {
       name: 'CPU 限制没有给更多访客留出余量',
       title: (workload) => `${workload} 达到了 CPU 限制`,
-      why: '容器用完 CPU 限制的额度后只能等待，哪怕节点很空闲。请求于是不断排队，直到失败，而 Pod 的数量不会自动增加。',
+      why: '容器用完 CPU 限制的额度后只能等待，哪怕节点很空闲。请求于是不断排队，直到失败。',
       remedy: '给工作负载更多 CPU：提高限制，或者增加 Pod。',
+    },
+    overloaded: {
+      name: 'Pod 太少，应付不了更多访客',
+      title: (workload) => `${workload} 应付不了三倍的负载`,
+      why: '每个请求都要消耗 CPU 时间。请求来得比 Pod 处理得快，就会不断排队，直到失败。',
+      remedy: '增加 Pod，让每个 Pod 少分一些请求。',
     },
     'autoscaler-stuck': {
       name: '自动扩缩器无法增加 Pod',
@@ -166,9 +174,11 @@ export const messages: typeof english = {
   blocked: (occasion, waited) => `${occasion}，操作过了 ${waited}仍未完成。`,
   blockedDrain: (node, waited) => `腾空节点 ${node} 的操作过了 ${waited}仍未完成。`,
   blockedRollout: (workload, waited) => `${workload} 的更新过了 ${waited}仍未完成。`,
+  notReplaced: (occasion, waited) =>
+    `${occasion}，少了一个 Pod，过了 ${waited}仍没有新的 Pod 就绪。`,
   blockedAutoscaler: (occasion, waited) => `${occasion}，自动扩缩器过了 ${waited}仍未增加 Pod。`,
   detail: (detail) => `集群中的相关信息：${detail}`,
-  alsoIn: (experiments) => `它在这些实验中也造成了损失：${experiments}。`,
+  alsoIn: (experiments) => `同样的原因在这些实验中也造成了损失：${experiments}。`,
 
   calls: {
     required: (caller, service) => `${caller} 离开 ${service} 就无法响应。`,
@@ -203,7 +213,7 @@ export const messages: typeof english = {
   guessed: '这只是推测。',
   described: '这来自你的镜像描述。',
   keepsData: (image, directory) =>
-    `${image} 在 ${directory} 中存有数据，Pod 删除后仍需保留。如果只是缓存，也许不必保留。`,
+    `${image} 在 ${directory} 中存有数据，Pod 删除后仍需保留。如果只是缓存，请使用名字里带 \`cache\` 的 \`emptyDir\` 卷。`,
   noPremises: '这个问题不依赖对程序的任何推测。',
 
   remedyPassed: (sent) =>
@@ -213,16 +223,16 @@ export const messages: typeof english = {
   remedyPending: '还没有验证过修复办法。',
   noRemedy: {
     'none-known': '对于这种情况，Kubarium 没有常规的修复办法。',
-    stateful:
-      '第二个副本会有自己独立的一份数据，所以 Kubarium 不建议直接增加副本。请使用程序自带的复制功能或托管服务，或者让调用方在它不可用时也能工作。',
     failed: 'Kubarium 试过常规的修改，但实验仍未通过，所以不提供这项修改。',
   },
 
   unavoidable: {
     'undetected-node':
       '集群大约需要 50 秒才能发现节点故障。在此之前，上面的 Pod 仍被当作就绪，照常分到请求。任何清单都改变不了这一点，但客户端可以重试。',
-    'zonal-disk':
-      '磁盘只能在它所在的可用区挂接，所以使用它的 Pod 只能等可用区恢复。唯一的办法是在其他可用区保留一份数据，这要靠程序或存储系统来复制。',
+    'one-copy-of-data':
+      '保存数据的工作负载只有一个 Pod，它不在时请求就得不到响应。简单地加一个副本，只会多出一份互不相通的数据。要解决这个问题，得靠程序自带的复制功能或托管服务。',
+    'cluster-service':
+      '集群自己的 DNS 或 Ingress 控制器受到了影响。这要由集群的运维人员来防范，应用的清单管不到。',
   },
 
   skipped: {
@@ -237,10 +247,11 @@ export const messages: typeof english = {
     'not-ready': '实验还没开始，应用就没有就绪。请先修好它，再测试。',
     'requests-fail':
       '实验还没开始，请求就已经失败，做实验也说明不了问题。请先排除故障，或者纠正假设的调用，再测试。',
-    'too-large': '集群或它的历史太大，无法复制。请在新集群中测试应用的一部分。',
+    'too-large': `一次测试最多支持 ${testLimits.workloads} 个工作负载和 ${testLimits.pods} 个 Pod。请在新集群中测试应用的一部分。`,
+    'several-clusters': '这个世界有多个集群。请在只有一个集群的世界里测试应用。',
   },
   subject: (object, message) => `${object}：${message}`,
-  leftOut: (workloads) => `有 ${workloads} 个工作负载在实验之前就没有就绪，因此没有测试：`,
+  leftOut: '以下对象在实验之前就不能正常工作，因此没有测试：',
   unvisited: (workloads) =>
     `访客的请求没有到达 ${workloads}，那里即使中断也发现不了，所以只检查了数据、更新和腾空。如果有程序会调用它们，请把调用写进该程序的镜像描述。`,
   tested: (experiments, workloads) =>
