@@ -1,0 +1,117 @@
+/** Decides which plain manifests are applied together. */
+import { groupFiles } from '../../lib/import/listing.ts';
+import type { JsonObject } from '../../lib/json.ts';
+import type { ManifestFile } from './manifest-files.ts';
+import {
+  groupKindOf,
+  isCrd,
+  isWorkload,
+  kindDefinedBy,
+  kindOf,
+  namespaceOf,
+  objectNameOf,
+  referenceTo,
+} from './objects.ts';
+import { isAside, joinPath, nameOf } from './paths.ts';
+
+export interface ManifestGroup {
+  /** The folder of the files, or the only file. */
+  readonly path: string;
+  readonly files: readonly ManifestFile[];
+  /** Whether it is a file that defines objects of its folder once more. */
+  readonly isAlternative?: true;
+}
+
+export const objectsOf = (files: readonly ManifestFile[]): JsonObject[] =>
+  files.flatMap(({ objects }) => objects);
+
+const deployFolder = /^\.?(k8s|kube|kubernetes|manifests?|deploy(ments?)?|yamls?)([-_].*)?$/i;
+const environmentFolder = /^(dev|development|local|qa|stage|staging|prod|production|v\d+)$/i;
+
+/** Groups the manifests in a folder and below it. Subfolders join if they are parts of one application. */
+export function groupManifests(files: readonly ManifestFile[], folder = ''): ManifestGroup[] {
+  const start = folder === '' ? 0 : folder.length + 1;
+  const byChild = groupFiles(files, ({ path }) => [
+    /^[^/]*(?=\/)/.exec(path.slice(start))?.[0] ?? '',
+  ]);
+  const [own, ...alternatives] = groupsInFolder(byChild.get('') ?? [], folder);
+  const children = [...byChild]
+    .filter(([name]) => name !== '')
+    .map(([name, inside]) => ({ name, groups: groupManifests(inside, joinPath(folder, name)) }));
+  const all = [...(own ? [own] : []), ...children.flatMap(({ groups }) => groups)];
+  // Each dropped folder is an application of its own.
+  if (folder === '') return [...all, ...alternatives];
+  const parts = children
+    .filter(({ name }) => !environmentFolder.test(name) && !isAside(`/${name}`))
+    .flatMap(({ groups }) => {
+      const main = groups.filter(({ isAlternative }) => isAlternative !== true);
+      return main.length === 1 ? main : [];
+    });
+  if (own) parts.unshift(own);
+  const joined = parts.filter(
+    (part) =>
+      deployFolder.test(nameOf(folder)) ||
+      parts.some((other) => other !== part && (refersTo(part, other) || refersTo(other, part))),
+  );
+  const together = joined.flatMap((part) => part.files);
+  if (joined.length < 2 || hasDuplicates(joined)) return [...all, ...alternatives];
+  const rest = all.filter((group) => !joined.includes(group));
+  return [{ path: folder, files: together }, ...rest, ...alternatives];
+}
+
+/** Returns the files that go together, and then each file that defines one of their objects again. */
+function groupsInFolder(files: readonly ManifestFile[], folder: string): ManifestGroup[] {
+  const workloadsIn = ({ objects }: ManifestFile): number => objects.filter(isWorkload).length;
+  const taken = new Set<string>();
+  const alternatives = files
+    .toSorted((a, b) => workloadsIn(b) - workloadsIn(a) || a.path.length - b.path.length)
+    .filter(({ objects }) => {
+      const ids = idsOf(objects, (each) => `${namespaceOf(each)}/${referenceTo(each)}`);
+      if (ids.some((id) => taken.has(id))) return true;
+      for (const id of ids) taken.add(id);
+      return false;
+    });
+  const main = files.filter((file) => !alternatives.includes(file));
+  const [first] = main;
+  if (first === undefined) return [];
+  return [
+    { path: main.length === 1 ? first.path : folder, files: main },
+    ...alternatives
+      .filter((file) => workloadsIn(file) > 0)
+      .map((file) => ({ path: file.path, files: [file], isAlternative: true as const })),
+  ];
+}
+
+/** Many files repeat their Namespace, which does no harm. */
+const idsOf = (objects: readonly JsonObject[], idOf: (object: JsonObject) => string): string[] =>
+  objects.filter((each) => kindOf(each) !== 'Namespace').map(idOf);
+
+/** The same names in two namespaces are two versions of an application, so namespaces do not count. */
+function hasDuplicates(groups: readonly ManifestGroup[]): boolean {
+  const ids = groups.flatMap(({ files }) => [...new Set(idsOf(objectsOf(files), referenceTo))]);
+  return new Set(ids).size < ids.length;
+}
+
+const referredKinds =
+  /^(Namespace|Service|ConfigMap|Secret|ServiceAccount|PersistentVolumeClaim|StorageClass)$/;
+
+const wordsByGroup = new WeakMap<ManifestGroup, ReadonlySet<string>>();
+
+/** Returns the kinds of a group's objects, and the words in their fields. */
+function wordsOf(group: ManifestGroup): ReadonlySet<string> {
+  const known = wordsByGroup.get(group);
+  if (known !== undefined) return known;
+  const objects = objectsOf(group.files).filter((each) => !isCrd(each));
+  const values = JSON.stringify(objects).replaceAll(/"[\w./-]*":/g, '');
+  const words = new Set([...objects.map(groupKindOf), ...(values.match(/[\w-]+/g) ?? [])]);
+  wordsByGroup.set(group, words);
+  return words;
+}
+
+/** Whether a group names an object or a kind that the other defines. */
+const refersTo = (group: ManifestGroup, other: ManifestGroup): boolean =>
+  objectsOf(other.files).some((object) =>
+    isCrd(object)
+      ? wordsOf(group).has(kindDefinedBy(object))
+      : referredKinds.test(kindOf(object)) && wordsOf(group).has(objectNameOf(object)),
+  );

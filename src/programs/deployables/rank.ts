@@ -1,0 +1,59 @@
+/** Guesses which of a repository's ways to deploy its owners mean. */
+import type { Caveat, Deployable } from '../../lib/deployables/deployable.ts';
+import type { Folder } from './folder.ts';
+import { folderOf, isAside, joinPath, nameOf } from './paths.ts';
+
+const penalties: Readonly<Record<Caveat['type'], number>> = {
+  error: 40,
+  'unknown-kinds': 30,
+  downloads: 15,
+  'missing-objects': 10,
+  'unused-dependencies': 0,
+  'left-out': 0,
+};
+
+/** Returns the paths that the commands in the READMEs at the top deploy. */
+export const pathsInReadmes = (folder: Folder): ReadonlySet<string> =>
+  new Set(
+    folder.paths
+      .filter((path) => /^([^/]+\/)?readme[^/]*$/i.test(path))
+      .flatMap((readme) =>
+        [
+          ...folder
+            .read(readme)
+            .matchAll(/\b(?:kubectl (?:apply|create)|helm (?:install|upgrade)) (.*)/g),
+        ]
+          .flatMap(([, words = '']) => words.split(/[\s`"'=]+/))
+          .filter((word) => /^[\w.]/.test(word))
+          .map((word) =>
+            joinPath(folderOf(readme), word.replace(/^https?:.*?\/(main|master)\//, '')),
+          ),
+      ),
+  );
+
+export interface Evidence {
+  readonly isBase: boolean;
+  readonly isInReadme: boolean;
+}
+
+/** Returns a number that is higher for a better offer. */
+export function scoreOf(deployable: Deployable, { isBase, isInReadme }: Evidence): number {
+  const { kind, path, workloads, caveats, builds } = deployable;
+  const folders = path.split('/');
+  const signs: readonly (readonly [boolean, number])[] = [
+    [isInReadme, 15],
+    [folders.length > 1 && folders[0]?.startsWith(nameOf(path)) === true, 5],
+    [/^(dev|development|local|default)$/.test(nameOf(path)), 1],
+    [isBase, -6],
+    [isAside(path), -25],
+    [workloads === 0 && !caveats.some(({ type }) => type === 'downloads'), -20],
+    [kind === 'dockerfile', -30],
+    [builds.length > 0, -1],
+  ];
+  return (
+    10 * Math.log2(1 + Math.min(workloads, 30)) -
+    folders.length -
+    caveats.reduce((sum, { type }) => sum + penalties[type], 0) +
+    signs.reduce((sum, [applies, points]) => sum + (applies ? points : 0), 0)
+  );
+}
