@@ -29,6 +29,7 @@
   import { applySettings, settings, switchLanguage } from './state/settings.svelte.ts';
   import type { Shortcut } from './workspace/layout/shortcuts.ts';
   import { shownDiagram } from './workspace/diagrams/shown.svelte.ts';
+  import { testDialog } from './workspace/experiments/test-dialog.svelte.ts';
   import { shownPicture } from './workspace/picture/shown.svelte.ts';
   import { imageCard } from './workspace/image-card/image-card.svelte.ts';
   import Timeline from './workspace/timeline/Timeline.svelte';
@@ -247,6 +248,9 @@
   {#await import('./page/PageHelp.svelte') then { default: Help }}<Help
       bind:isOpen={isHelpOpen}
     />{/await}
+{/if}
+{#if testDialog.isOpen}
+  <Lazy load={() => import('./page/experiments/TestDialog.svelte')} />
 {/if}
 {#if lifecycle.crash}
   <Lazy load={() => import('./workspace/layout/CrashDialog.svelte')} />
