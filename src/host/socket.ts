@@ -33,6 +33,10 @@ export interface ConnectionHandler {
   received(payload: unknown, connection: Connection): void;
   /** Called once; not called on the side that closes. */
   closed?(reason: CloseReason, connection: Connection): void;
+  /** Whether this server reads a stand-in's calls (`net/assumed-call.ts`). */
+  readonly takesAssumedCalls?: boolean;
+  /** Returns the work that this server does for a message, if that is not its image's usual one. */
+  workMsFor?(payload: unknown): number | undefined;
 }
 
 export interface Listener {

@@ -25,6 +25,8 @@ export interface Assumptions {
   readonly calls: readonly AssumedCall[];
   readonly startMs: number;
   readonly memoryBytes: number;
+  /** The work for each request. */
+  readonly requestCpuMs?: number;
   /** The value of the description's field, or its default. */
   readonly readiness: string;
   readonly sigterm: string;
@@ -33,3 +35,16 @@ export interface Assumptions {
   /** The programs that the stand-in has skipped so far. */
   readonly skipped: readonly string[];
 }
+
+/** Sent by a stand-in in a Pod whenever its assumptions change. It is not hashed. */
+export type AssumptionsReport = {
+  readonly type: 'assumptions';
+  /** The Pod's uid. */
+  readonly uid: string;
+  readonly assumptions: Assumptions;
+};
+
+/** The values of a description's `readiness` and `sigterm`. The first is the default. */
+export const readinessModes = ['started', 'always', 'calls', 'never'] as const;
+export const sigtermModes = ['exit', 'finish', 'unhandled'] as const;
+export const callNeeds = ['required', 'optional', 'none'] as const satisfies readonly CallNeed[];

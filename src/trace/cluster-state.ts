@@ -11,6 +11,7 @@ import { factsAfter, type MachineFacts } from './machine-facts.ts';
 import { type ContainerRecord, recordOf } from './records.ts';
 import { type SkippedWriter, skippedWriterOf } from './skipped-writers.ts';
 import { isResetDone, type KubeadmRecord } from './setup-records.ts';
+import type { Assumptions, AssumptionsReport } from '../lib/assumptions.ts';
 import { currentRevision } from '../lib/corrections.ts';
 
 /** The state of a machine's hardware, which the API does not know. */
@@ -39,6 +40,8 @@ export class ClusterState {
   readonly facts: Map<string, MachineFacts>;
   /** The stand-ins that were allowed to write Secrets or ConfigMaps. They outlast their Jobs and roles. */
   readonly skippedWriters = new Map<string, SkippedWriter>();
+  /** By the Pod's uid. Read them with `assumptionsOf`. A change replaces the list. */
+  readonly assumptions: Map<string, readonly Assumptions[]>;
   private readonly events = new EventExpiry();
   private readonly kinds = new Map<string, Map<string, ApiObject>>();
   /**
@@ -54,6 +57,7 @@ export class ClusterState {
     this.startRevision = whole?.startRevision ?? currentRevision;
     this.hardware = whole?.hardware ?? new Map();
     this.facts = whole?.facts ?? new Map();
+    this.assumptions = whole?.assumptions ?? new Map();
   }
 
   /**
@@ -134,6 +138,7 @@ export class ClusterState {
   apply(entry: TraceEntry): ApiObject | undefined {
     this.now = entry.at;
     for (const state of this.clusters.values()) state.now = entry.at;
+    if (entry.record.type === 'assumptions') this.assume(entry.record as AssumptionsReport);
     const record = recordOf(entry);
     const own = this.forCluster(record?.clusterName);
     if (record !== undefined && 'machine' in record) {
@@ -179,6 +184,13 @@ export class ClusterState {
     if (writer !== undefined) own.skippedWriters.set(writer.id, writer);
   }
 
+  private assume({ uid, assumptions }: AssumptionsReport): void {
+    if (!this.objects.has(uid)) return;
+    const all = this.assumptions.get(uid) ?? [];
+    const index = all.findIndex(({ container }) => container === assumptions.container);
+    this.assumptions.set(uid, index < 0 ? [...all, assumptions] : all.with(index, assumptions));
+  }
+
   private followReset(record: KubeadmRecord): void {
     const { machine } = record;
     const data = this.stores.get(machine);
@@ -208,6 +220,7 @@ export class ClusterState {
     if (isGone) {
       this.objects.delete(uid);
       same.delete(uid);
+      this.assumptions.delete(uid);
     } else {
       this.objects.set(uid, object);
       same.set(uid, object);

@@ -24,7 +24,7 @@ interface OpenRequest {
 
 const maxFormerPods = 512;
 const maxStreams = 32;
-/** The calls that a request lists. Only a loop of proxies makes more. */
+/** The calls that a request lists. Only a loop of proxies, or a dense graph of stand-ins, makes more. */
 const maxCalls = 64;
 
 export class VisitorLog {
@@ -143,11 +143,12 @@ export class VisitorLog {
 
   private describe(call: CallNode): Mutable<VisitorCall> {
     const { begin, arrival, drop, outcome } = call;
-    const { host, port } = begin.target;
+    const { host, port, assumed } = begin.target;
     const result: Mutable<VisitorCall> = {
       address: port === undefined ? host : `${host}:${port}`,
       from: begin.machine,
     };
+    if (assumed !== undefined) result.assumed = assumed;
     const service = this.findService(call);
     if (service !== undefined) result.service = referenceTo(service);
     const addressed = arrival === undefined ? this.findPod(call.addresses.at(-1) ?? '') : undefined;

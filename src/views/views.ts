@@ -1,4 +1,5 @@
 /** The views that the page draws, as plain data. Times are simulated ms since the world's epoch. */
+import type { Assumptions } from '../lib/assumptions.ts';
 import type { ExpansionEvent, PagerEvent, PagerOptions } from '../host/screen-report.ts';
 import type { EditorState } from '../host/editing.ts';
 import type { LessonView } from '../lesson/lesson.ts';
@@ -65,6 +66,8 @@ export interface PodView extends InCluster {
   readonly pausePid?: number;
   readonly hostNetwork: boolean;
   readonly containers: readonly ContainerView[];
+  /** What its stand-ins assume, once they have started. */
+  readonly assumptions?: readonly Assumptions[];
   /** While it is being deleted: the grace period. */
   readonly grace?: Wait;
   /** The words for its shortage of CPU. The page adds them from a query, since usage is not in the trace. */

@@ -9,6 +9,7 @@ import type { Site } from '../../kernel/index.ts';
 import type {
   PacketDrop,
   VisitedObject,
+  VisitorCall,
   VisitorProblem,
   VisitorStream,
 } from '../../lib/traffic/visitors.ts';
@@ -20,6 +21,8 @@ export interface CallTarget {
   readonly port?: number | undefined;
   /** The Service, if the caller chooses among its endpoints itself. */
   readonly service?: Pick<VisitedObject, 'namespace' | 'name'> | undefined;
+  /** Set if a stand-in makes the call. */
+  readonly assumed?: VisitorCall['assumed'];
 }
 
 /** The end of a call. It is empty if the answer was in another protocol than HTTP. */

@@ -179,7 +179,11 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   }
 
   /** Accepts connections on the ports where nothing listens, until `owner` exits. Stand-ins do this. */
-  listenAsFallback(owner: Process, except: readonly number[], accept: TcpListener['accept']): void {
+  listenAsFallback(
+    owner: Process,
+    except: readonly number[],
+    accept: TcpListener['accept'],
+  ): Listener {
     const close = (): void => {
       this.fallbacks = this.fallbacks.filter((other) => other !== listener);
       this.disown(owner, listener);
@@ -189,6 +193,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     this.fallbacks = [listener, ...this.fallbacks];
     this.own(owner, listener);
     this.reportListening();
+    return listener;
   }
 
   private reportListening(): void {

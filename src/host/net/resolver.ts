@@ -73,30 +73,41 @@ export function* resolveAll(
   process: Process,
   name: string,
   deadline = Infinity,
-  aliasesLeft = maxAliases,
 ): Coroutine<string[]> {
+  return (yield* resolveWithTtl(process, name, deadline)).ips;
+}
+
+/** Like `resolveAll`, with the time for which a program may keep the answer. */
+export function* resolveWithTtl(
+  process: Process,
+  name: string,
+  deadline: number,
+  aliasesLeft = maxAliases,
+): Coroutine<{ readonly ips: string[]; readonly ttlMs: number }> {
+  const uncached = (...ips: string[]) => ({ ips, ttlMs: 0 });
   const { fleet } = process.machine;
   if (fleet !== undefined) noteHollowHost(process, fleet, name);
-  if (isIp(name)) return [name];
+  if (isIp(name)) return uncached(name);
   // The C library reads 127.1 as 127.0.0.1.
   const padded = name.replace(/^\d+(?=\.\d+$)/, '$&.0').replace(/^\d+\.\d+(?=\.\d+$)/, '$&.0');
-  if (isIp(padded)) return [padded];
+  if (isIp(padded)) return uncached(padded);
   const known = addressInHosts(process, name);
-  if (known !== undefined) return [known];
+  if (known !== undefined) return uncached(known);
   const config = resolverConfig(process);
   for (const candidate of searchCandidates(name, config)) {
     const answer = yield* queryServers(process, config, candidate, deadline);
     // No server responds, so the other candidates would fail too.
-    if (answer === undefined) return [];
+    if (answer === undefined) return uncached();
     const addresses = answer.records.filter(({ type }) => type === 'A');
-    if (addresses.length > 0) return addresses.map(({ data }) => data);
+    if (addresses[0] !== undefined)
+      return { ips: addresses.map(({ data }) => data), ttlMs: addresses[0].ttl * 1000 };
     const alias = answer.records.find(({ type }) => type === 'CNAME');
     if (alias === undefined) continue;
-    if (aliasesLeft === 0) return [];
-    return yield* resolveAll(process, `${alias.data}.`, deadline, aliasesLeft - 1);
+    if (aliasesLeft === 0) return uncached();
+    return yield* resolveWithTtl(process, `${alias.data}.`, deadline, aliasesLeft - 1);
   }
   if (name.endsWith('.docker.internal')) process.printError(dockerDesktopNote(name));
-  return [];
+  return uncached();
 }
 
 /** Returns the names to try, in order. */

@@ -1,3 +1,4 @@
+import { connectionAccepted, isAssumedRequest } from './assumed-call.ts';
 import { reportExceededLimit } from './request-limits.ts';
 import {
   ChartLog,
@@ -306,7 +307,10 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
     if (this.callRole === 'caller' && !presentedCertificate(payload))
       this.endCall(outcomeOf(payload));
     else if (isFromVisitor) this.owner.machine.calls.arrive(call, this.owner.pid);
-    const workMs = this.server?.cpu.takeRequestMs(isFromVisitor) ?? 0;
+    if (isAssumedRequest(payload) && this.handler?.takesAssumedCalls !== true)
+      return this.send(connectionAccepted, 'accepted');
+    const workMs =
+      this.handler?.workMsFor?.(payload) ?? this.server?.cpu.takeRequestMs(isFromVisitor) ?? 0;
     if (workMs === 0) this.deliver(payload, call, command);
     else this.server?.requests.add(this, workMs, () => this.deliver(payload, call, command));
   }

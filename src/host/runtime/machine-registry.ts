@@ -5,7 +5,7 @@ import { originsOf } from './known-images.ts';
 import { publishedOf } from './published.ts';
 import type { ImageReference } from './reference.ts';
 import { ImageRegistry, type MissingImage } from './registry.ts';
-import { descriptionPrefix, standInNamed } from './stand-ins.ts';
+import { describesImage, descriptionPrefix, standInNamed } from './stand-ins.ts';
 
 type Version = Partial<Pick<ImageReference, 'tag' | 'digest'>>;
 
@@ -33,8 +33,7 @@ export class MachineRegistry extends ImageRegistry {
     const { machine, builtIn } = this;
     for (const repository of [location, ...originsOf(location)]) {
       const description = publishedOf(machine)?.get(descriptionPrefix + repository);
-      if (description !== undefined)
-        return this.build(description as object, version) ?? 'not-found';
+      if (describesImage(description)) return this.build(description, version) ?? 'not-found';
     }
     const found = builtIn.find(location, version);
     if (typeof found === 'string' || !found.yieldsToStandIn) return found;

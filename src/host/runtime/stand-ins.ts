@@ -1,4 +1,5 @@
 /** Stand-ins: images that the learner has asked to replace those that cannot be pulled. */
+import type { CallNeed, readinessModes, sigtermModes } from '../../lib/assumptions.ts';
 import type { Machine } from '../machine.ts';
 import { showNote } from '../not-simulated.ts';
 import { classifyImage, localImagePrefix } from './classify-image.ts';
@@ -27,6 +28,19 @@ export interface StandInOptions {
   readonly replacesImage?: boolean;
   /** Set for a controller that got its stand-in by itself: the keys of the downloads that name it. */
   readonly downloads?: readonly string[];
+  /** Only a description sets the following. Its `calls` correct those that the stand-in finds. */
+  readonly calls?: Readonly<Record<string, CallNeed>>;
+  readonly readiness?: (typeof readinessModes)[number];
+  readonly sigterm?: (typeof sigtermModes)[number];
+  readonly requestCpuMs?: number;
+}
+
+/** A description with `base: stand-in`, as options. */
+export interface DescribedOptions {
+  readonly common: StandInOptions;
+  /** The options of each listed tag, including the common ones. */
+  readonly tags?: Readonly<Record<string, StandInOptions>>;
+  readonly missingTags?: readonly string[];
 }
 
 /**
@@ -37,6 +51,19 @@ export const standInPrefix = 'stand-in/';
 
 /** The start of the key for a user's image description. Its repository follows. */
 export const descriptionPrefix = 'description/';
+
+/** The start of the key for a description's `DescribedOptions`. Its repository follows. */
+export const describedOptionsPrefix = 'described-options/';
+
+/** The `base` of a description that corrects a stand-in, and builds no image. */
+export const standInBase = 'stand-in';
+
+/** Whether a published value is a description that builds an image. */
+export const describesImage = (description: unknown): description is object =>
+  description !== undefined && (description as { base?: string }).base !== standInBase;
+
+const describedOptionsOf = (machine: Machine, repository: string): DescribedOptions | undefined =>
+  publishedOf(machine)?.get(describedOptionsPrefix + repository) as DescribedOptions | undefined;
 
 /** The name of the stand-in for every image that Kubarium lacks. */
 export const anyImage = '*';
@@ -57,9 +84,22 @@ const candidatesFor = (reference: ImageReference): readonly string[] => [
   anyImage,
 ];
 
+/** A description acts like `--all-tags`, except for an image that the user builds: its tags are real. */
+function isCoveredByDescription(machine: Machine, reference: ImageReference): boolean {
+  const { repository, tag = 'latest' } = reference;
+  const described = describedOptionsOf(machine, repository);
+  if (described === undefined || described.missingTags?.includes(tag)) return false;
+  if (described.tags !== undefined && !Object.hasOwn(described.tags, tag)) return false;
+  return publishedOf(machine)?.list(`${localImagePrefix}${repository}:`).length === 0;
+}
+
 /** Returns the name of the stand-in that covers an image. Only its own covers a mistake. */
 function coveringName(machine: Machine, reference: ImageReference): string | undefined {
-  const name = candidatesFor(reference).find((each) => standInNamed(machine, each) !== undefined);
+  const name = candidatesFor(reference).find(
+    (each) =>
+      standInNamed(machine, each) !== undefined ||
+      (each === allTagsOf(reference) && isCoveredByDescription(machine, reference)),
+  );
   if (name === undefined || name === fullNameOf(reference)) return name;
   const found = classifyImage(machine, reference);
   return found === 'lacking' || ((found === 'private' || found === 'addon') && name !== anyImage)
@@ -71,7 +111,33 @@ function coveringName(machine: Machine, reference: ImageReference): string | und
 export function standInOptionsOf(machine: Machine, image: string): StandInOptions | undefined {
   const reference = parseReference(image);
   const name = typeof reference === 'string' ? undefined : coveringName(machine, reference);
-  return name === undefined ? undefined : standInNamed(machine, name);
+  return name === undefined ? undefined : (standInNamed(machine, name) ?? noOptions);
+}
+
+const noOptions: StandInOptions = {};
+
+/**
+ * Returns the options of a container: those of its description, and over them the flags of `standin`.
+ * Returns undefined if it has neither.
+ *
+ * @param images the image's name in the container's configuration, and the one that it was made for.
+ */
+export function containerOptionsOf(
+  machine: Machine,
+  images: readonly string[],
+): StandInOptions | undefined {
+  const flags = images.map((image) => standInOptionsOf(machine, image)).find(Boolean);
+  const described = images
+    .map((image) => {
+      const reference = parseReference(image);
+      if (typeof reference === 'string') return undefined;
+      const { repository, tag = 'latest' } = reference;
+      const { common, tags = {} } = describedOptionsOf(machine, repository) ?? {};
+      return Object.hasOwn(tags, tag) ? tags[tag] : common;
+    })
+    .find(Boolean);
+  if (described === undefined) return flags;
+  return { ...described, ...flags, ports: [...(described.ports ?? []), ...(flags?.ports ?? [])] };
 }
 
 /** Whether a published key is that of a stand-in or description that may cover an image. */
@@ -80,21 +146,26 @@ export function isStandInKeyFor(key: string, image: string): boolean {
   return (
     typeof reference !== 'string' &&
     (key === descriptionPrefix + reference.repository ||
+      key === describedOptionsPrefix + reference.repository ||
       candidatesFor(reference).some((name) => key === standInPrefix + name))
   );
 }
 
-/** Calls back when an image's stand-in gets other options. Returns an unsubscribe function. */
+/** Calls back when a container gets other options. Returns an unsubscribe function. */
 export function onStandInOptions(
   machine: Machine,
-  image: string,
+  images: readonly string[],
   changed: (options: StandInOptions) => void,
 ): (() => void) | undefined {
-  let last = standInOptionsOf(machine, image);
+  let last = JSON.stringify(containerOptionsOf(machine, images));
   return publishedOf(machine)?.onChange((key) => {
-    const options = isStandInKeyFor(key, image) ? standInOptionsOf(machine, image) : undefined;
-    if (options === undefined || options === last) return;
-    last = options;
+    if (!images.some((image) => isStandInKeyFor(key, image))) return;
+    // A container of a removed stand-in keeps its last flags, but not a removed description.
+    const options =
+      containerOptionsOf(machine, images) ??
+      (key.startsWith(describedOptionsPrefix) ? noOptions : undefined);
+    if (options === undefined || JSON.stringify(options) === last) return;
+    last = JSON.stringify(options);
     changed(options);
   });
 }
@@ -115,7 +186,8 @@ export function isInStandInDownload(machine: Machine, text: string): boolean {
 /** Returns the image of a user's description. A pull gets it even if its registry does not exist. */
 export function findDescribedImage(machine: Machine, reference: ImageReference): Image | undefined {
   const published = publishedOf(machine);
-  if (published?.get(descriptionPrefix + reference.repository) === undefined) return undefined;
+  if (!published || !describesImage(published.get(descriptionPrefix + reference.repository)))
+    return undefined;
   const found = published.registry.find(reference.repository, reference);
   return typeof found === 'string' ? undefined : found;
 }
@@ -133,6 +205,17 @@ export function findStandIn(machine: Machine, reference: ImageReference): Image 
 
 /** The path of the program that a stand-in runs in place of those that it lacks. */
 export const standInPath = '/stand-in';
+
+/** The facts of a stand-in's Pod. */
+export interface StandInPod {
+  readonly uid: string;
+  readonly namespace: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** The ConfigMap or Secret of each variable that comes from `envFrom`. */
+  readonly importedFrom: Readonly<Record<string, string>>;
+  /** The paths at which the container may have configuration files. */
+  readonly configurationMounts: readonly string[];
+}
 
 /** The facts about a container that its stand-in needs. The kubelet reads them from the Pod. */
 export interface StandInPlan {
@@ -152,14 +235,23 @@ export interface StandInPlan {
   readonly command: readonly string[];
   /** The variables whose values come from a Secret. */
   readonly secretVariables: readonly string[];
+  /** Docker's containers have none, and make no calls. */
+  readonly pod?: StandInPod;
   /** Labelled lines for its page, such as the Pod's name. */
   readonly facts: readonly (readonly [label: string, value: string])[];
 }
 
 /** Deletes an image from a store when a stand-in, a description or a build gives its name another meaning. */
 export function dropRemovedStandIns(machine: Machine, store: ImageStore): void {
+  const described = new Set(
+    publishedOf(machine)
+      ?.list(descriptionPrefix)
+      .flatMap(([repository, value]) =>
+        describesImage(value) ? descriptionPrefix + repository : [],
+      ),
+  );
   function isOutdated(key: string, name: string, image: Image): boolean {
-    if (key === descriptionPrefix + image.repository) return true;
+    if (key === descriptionPrefix + image.repository) return described.has(key);
     if (image.standInFor === undefined)
       return image.yieldsToStandIn === true && key === standInPrefix + name;
     const isAffected =
@@ -168,8 +260,11 @@ export function dropRemovedStandIns(machine: Machine, store: ImageStore): void {
         : key === standInPrefix + name;
     return isAffected && standInOptionsOf(machine, name) === undefined;
   }
-  publishedOf(machine)?.onChange((key) => {
+  publishedOf(machine)?.onChange((key, value) => {
+    const isDescribed = key.startsWith(descriptionPrefix) && describesImage(value);
+    if (isDescribed) described.add(key);
     for (const [name, image] of [...store.byName])
       if (image.built === undefined && isOutdated(key, name, image)) store.remove(image);
+    if (!isDescribed) described.delete(key);
   });
 }

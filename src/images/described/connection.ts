@@ -15,11 +15,12 @@ export type RequestHandler = (
   send: (response: HttpResponse) => void,
 ) => void;
 
-const unverified =
-  'tls: failed to verify certificate: the certificate of this image is not simulated';
-
 /** Returns the handler of a connection. With TLS, it serves only clients that do not verify. */
-export function requestConnection(isTls: boolean, serve: RequestHandler): ConnectionHandler {
+export function requestConnection(
+  isTls: boolean,
+  serve: RequestHandler,
+  unverified = 'the certificate of this image is not simulated',
+): ConnectionHandler {
   if (!isTls)
     return httpConnection((request, connection) => {
       serve(request, connection, (response) => sendResponse(connection, request, response));
@@ -37,7 +38,7 @@ export function requestConnection(isTls: boolean, serve: RequestHandler): Connec
           `${response.status} ${response.reason}`,
         );
       if (trust === undefined) serve(request, connection, send);
-      else send(httpResponse(0, unverified));
+      else send(httpResponse(0, `tls: failed to verify certificate: ${unverified}`));
     },
   };
 }

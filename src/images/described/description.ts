@@ -1,5 +1,6 @@
 /** The format of an image description. docs/image-descriptions.md explains it for users. */
 import type { SigtermAction } from '../../host/program.ts';
+import type { CallNeed, readinessModes, sigtermModes } from '../../lib/assumptions.ts';
 
 export type TextMap = Readonly<Record<string, string>>;
 
@@ -90,6 +91,31 @@ export interface ImageDescription extends ImageFields {
   readonly tags?: Readonly<Record<string, ImageFields>>;
   readonly missingTags?: readonly string[];
 }
+
+/** The fields of a description with `base: stand-in`, which corrects what a stand-in assumes. */
+export interface StandInFields {
+  /** By `service`, `service.namespace`, or either with `:port`. */
+  readonly calls?: Readonly<Record<string, CallNeed>>;
+  readonly startTime?: string;
+  readonly memory?: string;
+  readonly requestCpu?: string;
+  readonly readiness?: (typeof readinessModes)[number];
+  readonly sigterm?: (typeof sigtermModes)[number];
+  /** TCP ports, besides those that the container declares. */
+  readonly ports?: readonly number[];
+}
+
+export interface StandInDescription extends StandInFields {
+  readonly image: string;
+  readonly base: 'stand-in';
+  readonly tags?: Readonly<Record<string, StandInFields>>;
+  readonly missingTags?: readonly string[];
+}
+
+export type Description = ImageDescription | StandInDescription;
+
+export const isStandInDescription = (description: Description): description is StandInDescription =>
+  description.base === 'stand-in';
 
 export const sigtermActions = {
   exit: { exitCode: 0 },

@@ -6,7 +6,7 @@ import { type StandInScope, standInScopeOf } from '../../host/runtime/stand-in/s
 import { standInPath } from '../../host/runtime/stand-ins.ts';
 import { showNote } from '../../host/not-simulated.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
-import { listenOnOtherPorts, listenOnPorts } from './server.ts';
+import { StandInServer } from './server.ts';
 
 /** The time that a missing program takes to complete, except in a probe or hook. */
 const workMs = 1_000;
@@ -23,13 +23,18 @@ const awaitsCrash = ({ plan, options }: StandInRun): boolean =>
 class Application implements Daemon {
   private readonly process: Process;
   private readonly run: StandInRun;
+  private readonly server: StandInServer;
 
   constructor(process: Process, run: StandInRun) {
     this.process = process;
     this.run = run;
+    this.server = new StandInServer(process, run, this.log);
     this.announce();
     const { startDelayMs = 0 } = run.options;
-    if (startDelayMs > 0) this.log(`Starting in ${formatGoDuration(startDelayMs)} (--start-delay)`);
+    if (startDelayMs > 0)
+      this.log(
+        `Starting in ${formatGoDuration(startDelayMs)}${run.causeOf('startDelayMs', '--start-delay')}`,
+      );
     process.after(startDelayMs, { type: 'started' } satisfies ApplicationEvent);
     if (!run.plan.runsCommands) run.followOptions(process);
   }
@@ -39,12 +44,19 @@ class Application implements Daemon {
     if (type === 'completed' && !awaitsCrash(run)) return this.exit('Completed');
     run.application = process;
     if (run.plan.completes) process.after(workMs, { type: 'completed' } satisfies ApplicationEvent);
-    else listenOnPorts(process, run, this.log);
+    else this.server.listen();
   }
 
   signal(signal: Signal): boolean {
     if (signal !== 'SIGTERM' && signal !== 'SIGINT' && signal !== 'SIGQUIT') return false;
-    this.exit(`Stopping on ${signal}`);
+    const { sigterm = 'exit' } = this.run.options;
+    if (sigterm === 'unhandled') {
+      if (this.process.isInit) this.log(`Ignoring ${signal} as PID 1 (sigterm: unhandled)`);
+      return false;
+    }
+    const stop = (): void => this.exit(`Stopping on ${signal}`);
+    if (sigterm === 'finish') this.server.shutDown(stop);
+    else stop();
     return true;
   }
 
@@ -90,7 +102,7 @@ function skip(process: Process, scope: StandInScope): Daemon {
       if (isMain && awaitsCrash(run)) return void process.after(workMs, {});
       if (launches && run.main !== undefined && run.application === undefined) {
         run.application = run.main;
-        listenOnOtherPorts(run.main, run, (text) => run.log(text));
+        new StandInServer(run.main, run, (text) => run.log(text)).listenOnOtherPorts();
       }
       process.end(0);
     },
@@ -99,7 +111,8 @@ function skip(process: Process, scope: StandInScope): Daemon {
 
 export const standInProgram: Program = {
   name: 'stand-in',
-  onSigterm: 'handler',
+  // The application's reaction depends on its options.
+  onSigterm: 'default',
   start(process) {
     const scope = standInScopeOf(process);
     if (scope === undefined || scope.origin.kind === 'user') {

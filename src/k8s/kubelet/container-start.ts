@@ -161,13 +161,15 @@ function* configure(
     last === undefined ? (work.attempts.get(spec.name) ?? 0) : last.config.attempt + 1;
   const problem = verifyRunAsNonRoot(kubelet, pod, spec);
   if (problem !== undefined) return problem;
-  const secretNames = isStandIn(kubelet, spec) ? new Set<string>() : undefined;
+  const origins = isStandIn(kubelet, spec)
+    ? { secretNames: new Set<string>(), importedFrom: new Map<string, string>() }
+    : undefined;
   try {
     const env = yield* makeEnvironmentVariables(
       pod,
       spec,
       kubelet.environmentInputs(pod, sandbox.net?.ip ?? ''),
-      secretNames,
+      origins,
     );
     const volumes = new Map([...(work.volumes ?? []), ...work.imageVolumes]);
     const oomScoreAdjust = oomScoreOf(pod, spec, capacityOf(kubelet.machine).memory);
@@ -184,7 +186,7 @@ function* configure(
       ...podSettings(pod, kubelet.machine),
       ...cpuSetConfig(kubelet, pod.metadata.uid, spec.name),
       ...swapConfig(kubelet, pod, spec),
-      ...(secretNames && standInConfig(kubelet, pod, spec, secretNames)),
+      ...(origins && standInConfig(kubelet, pod, spec, origins)),
     };
     const pidNamespace = pidNamespaceOf(kubelet, pod, spec, sandbox);
     return pidNamespace === undefined ? config : { ...config, pidNamespace };

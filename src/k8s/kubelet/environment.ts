@@ -39,6 +39,14 @@ export interface EnvironmentInputs {
   secret(namespace: string, name: string): Coroutine<Secret | string>;
 }
 
+/** Where a container's variables come from. */
+export interface VariableOrigins {
+  /** The variables that hold data from a Secret. */
+  readonly secretNames: Set<string>;
+  /** The ConfigMap or Secret of each variable that comes from `envFrom`. */
+  readonly importedFrom: Map<string, string>;
+}
+
 /** Thrown when a container cannot be configured. The message appears in its status. */
 export class ContainerConfigError extends Error {
   override readonly name = 'ConfigProblem';
@@ -47,14 +55,15 @@ export class ContainerConfigError extends Error {
 /**
  * Returns all variables. Throws a ContainerConfigError if a referenced object or key is missing.
  *
- * @param secretNames receives the names of the variables that hold data from a Secret.
+ * @param origins is filled in.
  */
 export function* makeEnvironmentVariables(
   pod: Pod,
   container: Container,
   inputs: EnvironmentInputs,
-  secretNames?: Set<string>,
+  origins?: VariableOrigins,
 ): Coroutine<Record<string, string>> {
+  const { secretNames, importedFrom } = origins ?? {};
   const namespace = pod.metadata.namespace ?? 'default';
   const env: Record<string, string> = { ...inputs.services };
   for (const { prefix = '', configMapRef, secretRef } of container.envFrom ?? []) {
@@ -69,11 +78,13 @@ export function* makeEnvironmentVariables(
       throw new ContainerConfigError(data);
     }
     for (const key in data) env[prefix + key] = data[key] ?? '';
+    for (const key in data) importedFrom?.set(prefix + key, ref.name ?? '');
     if (configMapRef === undefined) for (const key in data) secretNames?.add(prefix + key);
   }
   for (const variable of container.env ?? []) {
     const value = yield* valueOf(pod, container, variable, env, inputs);
     if (value !== undefined) env[variable.name] = value;
+    importedFrom?.delete(variable.name);
     if (secretNames !== undefined && usesSecret(variable, secretNames))
       secretNames.add(variable.name);
   }

@@ -30,7 +30,7 @@ import { userAgentOf } from '../../lib/kubernetes/builds.ts';
 import { admissionProblem, sysctlProblem } from './admission.ts';
 import { type DaemonTimerEvent, DaemonTimers } from './daemon-timers.ts';
 import { BackOff } from './back-off.ts';
-import { mayLackSecrets, syncOnStandIn } from './stand-ins.ts';
+import { mayLackSecrets, shareServices, syncOnStandIn } from './stand-ins.ts';
 import { startCertificateRotation } from './bootstrap.ts';
 import { stopPodsWithoutCgroup } from './cgroup-driver.ts';
 import { gatesChanged } from './conditions.ts';
@@ -366,6 +366,7 @@ export class Kubelet {
     this.nodes.start();
     // Pods start only when their Services are known: the environment depends on them.
     this.services = new ServiceEnvironment(factory.of('Service'));
+    shareServices(this, factory.of('Service'));
     this.services.start(() => {
       // Changes from the API are queued while the runtime is down.
       pods.on({

@@ -15,7 +15,7 @@ import { events, fieldPathOf } from './events.ts';
 import { expandAll } from './expansion.ts';
 import { execIn, httpProbe, portOf, tcpConnect } from './handlers.ts';
 import { probeChart, type ProbeEffect, type probeMachine } from './probe-chart.ts';
-import { standInProbeResult } from './stand-ins.ts';
+import { checkStandInCalls, standInProbeResult } from './stand-ins.ts';
 import type { Task } from './task.ts';
 
 export type ProbeType = 'Startup' | 'Liveness' | 'Readiness';
@@ -158,6 +158,11 @@ class Prober {
     const standIn =
       container.config.standIn &&
       standInProbeResult(container, this.type === 'Readiness', probe.exec !== undefined);
+    if (standIn?.isSuccess === false) return standIn;
+    if (container.config.standIn && this.type === 'Readiness') {
+      const output = yield* checkStandInCalls(container, timeoutMs);
+      if (output !== undefined) return { isSuccess: false, output };
+    }
     if (standIn !== undefined) return standIn;
     if (probe.exec !== undefined) return yield* this.runExec(timeoutMs);
     if (probe.httpGet !== undefined) {

@@ -1,6 +1,6 @@
 /** How the kubelet runs a stand-in, which knows its ports and its role only from the Pod's spec. */
 import { allContainersOf, isSidecar, restartPolicyOf } from '../../api/kinds/pod/queries.ts';
-import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
+import type { Container as ContainerSpec, Pod, Service } from '../../api/types.gen.ts';
 import {
   type Container,
   type ContainerConfig,
@@ -17,6 +17,12 @@ import type { NodeContext } from './context.ts';
 import { portOf } from './handlers.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { standInScopeOf } from '../../host/runtime/stand-in/scope.ts';
+import { describeFailure } from '../../host/runtime/stand-in/caller.ts';
+import { knownServicesOf, serviceKey } from '../../host/runtime/stand-in/services.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import type { Informer } from '../client/informer.ts';
+import type { VariableOrigins } from './environment.ts';
+import { waitFor } from './task.ts';
 
 /** The user of a stand-in that must not run as root, if the Pod names no user. */
 const nonRootUser = '65532';
@@ -59,12 +65,48 @@ function completes({ metadata, spec: podSpec }: Pod, spec: ContainerSpec): boole
   return isInJob || (spec.ports ?? []).length + probedPorts(spec).length === 0;
 }
 
+/** Returns the mounts of ConfigMaps and Secrets, and of directories that an init container may fill. */
+function configurationMounts({ spec }: Pod, { volumeMounts = [] }: ContainerSpec): string[] {
+  return volumeMounts.flatMap(({ name, mountPath }) => {
+    const { configMap, secret, projected, emptyDir } =
+      spec.volumes?.find((volume) => volume.name === name) ?? {};
+    const isToken = projected?.sources?.some((source) => source.serviceAccountToken) === true;
+    return (configMap ?? secret ?? projected ?? emptyDir) && !isToken ? mountPath : [];
+  });
+}
+
+/** Passes the Services that the kubelet watches on to the node's stand-ins. */
+export function shareServices({ machine }: NodeContext, informer: Informer<Service>): void {
+  const known = knownServicesOf(machine);
+  const set = ({ metadata: { namespace = '', name }, spec = {} }: Service): void => {
+    const { type, clusterIP, ports = [], selector = {} } = spec;
+    const portsOf = (wanted: string): number[] =>
+      ports.flatMap(({ port, protocol = 'TCP' }) => (protocol === wanted ? port : []));
+    known.set({
+      namespace,
+      name,
+      clusterIp: clusterIP === 'None' ? undefined : clusterIP,
+      tcpPorts: portsOf('TCP'),
+      udpPorts: portsOf('UDP'),
+      selector: type === 'ExternalName' ? {} : selector,
+      isExposed: type === 'NodePort' || type === 'LoadBalancer',
+    });
+  };
+  known.byKey.clear();
+  informer.on({
+    added: set,
+    updated: set,
+    deleted: ({ metadata: { namespace = '', name } }) =>
+      known.byKey.delete(serviceKey(namespace, name)),
+  });
+}
+
 /** Returns the settings that a stand-in's container needs in addition to the usual ones. */
 export function standInConfig(
   { machine, runtime }: NodeContext,
   pod: Pod,
   spec: ContainerSpec,
-  secretVariables: ReadonlySet<string>,
+  { secretNames, importedFrom }: VariableOrigins,
 ): Partial<ContainerConfig> {
   const { containers, initContainers = [], hostNetwork = false, securityContext } = pod.spec;
   const others = [...containers, ...initContainers.filter(isSidecar)].filter(
@@ -97,7 +139,14 @@ export function standInConfig(
       udpPorts: ownPorts('UDP'),
       mayGuessPorts: others.length === 0 && !hostNetwork,
       command: [...(spec.command ?? []), ...(spec.args ?? [])],
-      secretVariables: [...secretVariables],
+      secretVariables: [...secretNames],
+      pod: {
+        uid: pod.metadata.uid,
+        namespace: pod.metadata.namespace ?? 'default',
+        labels: pod.metadata.labels ?? {},
+        importedFrom: Object.fromEntries(importedFrom),
+        configurationMounts: configurationMounts(pod, spec),
+      },
       facts: [
         ['Name', spec.name],
         ['Pod', pod.metadata.name],
@@ -121,8 +170,24 @@ export function standInProbeResult(
   if (run?.main === undefined) return undefined;
   if (isReadiness && run.options.isNotReady)
     return { isSuccess: false, output: 'the stand-in is not ready (standin --not-ready)' };
-  if (!isExec || (run.plan.runsCommands && run.isStarted)) return undefined;
+  if (isReadiness && run.readiness === 'never')
+    return { isSuccess: false, output: 'the stand-in is not ready (readiness: never)' };
+  const runsProbe = run.plan.runsCommands && run.isStarted && run.readiness !== 'always';
+  if (!isExec || runsProbe) return undefined;
   return { isSuccess: run.isStarted, output: run.isStarted ? '' : 'the stand-in is starting' };
+}
+
+/** Makes the calls of a stand-in with `readiness: calls`. Returns why it is not ready, if one fails. */
+export function* checkStandInCalls(
+  { process }: Container,
+  timeoutMs: number,
+): Coroutine<string | undefined> {
+  const run = process && standInScopeOf(process)?.run;
+  const caller = run?.readiness === 'calls' && run.isStarted ? run.caller : undefined;
+  if (caller === undefined) return undefined;
+  return yield* waitFor<string | undefined>((done) =>
+    caller.callAll((failure) => done(failure && describeFailure(failure)), timeoutMs),
+  );
 }
 
 /** Syncs the Pods that use an image when it gets a stand-in. Returns an unsubscribe function. */

@@ -1,11 +1,19 @@
 /** Finds where a visitor's request failed. */
 import type { VisitorCall, VisitorRequest } from './visitors.ts';
 
-const hasFailed = ({ status }: VisitorCall): boolean => status === undefined || status >= 400;
+/** Whether a call can be the cause of its caller's failure. A stand-in gets no status from a real program. */
+const hasFailed = ({ status, problem, assumed }: VisitorCall): boolean =>
+  assumed === undefined
+    ? status === undefined || status >= 400
+    : assumed === 'required' && (problem !== undefined || (status ?? 0) >= 400);
 
 /** Whether a call was still waiting for its response when its caller gave up. */
 export const isUnanswered = ({ status, problem = 'timeout' }: VisitorCall): boolean =>
   status === undefined && problem === 'timeout';
+
+/** A stand-in may call two ports of one Service. */
+const destinationOf = ({ service, address, assumed }: VisitorCall): string =>
+  service === undefined ? address : service.uid + (assumed ? address.replace(/.*:/, ':') : '');
 
 /** Returns the calls from the visitor's own to the one where the request failed. */
 export function failedCallsOf({ calls, isServed }: VisitorRequest): VisitorCall[] {
@@ -18,7 +26,7 @@ export function failedCallsOf({ calls, isServed }: VisitorRequest): VisitorCall[
     const index = calls.indexOf(call);
     const made = calls.slice(index + 1).filter(({ parent }) => parent === index);
     // A proxy tries a Service's Pods in turn, and only its last attempt counts.
-    const attempts = new Map(made.map((each) => [each.service?.uid ?? each.address, each]));
+    const attempts = new Map(made.map((each) => [destinationOf(each), each]));
     const failed = [...attempts.values()].filter(hasFailed);
     const hasWaited: boolean = isUnanswered(call) || call.status === 504;
     call = failed.find((each) => isUnanswered(each) === hasWaited) ?? failed[0];

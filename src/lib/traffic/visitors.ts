@@ -82,6 +82,8 @@ export interface VisitorCall {
   readonly machine?: string;
   /** The caller's machine. */
   readonly from?: string;
+  /** Set if a stand-in made it, because Kubarium assumes that the real program does. */
+  readonly assumed?: 'required' | 'optional';
   /** Whether a program received the request. */
   readonly hasArrived?: true;
   /** The first line of an error response in plain text. */

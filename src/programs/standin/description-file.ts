@@ -1,7 +1,7 @@
 /** Reads a file of image descriptions, as users save it. */
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { decodeTextFile, notUnicodeMessage } from '../../api/text-file.ts';
-import type { ImageDescription } from '../../images/described/description.ts';
+import type { Description } from '../../images/described/description.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { readYamlTree, YamlError } from '../../lib/yaml/index.ts';
 import { ShapeError } from '../../lib/yaml/shapes.ts';
@@ -10,12 +10,12 @@ import { readDescription } from './description-shape.ts';
 const maxLength = 100_000;
 
 /** Returns the description in each of a file's documents. Throws a `ShapeError`. */
-export function parseDescriptionFile(raw: string): readonly ImageDescription[] {
+export function parseDescriptionFile(raw: string): readonly Description[] {
   if (raw.length > maxLength)
     throw new ShapeError("the file exceeds Kubarium's limit of 100,000 characters", 1);
   const text = decodeTextFile(bytesOf(raw));
   if (typeof text !== 'string') throw new ShapeError(notUnicodeMessage, text.line);
-  const descriptions: ImageDescription[] = [];
+  const descriptions: Description[] = [];
   const budget = { left: 4 * maxLength };
   let linesBefore = 0;
   for (const document of cleanPastedText(text)

@@ -1,21 +1,28 @@
 /** The rules that an image description must follow. */
 import { normalizePath } from '../../host/index.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
+import { callKey } from '../../host/runtime/stand-in/find-calls.ts';
+import { standInBase } from '../../host/runtime/stand-ins.ts';
 import { findBaseDefinition, programPathOf } from '../../images/described/definition.ts';
 import {
+  type Description,
   type Effects,
   fieldsOf,
   type ImageDescription,
   type ImageFields,
+  isStandInDescription,
   type PageRow,
   programLineOf,
   type Row,
   sigtermActions,
+  type StandInDescription,
+  type StandInFields,
 } from '../../images/described/description.ts';
 import { parseBytes, parseDuration } from '../../images/described/rows.ts';
 import { placeholder } from '../../images/described/variables.ts';
 import { imageDefinitions } from '../../images/index.ts';
 import { userLandContents } from '../../images/user-lands.ts';
+import { callNeeds, readinessModes, sigtermModes } from '../../lib/assumptions.ts';
 import { parseUrl } from '../../lib/web/url.ts';
 import {
   childrenOf,
@@ -138,12 +145,14 @@ const rowsOf =
       : listOf((item) => checkRow(item, read(item)))(place);
 
 const rows = rowsOf(recordOf(rowFields));
-const sigtermNames = Object.keys(sigtermActions);
+
+const oneOf = <Name extends string>(names: readonly Name[]): Reader<Name> =>
+  textThat((name) => names.includes(name as Name), `one of ${names.join(', ')}`) as Reader<Name>;
 
 const imageFields: FieldReaders<ImageFields> = {
   base: textThat(
     (name) => findBaseDefinition(name, imageDefinitions) !== undefined,
-    'a built-in base image, such as alpine, debian, nginx or scratch',
+    'stand-in or a built-in base image, such as alpine, debian, nginx or scratch',
   ),
   tools: listOf(matching(/^\w[\w.-]*$/, "a command's name")),
   files: mapOf(
@@ -170,10 +179,7 @@ const imageFields: FieldReaders<ImageFields> = {
   memory: quantity,
   startCpu: duration,
   requestCpu: duration,
-  sigterm: textThat(
-    (name) => sigtermNames.includes(name),
-    `one of ${sigtermNames.join(', ')}`,
-  ) as Reader<keyof typeof sigtermActions>,
+  sigterm: oneOf(Object.keys(sigtermActions) as (keyof typeof sigtermActions)[]),
   start: rows,
   loop: rows,
   pages: rowsOf(recordOf(pageFields)),
@@ -188,15 +194,85 @@ function readImageName(place: LocatedNode): string {
   return text(place);
 }
 
-const readFields = recordOf<ImageDescription>({
-  image: readImageName,
-  tags: (place) =>
+const tagsOf =
+  <Fields>(fields: FieldReaders<Fields>): Reader<Readonly<Record<string, Partial<Fields>>>> =>
+  (place) =>
     place.node.kind === 'seq'
       ? Object.fromEntries(listOf(tag)(place).map((name) => [name, {}]))
-      : mapOf(recordOf(imageFields), tag)(place),
+      : mapOf(recordOf(fields), tag)(place);
+
+const readFields = recordOf<ImageDescription>({
+  image: readImageName,
+  tags: tagsOf(imageFields),
   missingTags: listOf(tag),
   ...imageFields,
 });
+
+const callName = textThat((key) => {
+  const [, name, , number = '80'] = callKey.exec(key) ?? [];
+  return name !== undefined && Number(number) >= 1 && Number(number) <= 65_535;
+}, "a Service's name, such as cart, cart:7070 or cart.shop");
+
+const standInFields: FieldReaders<StandInFields> = {
+  calls: (place) =>
+    place.node.entries.length > maxRows
+      ? fail(place, `there are more than ${maxRows} calls`)
+      : place.node.kind === 'seq'
+        ? fail(
+            place,
+            'calls must say whether each is needed, as in {cart: required, ads: optional}',
+          )
+        : mapOf(oneOf(callNeeds), callName)(place),
+  startTime: duration,
+  // The lower limit catches `300` and `300m`, which mean 300 bytes and 0.3 bytes.
+  memory: textThat((value) => {
+    const bytes = parseBytes(value) ?? 0;
+    return bytes >= 1_000_000 && bytes <= 2 ** 40;
+  }, 'a quantity from 1M to 1Ti, such as 300Mi'),
+  requestCpu: textThat(
+    (value) => (parseDuration(value) ?? Infinity) <= 10_000,
+    'a duration of at most 10s, such as 5ms',
+  ),
+  readiness: oneOf(readinessModes),
+  sigterm: oneOf(sigtermModes),
+  ports: listOf(integer(1, 65_535)),
+};
+
+const readStandInFields = recordOf<StandInDescription>({
+  image: readImageName,
+  base: oneOf([standInBase]),
+  tags: tagsOf(standInFields),
+  missingTags: listOf(tag),
+  ...standInFields,
+});
+
+/** What takes the place of a stand-in's field in any other description. */
+const rowAlternatives: Readonly<Record<string, string>> = {
+  calls: 'a row with call under pages',
+  startTime: 'a row with wait under start',
+  readiness: "a row for the probe's path under pages",
+};
+
+/** Refuses the fields that belong to the other kind of description. */
+function checkKind(place: LocatedNode, isStandIn: boolean): void {
+  const tags = childrenOf(place).filter(({ name }) => name === 'tags');
+  for (const field of [place, ...tags.flatMap(childrenOf)].flatMap(childrenOf)) {
+    const { name, node } = field;
+    const isOwn = Object.hasOwn(standInFields, name);
+    if (isStandIn && !isOwn && name !== 'base' && Object.hasOwn(imageFields, name))
+      fail(field, `a stand-in has no ${name}: remove it, or choose another base, such as alpine`);
+    if (isStandIn) continue;
+    if (name === 'base' && node.text === standInBase)
+      fail(field, 'base: stand-in applies to all tags: write it beside image');
+    if (Object.hasOwn(rowAlternatives, name))
+      fail(field, `${name} needs base: stand-in. With another base, use ${rowAlternatives[name]}`);
+    if (name === 'sigterm' && node.text === 'finish')
+      fail(
+        field,
+        'sigterm: finish needs base: stand-in. With another base, use a row with wait under stop',
+      );
+  }
+}
 
 /** Returns a file that one of the paths needs as a directory. */
 function findFileAbove(paths: readonly string[], files: readonly string[]): string | undefined {
@@ -258,21 +334,25 @@ function conflictIn(
   return undefined;
 }
 
-export function readDescription(place: LocatedNode): ImageDescription {
+export function readDescription(place: LocatedNode): Description {
   const kind = placeOf(place, 'apiVersion', 'kind');
   if (kind !== place)
     fail(kind, 'this is a manifest, not an image description: use kubectl apply -f');
-  const { image, ...common } = readFields(place);
+  const isStandIn = placeOf(place, 'base').node.text === standInBase;
+  checkKind(place, isStandIn);
+  const { image, ...common } = (isStandIn ? readStandInFields : readFields)(place);
   if (image === undefined) fail(place, 'the field image is missing');
   const tags = Object.entries(common.tags ?? { latest: {} });
   if (tags.length === 0)
     fail(placeOf(place, 'tags'), 'tags is empty: leave it out to allow every tag');
   if (tags.length > maxTags) fail(placeOf(place, 'tags'), `there are more than ${maxTags} tags`);
-  for (const [name, own] of tags) {
-    const conflict = conflictIn(common, own);
+  const description = { image, ...common } as Description;
+  if (isStandInDescription(description)) return description;
+  for (const [name, own] of Object.entries(description.tags ?? { latest: {} })) {
+    const conflict = conflictIn(description, own);
     if (conflict === undefined) continue;
     const [field, message] = conflict;
     fail(placeOf(field in own ? placeOf(placeOf(place, 'tags'), name) : place, field), message);
   }
-  return { image, ...common };
+  return description;
 }

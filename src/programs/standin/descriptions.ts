@@ -1,10 +1,21 @@
 /** `standin --file` and `standin --show`, which add and print image descriptions. */
 import type { Process } from '../../host/index.ts';
 import type { Published } from '../../host/runtime/published.ts';
-import { familiarName, type ImageReference, parseReference } from '../../host/runtime/reference.ts';
-import { descriptionPrefix } from '../../host/runtime/stand-ins.ts';
+import {
+  familiarName,
+  fullNameOf,
+  type ImageReference,
+  parseReference,
+} from '../../host/runtime/reference.ts';
+import {
+  containerOptionsOf,
+  describedOptionsPrefix,
+  descriptionPrefix,
+  type StandInOptions,
+  standInPrefix,
+} from '../../host/runtime/stand-ins.ts';
 import { courseImages } from '../../images/courses/index.ts';
-import type { ImageDescription } from '../../images/described/description.ts';
+import { type Description, isStandInDescription } from '../../images/described/description.ts';
 import { sampleImages } from '../../images/samples/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { ShapeError } from '../../lib/yaml/shapes.ts';
@@ -12,11 +23,58 @@ import { writeYaml } from '../../lib/yaml/write.ts';
 import { readOperand } from '../../shell/command.ts';
 import { UsageError } from '../../shell/numbers.ts';
 import { parseDescriptionFile } from './description-file.ts';
+import { describedOptions, startingDescription } from './stand-in-description.ts';
+import { classifyImage, localImagePrefix } from '../../host/runtime/classify-image.ts';
 
 const maxDescriptions = 100;
 
-const repositoryOf = ({ image }: ImageDescription): string =>
+const repositoryOf = ({ image }: Description): string =>
   (parseReference(image) as ImageReference).repository;
+
+/** Sets or removes the description of a repository. */
+export function publishDescription(
+  published: Published,
+  repository: string,
+  description: Description | undefined,
+): void {
+  const key = describedOptionsPrefix + repository;
+  const options =
+    description && isStandInDescription(description) ? describedOptions(description) : undefined;
+  if ((options ?? published.get(key)) !== undefined) published.publish(key, options);
+  published.publish(descriptionPrefix + repository, description);
+}
+
+/** Returns sentences that say when a description takes effect, and what keeps it from that. */
+function effectsOf({ machine }: Process, published: Published, description: Description): string[] {
+  if (!isStandInDescription(description))
+    return ['It applies when a container of a Pod next starts, or Docker next pulls the image.'];
+  const effects = [
+    'Running stand-ins change now. startTime and ports apply from their next start.',
+  ];
+  const repository = repositoryOf(description);
+  const image = familiarName(repository);
+  const flagged = published
+    .list(`${standInPrefix}${repository}`)
+    .filter(([version]) => /^[:@]/.test(version)) as [string, StandInOptions][];
+  for (const [version, { startDelayMs, memoryBytes, isNotReady }] of flagged)
+    if (
+      (description.startTime && startDelayMs !== undefined) ||
+      (description.memory && memoryBytes !== undefined) ||
+      (description.readiness && isNotReady)
+    )
+      effects.push(
+        `The options of ${image}${version} win over the description. To remove them, run: standin '${image}${version}'`,
+      );
+  const isBuilt = published.list(`${localImagePrefix}${repository}:`).length > 0;
+  const found = classifyImage(machine, parseReference(repository) as ImageReference);
+  if (flagged.length === 0 && !isBuilt && found === 'available')
+    effects.push(
+      `The registry has ${image}, so this applies only to the tags that it lacks. For another, use: standin --replace ${image}:TAG`,
+    );
+  if (flagged.length === 0 && !isBuilt && found === 'misspelt')
+    effects.push(`The registry has no ${image}: check the name.`);
+  return effects;
+}
 
 /** Adds the descriptions of all files, or none if one is invalid. */
 export function* addDescriptions(
@@ -24,7 +82,7 @@ export function* addDescriptions(
   published: Published,
   paths: readonly string[],
 ): Coroutine<number> {
-  const added = new Map<string, ImageDescription>();
+  const added = new Map<string, Description>();
   for (const path of paths) {
     const text = yield* readOperand(process, path);
     if (text === undefined) return 1;
@@ -41,18 +99,17 @@ export function* addDescriptions(
   const earlier = new Map(published.list(descriptionPrefix));
   if (new Map([...earlier, ...added]).size > maxDescriptions)
     throw new UsageError(`Kubarium keeps at most ${maxDescriptions} descriptions`);
-  let isChanged = false;
+  const effects = new Set<string>();
   for (const [repository, description] of added) {
     const isSame = JSON.stringify(earlier.get(repository)) === JSON.stringify(description);
-    if (!isSame) published.publish(descriptionPrefix + repository, description);
-    isChanged ||= !isSame;
+    if (!isSame) {
+      publishDescription(published, repository, description);
+      for (const effect of effectsOf(process, published, description)) effects.add(effect);
+    }
     const verb = isSame ? 'unchanged' : earlier.has(repository) ? 'changed' : 'added';
     process.print(`description of ${repository} ${verb}\n`);
   }
-  if (isChanged)
-    process.print(
-      'It applies when a container of a Pod next starts, or Docker next pulls the image.\n',
-    );
+  for (const effect of effects) process.print(`${effect}\n`);
   return 0;
 }
 
@@ -60,21 +117,30 @@ export function* addDescriptions(
 export function showDescriptions(
   process: Process,
   published: Published,
-  repositories: readonly string[],
+  references: readonly ImageReference[],
 ): number {
   const builtIn = [...sampleImages, ...courseImages].map(
     (one) => [repositoryOf(one), one] as const,
   );
   const all = new Map<string, unknown>([...builtIn, ...published.list(descriptionPrefix)]);
-  const missing = repositories.find((repository) => !all.has(repository));
-  if (missing !== undefined)
+  const textOf = (reference: ImageReference): string => {
+    const { repository } = reference;
+    if (all.has(repository)) return writeYaml(all.get(repository) as object);
+    const image = familiarName(repository);
+    const isStandIn =
+      containerOptionsOf(process.machine, [fullNameOf(reference)]) !== undefined ||
+      [standInPrefix, localImagePrefix].some((prefix) =>
+        published.list(prefix + repository).some(([version]) => /^[:@]/.test(version)),
+      );
+    if (isStandIn) return startingDescription(image);
     throw new UsageError(
-      `${familiarName(missing)} has no description. 'standin --show' lists the images that have one.`,
+      `${image} has no description. 'standin --show' lists the images that have one.`,
     );
+  };
   process.print(
-    repositories.length === 0
+    references.length === 0
       ? `${[...all.keys()].map(familiarName).toSorted().join('\n')}\n`
-      : repositories.map((repository) => writeYaml(all.get(repository) as object)).join('---\n'),
+      : references.map(textOf).join('---\n'),
   );
   return 0;
 }

@@ -33,7 +33,7 @@ import {
   readStandInOptions,
 } from './options.ts';
 import { listWaitingImages } from './waiting-images.ts';
-import { addDescriptions, showDescriptions } from './descriptions.ts';
+import { addDescriptions, publishDescription, showDescriptions } from './descriptions.ts';
 
 /** Words that users type for an option. Without this table they would name an image. */
 const verbs: Readonly<Record<string, string>> = {
@@ -100,7 +100,7 @@ function* run(process: Process): Coroutine<number> {
     return showDescriptions(
       process,
       published,
-      operands.flatMap((one) => readTarget(one, false).reference?.repository ?? []),
+      operands.flatMap((one) => readTarget(one, false).reference ?? []),
     );
   }
   if (has('auto') && (has('all') || has('all-tags') || operands.length > 0))
@@ -227,7 +227,8 @@ function remove(process: Process, published: Published, targets: readonly Target
       );
       continue;
     }
-    published.publish(isStandIn ? standInPrefix + name : descriptionPrefix + repository, undefined);
+    if (isStandIn) published.publish(standInPrefix + name, undefined);
+    else publishDescription(published, repository, undefined);
     process.print(
       `${isStandIn ? `stand-in for ${displayName(name)}` : `description of ${repository}`} removed\n`,
     );

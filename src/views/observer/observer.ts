@@ -4,6 +4,7 @@
  */
 import type { ScreenRecord } from '../../host/screen-report.ts';
 import type { ListeningReport } from '../../host/net/namespace.ts';
+import type { AssumptionsReport } from '../../lib/assumptions.ts';
 import { panicDetails } from '../../host/panic-record.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
@@ -14,6 +15,7 @@ import type {
   ProgramSourceReport,
 } from '../../lib/formats/node-exception.ts';
 import type { CountPeriod } from '../../lib/traffic/visitors.ts';
+import { assumptionsOf } from '../../trace/assumptions.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import type { HistoryRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
@@ -64,6 +66,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The records that the observer reads. Those without a declared type are read by field name. */
 type ObservedRecord =
   | HistoryRecord
+  | AssumptionsReport
   | ListeningReport
   | {
       readonly type: 'decision';
@@ -264,6 +267,8 @@ export class Observer {
         if (record.state === 'removed' && !this.objects.has(record.uid))
           this.runtime.forgetIfRemoved(record.uid);
         return;
+      case 'assumptions':
+        return this.objectViews.markChanged([record.uid]);
       case 'listening':
         return this.objectViews.markChanged(this.runtime.listen(record));
       case 'pull':
@@ -398,6 +403,7 @@ export class Observer {
     const view = podView(pod, {
       epoch: this.epoch,
       runtime: this.runtime.get(pod.metadata.uid),
+      assumptions: assumptionsOf(this.cluster, pod),
       isNodeLost: this.machineObserver.isLost(node),
       isMachineOff: this.machines.get(node)?.isOn === false,
       isHollow: this.hollow?.has(node) === true,

@@ -40,6 +40,7 @@ export interface PullFacts {
 export interface PodViewContext {
   readonly epoch: number;
   readonly runtime: RuntimeFacts | undefined;
+  readonly assumptions?: PodView['assumptions'];
   readonly isNodeLost: boolean;
   readonly isMachineOff?: boolean;
   /** A hollow node has no container runtime, so the Pod's status says whether a container runs. */
@@ -68,6 +69,7 @@ export function podView(pod: Pod, context: PodViewContext): PodView {
     ...(context.runtime?.pausePid ? { pausePid: context.runtime.pausePid } : {}),
     hostNetwork: spec?.hostNetwork === true,
     containers: own,
+    ...(context.assumptions?.length ? { assumptions: context.assumptions } : {}),
     ...graceOf(pod, context.epoch),
     ...usesOf(pod, pod.metadata.namespace),
     createdAt: (parseTime(metadata.creationTimestamp) ?? context.epoch) - context.epoch,

@@ -1,25 +1,36 @@
 /** One run of a stand-in's container. It applies the options of `standin`, whatever the command. */
 import type { TimerHandle } from '../../../kernel/index.ts';
+import type { AssumedField, AssumptionsReport } from '../../../lib/assumptions.ts';
 import type { Note } from '../../../lib/notes/format.ts';
 import type { Files } from '../../files.ts';
 import type { Machine } from '../../machine.ts';
 import { showNote } from '../../not-simulated.ts';
 import type { OutputSink, Process } from '../../process.ts';
 import type { Programs } from '../executables.ts';
-import type { Image } from '../image.ts';
+import { defaultCpuCosts, type Image } from '../image.ts';
 import { familiarName } from '../reference.ts';
 import {
   type StandInOptions,
   type StandInPlan,
-  standInOptionsOf,
+  containerOptionsOf,
   onStandInOptions,
+  standInOptionsOf,
 } from '../stand-ins.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import { containerPrograms } from '../added-commands.ts';
+import { CallPlan } from './call-plan.ts';
+import { Caller } from './caller.ts';
+import { knownServicesOf } from './services.ts';
 
 export const idleMemoryBytes = 1_000_000;
 /** A script may call any number of missing programs. */
 const maxReports = 50;
+
+interface StandInContainer {
+  readonly image: Image;
+  readonly files: Files;
+  readonly config: { readonly name: string; readonly image: string };
+}
 
 export class StandInRun {
   readonly machine: Machine;
@@ -38,6 +49,13 @@ export class StandInRun {
   readonly startsAt: number;
   /** The port of the first connection that it accepted. */
   firstPort: number | undefined;
+  private readonly config: StandInContainer['config'];
+  /** The names under which it looks for its options. */
+  private readonly names: readonly string[];
+  private callPlan: CallPlan | undefined;
+  private ownCaller: Caller | undefined;
+  private readonly skipped: string[] = [];
+  private lastReport = '';
   private readonly output: OutputSink;
   private readonly reported = new Set<string>();
   private isIntroduced = false;
@@ -46,7 +64,7 @@ export class StandInRun {
 
   constructor(
     machine: Machine,
-    { image, files }: { readonly image: Image; readonly files: Files },
+    { image, files, config }: StandInContainer,
     plan: StandInPlan,
     output: OutputSink,
   ) {
@@ -56,7 +74,9 @@ export class StandInRun {
     this.files = files;
     this.plan = plan;
     this.output = output;
-    this.options = standInOptionsOf(machine, this.image) ?? {};
+    this.config = config;
+    this.names = [config.image, this.image];
+    this.options = containerOptionsOf(machine, this.names) ?? {};
     this.startsAt = machine.site.now + (this.options.startDelayMs ?? 0);
   }
 
@@ -72,20 +92,34 @@ export class StandInRun {
       : this.application !== undefined;
   }
 
+  /** The maker of its calls. Undefined while it has none. */
+  get caller(): Caller | undefined {
+    const { main, callPlan } = this;
+    if (!main?.isRunning || !callPlan?.calls.length) return undefined;
+    return (this.ownCaller ??= new Caller(main, callPlan));
+  }
+
+  get readiness(): NonNullable<StandInOptions['readiness']> {
+    return this.options.isNotReady ? 'never' : (this.options.readiness ?? 'started');
+  }
+
   /** Applies the options and their later changes, until the container's first process exits. */
   followOptions(main: Process): void {
-    const { machine, image } = this;
+    const { machine, names } = this;
+    const { pod, runsCommands, completes } = this.plan;
     this.main = main;
-    // A container of a removed stand-in keeps its last options.
-    const unsubscribe = onStandInOptions(machine, image, (options) =>
+    if (pod && runsCommands && !completes) this.callPlan = new CallPlan(main, this.files, pod);
+    const unsubscribe = onStandInOptions(machine, names, (options) =>
       this.apply(main, options, this.options),
     );
+    const unfollow = knownServicesOf(machine).onChange(() => this.updateAssumptions());
     main.onExit(() => {
       unsubscribe?.();
+      unfollow();
       if (this.crashTimer !== undefined) machine.site.cancel(this.crashTimer);
       if (this.address !== undefined) machine.site.unregister(this.address);
     });
-    this.apply(main, standInOptionsOf(machine, image) ?? {}, {});
+    this.apply(main, containerOptionsOf(machine, names) ?? {}, {});
   }
 
   /** Called by the kernel when the crash is due. */
@@ -114,6 +148,10 @@ export class StandInRun {
     this.reported.add(line);
     this.log(line);
     showNote(this.machine, ...note);
+    if (note[0] === 'standInSkipped' || note[0] === 'standInHandler') {
+      this.skipped.push(note[1].command);
+      this.updateAssumptions();
+    }
   }
 
   /** Shows a kind of note once in the console, and leaves the container's log alone. */
@@ -123,10 +161,52 @@ export class StandInRun {
     showNote(this.machine, ...note);
   }
 
+  /** Returns the end of a log line that says where an option comes from. */
+  causeOf(option: keyof StandInOptions, flag: string): string {
+    const isFlag = this.names.some(
+      (name) => standInOptionsOf(this.machine, name)?.[option] !== undefined,
+    );
+    return isFlag ? ` (${flag})` : ' (as described)';
+  }
+
+  /** Decides its calls again, and reports its assumptions if they have changed. */
+  private updateAssumptions(): void {
+    const { options, config, callPlan } = this;
+    if (this.plan.pod === undefined) return;
+    callPlan?.update(options.calls);
+    const given: Record<AssumedField, unknown> = {
+      startTime: options.startDelayMs,
+      memory: options.memoryBytes,
+      readiness: options.isNotReady ?? options.readiness,
+      sigterm: options.sigterm,
+      requestCpu: options.requestCpuMs,
+    };
+    const report: AssumptionsReport = {
+      type: 'assumptions',
+      uid: this.plan.pod.uid,
+      assumptions: {
+        container: config.name,
+        image: config.image,
+        calls: callPlan?.calls.map(({ hosts: _hosts, ...call }) => call) ?? [],
+        startMs: options.startDelayMs ?? 0,
+        memoryBytes: options.memoryBytes ?? idleMemoryBytes,
+        requestCpuMs: options.requestCpuMs ?? defaultCpuCosts.requestMs,
+        readiness: this.readiness,
+        sigterm: options.sigterm ?? 'exit',
+        described: (Object.keys(given) as AssumedField[]).filter((one) => given[one] !== undefined),
+        skipped: [...new Set(this.skipped)],
+      },
+    };
+    const text = JSON.stringify(report);
+    if (text !== this.lastReport) this.machine.site.report(report);
+    this.lastReport = text;
+  }
+
   private apply(main: Process, options: StandInOptions, before: StandInOptions): void {
     const { site } = this.machine;
     const { crashAfterMs, isNotReady, memoryBytes } = options;
     this.options = options;
+    this.updateAssumptions();
     if (this.crashTimer !== undefined) site.cancel(this.crashTimer);
     this.crashTimer = undefined;
     if (crashAfterMs !== undefined) {
@@ -138,7 +218,9 @@ export class StandInRun {
       this.log(isNotReady ? 'Failing readiness probes (--not-ready)' : 'Passing readiness probes');
     if (memoryBytes === before.memoryBytes) return;
     const bytes = memoryBytes ?? idleMemoryBytes;
-    this.log(`Using ${bytes} bytes of memory${memoryBytes === undefined ? '' : ' (--memory)'}`);
+    this.log(
+      `Using ${bytes} bytes of memory${memoryBytes === undefined ? '' : this.causeOf('memoryBytes', '--memory')}`,
+    );
     main.cgroup?.memory.use(main, bytes);
   }
 }
