@@ -7,6 +7,10 @@ const hasFailed = ({ status, problem, assumed }: VisitorCall): boolean =>
     ? status === undefined || status >= 400
     : assumed === 'required' && (problem !== undefined || (status ?? 0) >= 400);
 
+/** Whether a stand-in's call has reached a real program, which gives it no status. */
+export const isAccepted = ({ assumed, hasArrived, status, problem }: VisitorCall): boolean =>
+  assumed !== undefined && hasArrived === true && (status ?? problem) === undefined;
+
 /** Whether a call was still waiting for its response when its caller gave up. */
 export const isUnanswered = ({ status, problem = 'timeout' }: VisitorCall): boolean =>
   status === undefined && problem === 'timeout';

@@ -1,5 +1,5 @@
 /** Sums requests up by the lines and the boxes of a picture. */
-import { failedCallsOf } from '../../lib/traffic/failed-calls.ts';
+import { failedCallsOf, isAccepted } from '../../lib/traffic/failed-calls.ts';
 import type { VisitorCall, VisitorRequest } from '../../lib/traffic/visitors.ts';
 import type { SceneModel } from '../model.ts';
 import { matchesSelector } from '../text.ts';
@@ -57,7 +57,7 @@ export function trailOf(
     }
     const service = drawn(call.service?.uid);
     // A proxy's attempt that it repeated at another Pod was not served, and failed no request.
-    const isRetried = call.status === undefined && !failed.includes(call);
+    const isRetried = call.status === undefined && !isAccepted(call) && !failed.includes(call);
     const pod = isRetried ? undefined : model.pods.get(call.pod?.uid ?? '');
     const entry = pod && picture.entryOf(pod);
     for (const to of [service, entry]) {

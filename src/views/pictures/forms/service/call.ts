@@ -1,4 +1,5 @@
 /** Describes a request to a Service in one way, whether it was traced hop by hop or sent by a visitor. */
+import { isAccepted } from '../../../../lib/traffic/failed-calls.ts';
 import { gatewayLabel } from '../../../../addons/gateway/provisioner.ts';
 import type { Ingress, Pod, Service } from '../../../../api/types.gen.ts';
 import { findPort, hasSelector, selects } from '../../../../k8s/controllers/endpoints/backends.ts';
@@ -160,7 +161,9 @@ export function describeTraced(
   };
 }
 
-export function visitorOutcome({ status, problem }: VisitorCall): ServiceCall['outcome'] {
+export function visitorOutcome(call: VisitorCall): ServiceCall['outcome'] {
+  const { status, problem } = call;
+  if (isAccepted(call)) return 'answered';
   if (status !== undefined) return status < 400 ? 'answered' : 'error';
   return problem === 'refused' ? 'refused' : 'unanswered';
 }
