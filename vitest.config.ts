@@ -12,7 +12,7 @@ const slowFiles = [
   'src/worker/**/{director,parallel-engine,lesson-play,session-migration,what-if}.test.ts',
   'src/{views/diagnosis,views/diagrams,worker/restore}/**/*.test.ts',
   'src/views/command-help/explain.test.ts',
-  'tests/{application,figures,pictures}/**/*.test.ts',
+  'tests/{application,experiments,figures,pictures}/**/*.test.ts',
   'tests/{golden,helm,kubeadm}/releases.test.ts',
 ];
 

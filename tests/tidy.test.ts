@@ -22,6 +22,7 @@ const simulation = [
   'session',
   'verify',
   'lesson',
+  'experiments',
 ];
 /** All folders of src/, lowest first. A folder never imports a later one. */
 const layers = [...simulation, 'views', 'worker', 'scene', 'app', 'cli', 'library', 'node-api'];

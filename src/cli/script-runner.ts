@@ -81,9 +81,3 @@ export const lastRunIn = (inputs: readonly TimedInput[] = []): number =>
     (last, { input }) => (input.type === 'script' ? Math.max(last, input.run) : last),
     0,
   );
-
-/** Quotes arguments as one shell line. */
-export const shellLine = (words: readonly string[]): string => words.map(quoted).join(' ');
-
-const quoted = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;

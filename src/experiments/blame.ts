@@ -1,0 +1,200 @@
+/** Decides which workload, and which of its weaknesses, made a request fail during an experiment. */
+import { isPodTerminating } from '../api/kinds/pod/queries.ts';
+import type { Deployment, Pod, Service } from '../api/types.gen.ts';
+import { matchesRequiredAffinity } from '../k8s/client/placement.ts';
+import { type Ms, second } from '../kernel/index.ts';
+import type { ExperimentKind, UnavoidableLoss, Weakness } from '../lib/experiments/report.ts';
+import { failedCallsOf } from '../lib/traffic/failed-calls.ts';
+import type { VisitorCall, VisitorRequest } from '../lib/traffic/visitors.ts';
+import type { Application } from './application.ts';
+import { assumedCallOf, type Entry } from './entries.ts';
+import { eventsOf, isNodeOff, type Workload } from './workloads.ts';
+
+export type Blame =
+  | { readonly workload: Workload; readonly weakness: Weakness; readonly detail: string }
+  | { readonly workload?: Workload; readonly reason: UnavoidableLoss['reason'] };
+
+/** What an experiment does to the application. */
+export interface Disturbance {
+  readonly kind: ExperimentKind;
+  /** The workloads whose Pods it stops. */
+  readonly workloads: readonly Workload[];
+  /** The nodes that it drains or powers off. */
+  readonly nodes: readonly string[];
+}
+
+/** Covers a request's timeout, and the time until a new endpoint is in every node's rules. */
+const aftermathMs: Ms = 5 * second;
+/** By then the cluster has noticed a lost node, and its DNS answers have expired. */
+const nodeNoticedMs: Ms = 100 * second;
+export const zoneLabel = 'topology.kubernetes.io/zone';
+
+/** Returns the field that keeps a workload's Pods on these nodes, if there is one. */
+export function pinningField(
+  { nodes }: Application,
+  { spec, name }: Workload,
+  lost: readonly string[],
+): string | undefined {
+  if (spec.nodeName !== undefined && name.kind !== 'Pod') return 'nodeName';
+  const others = nodes.filter(({ metadata }) => !lost.includes(metadata.name));
+  if (others.some((node) => matchesRequiredAffinity(spec, node))) return undefined;
+  const { affinity: _, ...selecting } = spec;
+  return others.some((node) => matchesRequiredAffinity(selecting, node))
+    ? 'affinity.nodeAffinity'
+    : 'nodeSelector';
+}
+
+export class Blamer {
+  private readonly application: Application;
+  private readonly disturbance: Disturbance;
+  private readonly startedAt: Ms;
+  private readonly oldPods: ReadonlyMap<string, Pod>;
+  /** The last time at which each disturbed workload had no Pod that could answer. */
+  private readonly downAt = new Map<Workload, Ms>();
+
+  constructor(application: Application, disturbance: Disturbance) {
+    this.application = application;
+    this.disturbance = disturbance;
+    this.startedAt = application.copy.now;
+    this.oldPods = new Map(application.copy.cluster.of<Pod>('Pod'));
+  }
+
+  /** Notes the workloads that are down now. Call it often, since no request may show a short outage. */
+  watch(): void {
+    for (const workload of this.disturbance.workloads)
+      if (workload.isDown) this.downAt.set(workload, this.application.copy.cluster.now);
+  }
+
+  blame(request: VisitorRequest, entry: Entry): Blame[] {
+    this.watch();
+    const isDown = (workload: Workload): boolean =>
+      request.endedAt - (this.downAt.get(workload) ?? -Infinity) <= aftermathMs;
+    // The first outage on a request's path hides the others behind it.
+    const outages = [...entry.reached.values()]
+      .filter(({ isRequired, backends }) => isRequired && backends.every(isDown))
+      .flatMap(({ backends }) => backends);
+    const call = this.lastCallOf(request);
+    const pod = this.application.copy.knownPods.get(call?.pod?.uid ?? '');
+    const backends = this.backendsOf(call, pod);
+    if (backends.length > 0 && backends.every((each) => this.downAt.has(each)))
+      outages.push(...backends);
+    const culprit = backends.find((each) => pod === undefined || each.owns(pod)) ?? backends[0];
+    const own = culprit && call && !outages.includes(culprit) && this.blamePod(culprit, call, pod);
+    if (!own && outages.length === 0 && call?.status !== undefined)
+      // A real program's connection to its database is not among the request's calls.
+      outages.push(...[...this.application.stateful].filter(isDown));
+    const blames = [...new Set(outages)].map((each) => this.blameOutage(each));
+    if (own) blames.push(own);
+    return blames.length > 0 ? blames : [this.blameRest(request, entry, call, culprit)];
+  }
+
+  /** Returns the field of a probe that has restarted a container of the workload during the experiment. */
+  restartingProbe(workload: Workload): string | undefined {
+    const { cluster } = this.application.copy;
+    for (const pod of workload.pods) {
+      const isRestarted = restartsOf(pod) > restartsOf(this.oldPods.get(pod.metadata.uid));
+      for (const { reason, message = '' } of isRestarted ? eventsOf(cluster, pod) : []) {
+        const probe = reason === 'Killing' && /failed (liveness|startup) probe/.exec(message)?.[1];
+        if (probe) return `${probe}Probe`;
+      }
+    }
+    return undefined;
+  }
+
+  private lastCallOf(request: VisitorRequest): VisitorCall | undefined {
+    const { copy } = this.application;
+    const calls = request.calls.map((call) =>
+      assumedCallOf(copy, request, call)?.call.need === 'optional'
+        ? { ...call, status: 200 }
+        : call,
+    );
+    const chain = failedCallsOf({ ...request, calls });
+    const lost = chain.find(({ status, machine }) => !status && isNodeOff(copy.cluster, machine));
+    return lost ?? chain.at(-1);
+  }
+
+  private backendsOf(call: VisitorCall | undefined, pod: Pod | undefined): Workload[] {
+    const { copy, workloads } = this.application;
+    const service = copy.cluster.of<Service>('Service').get(call?.service?.uid ?? '');
+    return workloads.filter((each) =>
+      service ? each.isSelectedBy(service) : pod && each.owns(pod),
+    );
+  }
+
+  /** Explains a failure at one Pod of a workload that is not down. */
+  private blamePod(workload: Workload, call: VisitorCall, pod: Pod | undefined): Blame | undefined {
+    const { kind, workloads } = this.disturbance;
+    const probe = this.restartingProbe(workload);
+    if (probe !== undefined) return { workload, weakness: 'liveness-probe', detail: probe };
+    if (kind === 'load') {
+      const limit = workload.spec.containers
+        .map((each) => each.resources?.limits?.['cpu'])
+        .find(Boolean);
+      return { workload, weakness: limit ? 'cpu-limit' : 'overloaded', detail: limit ?? '' };
+    }
+    if (
+      !pod ||
+      call.status !== undefined ||
+      kind.startsWith('lose') ||
+      !workloads.includes(workload)
+    )
+      return undefined;
+    if (isPodTerminating(pod)) return { workload, weakness: 'no-stop-delay', detail: '' };
+    const hasProbe = pod.spec.containers.every((each) => each.readinessProbe ?? !each.ports);
+    const isProbed = hasProbe && pod.spec.containers.some((each) => each.readinessProbe);
+    return this.oldPods.has(pod.metadata.uid) || isProbed
+      ? undefined
+      : { workload, weakness: 'no-readiness-probe', detail: '' };
+  }
+
+  /** Explains why a workload had no Pod that could answer. */
+  private blameOutage(workload: Workload): Blame {
+    const { application } = this;
+    const { kind, nodes } = this.disturbance;
+    const { replicas, name, object } = workload;
+    const found = (weakness: Weakness, detail = ''): Blame => ({ workload, weakness, detail });
+    if (name.kind === 'Pod') return found('no-controller');
+    if (replicas === 1 && application.stateful.has(workload))
+      return { workload, reason: 'one-copy-of-data' };
+    if (kind === 'rollout' && (name.kind === 'Deployment' || replicas > 1)) {
+      const { strategy } = (object as Deployment).spec;
+      const unavailable = strategy?.rollingUpdate?.maxUnavailable;
+      const detail = unavailable === undefined ? strategy?.type : `maxUnavailable: ${unavailable}`;
+      return found('rollout-strategy', detail);
+    }
+    const field = nodes.length > 0 ? pinningField(application, workload, nodes) : undefined;
+    if (field !== undefined && (nodes.length === 1 || kind !== 'drain'))
+      return found('pinned', field);
+    if (replicas === 1) return found('single-replica');
+    if (kind === 'drain') return found('no-budget', workload.budgets[0]?.metadata.name);
+    if (nodes.length === 0) return found('unexplained');
+    const prefersZone = JSON.stringify(workload.spec.affinity?.podAffinity ?? {}).includes(
+      zoneLabel,
+    );
+    return found(nodes.length > 1 || prefersZone ? 'same-zone' : 'same-node');
+  }
+
+  private blameRest(
+    request: VisitorRequest,
+    { reached }: Entry,
+    call: VisitorCall | undefined,
+    culprit: Workload | undefined,
+  ): Blame {
+    const { kind, nodes } = this.disturbance;
+    if (kind.startsWith('lose') && request.sentAt < this.startedAt + nodeNoticedMs)
+      return { reason: 'undetected-node' };
+    const workload = culprit ?? [...reached.values()][0]?.backends[0];
+    const isClusters =
+      nodes.length > 0 && (culprit === undefined || call?.problem === 'unresolved');
+    return isClusters || workload === undefined
+      ? { reason: 'cluster-service' }
+      : { workload, weakness: 'unexplained', detail: call?.text ?? '' };
+  }
+}
+
+/** Counts a container that a probe is stopping too. */
+const restartsOf = (pod: Pod | undefined): number =>
+  (pod?.status?.containerStatuses ?? []).reduce(
+    (sum, { restartCount, started }) => sum + restartCount + Number(started === false),
+    0,
+  );

@@ -1,0 +1,152 @@
+/** A copy of a session's cluster: a replay of its history, to which an experiment adds ordinary inputs. */
+import type { Pod } from '../api/types.gen.ts';
+import { type Ms, second, type TraceEntry } from '../kernel/index.ts';
+import { terminalName } from '../lib/terminal/terminal-name.ts';
+import { visitorStreamId } from '../lib/traffic/visitor-input.ts';
+import type { VisitorRequest, VisitorTarget } from '../lib/traffic/visitors.ts';
+import { HeadlessEngine, type HeadlessOptions } from '../session/headless-engine.ts';
+import { OwnObjects } from '../session/new-cluster/own-objects.ts';
+import { revisionInputs } from '../session/revision-input.ts';
+import { nextInputTime, type TimelineEntry } from '../session/timeline-entry.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
+import { recordOf } from '../trace/records.ts';
+import { VisitorLog } from '../trace/visitor-log.ts';
+import type { Input, TimedInput, World } from '../world/index.ts';
+
+/** A history that needs no more migration. */
+export type History = Pick<
+  HeadlessOptions,
+  'definition' | 'seed' | 'epoch' | 'inputs' | 'book' | 'descriptions'
+>;
+
+/** Work that yields after each slice of simulated time. */
+export type Work<Result = void> = Generator<void, Result>;
+
+export interface Visits {
+  readonly target: VisitorTarget;
+  readonly rate: number;
+}
+
+const sliceMs: Ms = 500;
+const commandTimeoutMs: Ms = 30 * second;
+
+export class ClusterCopy {
+  readonly world: World;
+  readonly cluster: ClusterState;
+  readonly ownObjects: OwnObjects;
+  /** The inputs that were added to the history. */
+  readonly added: TimedInput[] = [];
+  /** The last version of every Pod, also of a deleted one, by uid. */
+  readonly knownPods = new Map<string, Pod>();
+  onRequest: ((request: VisitorRequest) => void) | undefined;
+  private readonly engine: HeadlessEngine;
+  private readonly entries: TimelineEntry[];
+  private readonly book: History['book'];
+  private readonly visitors: VisitorLog;
+  private readonly busyTerminals = new Set<string>();
+  private readonly exitCodes = new Map<string, number>();
+  private terminal = terminalName(1);
+
+  private constructor(history: History, until: Ms) {
+    this.book = history.book;
+    this.entries = history.inputs.filter(({ at }) => at <= until);
+    this.ownObjects = new OwnObjects(history.definition);
+    this.engine = new HeadlessEngine({ ...history, inputs: this.entries });
+    this.world = this.engine.world;
+    this.cluster = this.engine.observer.cluster;
+    this.visitors = new VisitorLog(this.cluster);
+    this.engine.onEntry = (entry) => this.handleEntry(entry);
+  }
+
+  static *of(history: History, until: Ms): Work<ClusterCopy> {
+    const copy = new ClusterCopy(history, until);
+    for (; copy.now < until; yield) copy.engine.advance(Math.min(until, copy.now + second));
+    let number = 1;
+    while (copy.busyTerminals.has(terminalName(number))) number += 1;
+    copy.terminal = terminalName(number);
+    // A terminal that is not open yet shows its first prompt now, and not after the first line.
+    copy.enter({ type: 'line', terminal: copy.terminal, text: '' });
+    yield* copy.wait(sliceMs);
+    return copy;
+  }
+
+  get now(): Ms {
+    return this.engine.now;
+  }
+
+  /** The targets that have visitors now. */
+  get visits(): Visits[] {
+    return [...this.visitors.streams.values()].flatMap(({ to, rate }) =>
+      to && rate > 0 ? { target: to, rate } : [],
+    );
+  }
+
+  get isAtPrompt(): boolean {
+    return !this.busyTerminals.has(this.terminal);
+  }
+
+  /** Adds an input, which the world gets with the next wait. */
+  enter(input: Input): void {
+    const at = nextInputTime(this.now);
+    for (const each of [...revisionInputs({ book: this.book, inputs: this.entries }), input]) {
+      this.entries.push({ at, input: each });
+      this.added.push({ at, input: each });
+    }
+  }
+
+  *wait(ms: Ms): Work {
+    const end = this.now + ms;
+    yield* this.waitUntil(() => this.now >= end, ms);
+  }
+
+  /** Returns whether the condition was met in time. */
+  *waitUntil(condition: () => boolean, limitMs: Ms): Work<boolean> {
+    for (const end = this.now + limitMs; !condition(); yield) {
+      if (this.now >= end) return false;
+      this.engine.advance(this.now + sliceMs);
+    }
+    return true;
+  }
+
+  /** Types a line in the console, so that a user who opens the run sees it. */
+  type(text: string): void {
+    this.busyTerminals.add(this.terminal);
+    this.enter({ type: 'line', terminal: this.terminal, text });
+  }
+
+  /** Types a line, and returns whether it has succeeded. */
+  *run(text: string): Work<boolean> {
+    this.type(text);
+    const hasEnded = yield* this.waitUntil(() => this.isAtPrompt, commandTimeoutMs);
+    yield* this.interrupt();
+    return hasEnded && this.exitCodes.get(this.terminal) === 0;
+  }
+
+  /** Presses Ctrl+C if a command still runs. */
+  *interrupt(): Work {
+    if (this.isAtPrompt) return;
+    this.enter({ type: 'interrupt', terminal: this.terminal });
+    yield* this.waitUntil(() => this.isAtPrompt, commandTimeoutMs);
+  }
+
+  /** Sends visitors to these targets, and to no others. */
+  *setVisits(wanted: readonly Visits[]): Work {
+    const ids = new Set(wanted.map(({ target }) => visitorStreamId(target)));
+    for (const { target } of this.visits)
+      if (!ids.has(visitorStreamId(target))) this.enter({ type: 'visitors', to: target, rate: 0 });
+    for (const { target, rate } of wanted) this.enter({ type: 'visitors', to: target, rate });
+    yield* this.wait(sliceMs);
+  }
+
+  private handleEntry(entry: TraceEntry): void {
+    this.ownObjects.handleEntry(entry);
+    const request = this.visitors.take(entry);
+    if (request !== undefined) this.onRequest?.(request);
+    const record = recordOf(entry);
+    if (record?.type === 'write' && record.object.kind === 'Pod')
+      this.knownPods.set(record.object.metadata.uid, record.object as Pod);
+    if (record?.type !== 'prompt') return;
+    this.busyTerminals[record.isAtPrompt ? 'delete' : 'add'](record.terminal);
+    this.exitCodes.set(record.terminal, record.last.status);
+  }
+}

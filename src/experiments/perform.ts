@@ -1,0 +1,221 @@
+/** Performs each kind of experiment, and then lets the copy recover for the next one. */
+import { isPodActive, podCondition } from '../api/kinds/pod/queries.ts';
+import type { Node, PersistentVolume, Pod } from '../api/types.gen.ts';
+import { type Ms, minute, second } from '../kernel/index.ts';
+import { isHealthy } from '../lesson/review/objects.ts';
+import type { ExperimentKind } from '../lib/experiments/report.ts';
+import { shellLine } from '../lib/terminal/shell-line.ts';
+import { defaultVisitorRate } from '../lib/traffic/visitors.ts';
+import { type Application, startMarginOf, waitWhileChanging } from './application.ts';
+import { type Disturbance, pinningField } from './blame.ts';
+import type { Visits, Work } from './cluster-copy.ts';
+import { kubectl, resourceOf } from './commands.ts';
+import { reaches, shareRate } from './entries.ts';
+import { Trial } from './trial.ts';
+import type { Workload } from './workloads.ts';
+
+/** How long an outage is watched if nothing will end it. */
+const outageMs: Ms = 10 * second;
+const loadMs: Ms = 30 * second;
+/** An autoscaler needs its Pods' metrics, and then new Pods. */
+const scalingMs: Ms = 2 * minute;
+
+type Performer = (trial: Trial, disturbance: Disturbance) => Work;
+
+/** Returns the visitors that can show a loss of these workloads. */
+function visitsFor({ entries }: Application, workloads: readonly Workload[]): Visits[] {
+  const reaching = entries.filter((entry) => workloads.some((each) => reaches(entry, each)));
+  const chosen = reaching.length > 0 ? reaching : entries;
+  const highest = Math.max(defaultVisitorRate, ...chosen.map(({ rate }) => rate));
+  return shareRate(chosen, Math.max(highest, 2 * chosen.length));
+}
+
+/** Waits until a workload has replaced Pods, and reports a replacement that does not end. */
+function* awaitReplacement(trial: Trial, workload: Workload, kind: ExperimentKind): Work {
+  const isSettled = yield* trial.waitFor(() => workload.isSettled);
+  const probe = trial.blamer.restartingProbe(workload);
+  if (probe !== undefined && !isSettled)
+    trial.addBlocked({ workload, weakness: 'liveness-probe', detail: probe });
+  else if (!isSettled) {
+    const weakness = kind === 'rollout' ? 'stalled-rollout' : 'unexplained';
+    trial.addBlocked({ workload, weakness, detail: workload.problem });
+  }
+  yield* trial.stopVisitors();
+}
+
+function* deletePod(trial: Trial, { workloads }: Disturbance): Work {
+  const { copy } = trial.application;
+  const [workload] = workloads;
+  const pod = workload?.pods[0];
+  if (workload === undefined || pod === undefined) return;
+  yield* trial.writeData();
+  yield* trial.sendVisitors(visitsFor(trial.application, workloads));
+  yield* copy.run(
+    kubectl(workload.name.namespace, 'delete', 'pod', pod.metadata.name, '--wait=false'),
+  );
+  if (workload.name.kind === 'Pod') {
+    yield* trial.waitFor(() => workload.current === undefined);
+    yield* trial.stopVisitors(outageMs);
+    if (trial.failed === 0) trial.addBlocked({ workload, weakness: 'no-controller', detail: '' });
+    return;
+  }
+  yield* awaitReplacement(trial, workload, 'delete-pod');
+  yield* trial.checkData();
+}
+
+function* rollOut(trial: Trial, { workloads }: Disturbance): Work {
+  const [workload] = workloads;
+  if (workload === undefined) return;
+  const { name } = workload;
+  yield* trial.sendVisitors(visitsFor(trial.application, workloads));
+  yield* trial.application.copy.run(
+    kubectl(name.namespace, 'rollout', 'restart', resourceOf(name)),
+  );
+  yield* awaitReplacement(trial, workload, 'rollout');
+}
+
+/** Whether a Pod cannot be scheduled because its claim is bound to a directory of one node. */
+function waitsForNodeVolume({ copy }: Application, pod: Pod): boolean {
+  const claims = (pod.spec.volumes ?? []).map((each) => each.persistentVolumeClaim?.claimName);
+  return (
+    podCondition(pod, 'PodScheduled')?.status === 'False' &&
+    [...copy.cluster.of<PersistentVolume>('PersistentVolume').values()].some(
+      ({ spec: { claimRef, hostPath, local } }) =>
+        claimRef?.namespace === pod.metadata.namespace &&
+        claims.includes(claimRef?.name ?? '') &&
+        (hostPath ?? local) !== undefined,
+    )
+  );
+}
+
+function* drain(trial: Trial, { workloads, nodes }: Disturbance): Work {
+  const { application } = trial;
+  const { copy } = application;
+  const stays = (workload: Workload): boolean =>
+    workload.spec.nodeName === undefined &&
+    workload.pods.some((pod) => isPodActive(pod) && nodes.includes(pod.spec.nodeName ?? ''));
+  const isGone = ({ current }: Workload): boolean => current === undefined;
+  const command = (node: string): string =>
+    shellLine([
+      'kubectl',
+      'drain',
+      node,
+      '--ignore-daemonsets',
+      '--delete-emptydir-data',
+      '--force',
+    ]);
+  yield* trial.writeData();
+  yield* trial.sendVisitors(visitsFor(application, workloads));
+  if (nodes.length > 1) yield* copy.run(shellLine(['kubectl', 'cordon', ...nodes]));
+  copy.type(
+    nodes.length > 1 ? `( ${nodes.map(command).join(' & ')}; wait )` : command(nodes[0] ?? ''),
+  );
+  yield* copy.wait(2 * second);
+  // With two nodes gone, a budget may rightly stop the drain.
+  yield* trial.waitFor(() =>
+    workloads.every(
+      (each) =>
+        isGone(each) ||
+        (nodes.length > 1 && each.budgets.length > 0 && each.pods.some(isUnschedulable)) ||
+        (each.isSettled && !stays(each)),
+    ),
+  );
+  for (const workload of nodes.length > 1 ? [] : workloads) {
+    const field = pinningField(application, workload, nodes);
+    const budgets = workload.budgets.map(({ metadata }) => metadata.name).join(', ');
+    if (workload.pods.some((pod) => waitsForNodeVolume(application, pod)))
+      trial.addBlocked({ workload, weakness: 'node-storage', detail: 'PersistentVolume' });
+    else if (stays(workload) && budgets !== '')
+      trial.addBlocked({
+        workload,
+        weakness: field ? 'pinned' : 'blocking-budget',
+        detail: field ?? budgets,
+      });
+  }
+  yield* trial.stopVisitors();
+  yield* copy.interrupt();
+  yield* trial.checkData();
+  yield* copy.run(shellLine(['kubectl', 'uncordon', ...nodes]));
+}
+
+const isUnschedulable = (pod: Pod): boolean =>
+  podCondition(pod, 'PodScheduled')?.status === 'False';
+
+function* loseNodes(trial: Trial, { workloads, nodes }: Disturbance): Work {
+  const { copy } = trial.application;
+  const readyCount = (): number =>
+    [...copy.cluster.of<Node>('Node').values()].filter(
+      (node) => nodes.includes(node.metadata.name) && isHealthy(node),
+    ).length;
+  yield* trial.sendVisitors(visitsFor(trial.application, workloads));
+  for (const machine of nodes) copy.enter({ type: 'fault', fault: { do: 'power-off', machine } });
+  yield* trial.waitFor(() => readyCount() === 0);
+  yield* copy.wait(outageMs);
+  yield* copy.waitUntil(() => trial.hasOnlyOutages, minute);
+  yield* trial.stopVisitors(0);
+  for (const machine of nodes) copy.enter({ type: 'fault', fault: { do: 'power-on', machine } });
+  yield* copy.waitUntil(() => readyCount() === nodes.length, 3 * minute);
+  // The cluster's DNS and Ingress controller start again too.
+  yield* copy.wait(30 * second);
+}
+
+/** Returns the message of a condition that keeps a workload's autoscaler from adding Pods. */
+function scalingProblemOf(workload: Workload): string | undefined {
+  const { conditions = [] } = workload.autoscaler?.status ?? {};
+  // A world without metrics-server is not the manifest's fault.
+  const blind = conditions.find(({ message = '' }) => message.includes('missing request for'));
+  const isRefused = workload.autoscaler && workload.problem.includes('exceeded quota');
+  return blind?.message ?? (isRefused ? workload.problem : undefined);
+}
+
+function* tripleLoad(trial: Trial): Work {
+  const { copy, entries, workloads } = trial.application;
+  const usual = shareRate(entries);
+  yield* trial.sendVisitors(usual);
+  yield* copy.setVisits(
+    usual.map(({ target, rate }) => ({ target, rate: Math.round(30 * rate) / 10 })),
+  );
+  yield* copy.wait(loadMs);
+  const isDecided = ({ autoscaler }: Workload): boolean =>
+    autoscaler === undefined ||
+    (trial.isQuiet &&
+      autoscaler.status?.conditions?.some(
+        (each) => each.type === 'ScalingActive' && each.status === 'True',
+      )) === true;
+  yield* copy.waitUntil(
+    () => workloads.every((each) => isDecided(each) || scalingProblemOf(each) !== undefined),
+    scalingMs,
+  );
+  for (const workload of workloads) {
+    const detail = scalingProblemOf(workload);
+    if (detail !== undefined) trial.addBlocked({ workload, weakness: 'autoscaler-stuck', detail });
+  }
+  yield* trial.stopVisitors(0);
+}
+
+const performers: Readonly<Record<ExperimentKind, Performer>> = {
+  'delete-pod': deletePod,
+  rollout: rollOut,
+  drain,
+  'lose-node': loseNodes,
+  'lose-zone': loseNodes,
+  load: tripleLoad,
+};
+
+export function* perform(
+  application: Application,
+  disturbance: Disturbance,
+  run: number,
+): Work<Trial> {
+  const trial = new Trial(application, disturbance, run);
+  yield* performers[disturbance.kind](trial, disturbance);
+  return trial;
+}
+
+/** Returns whether the application works as before, so that its copy can serve another experiment. */
+export function* recover({ copy, workloads }: Application): Work<boolean> {
+  if (workloads.some(({ current }) => current === undefined)) return false;
+  const isSettled = yield* waitWhileChanging(copy, workloads);
+  if (isSettled) yield* copy.wait(startMarginOf(copy, workloads));
+  return isSettled;
+}

@@ -1,0 +1,170 @@
+/** Finds the directories in which a workload keeps data, and tests with a file whether they outlive a Pod. */
+import { isPodActive } from '../api/kinds/pod/queries.ts';
+import type { Container, PersistentVolumeClaim, Pod, Volume } from '../api/types.gen.ts';
+import { normalizePath } from '../host/file-paths.ts';
+import type { Image } from '../host/runtime/image.ts';
+import { runtimeOf } from '../host/runtime/index.ts';
+import type { ClusterCopy, Work } from './cluster-copy.ts';
+import { execIn } from './commands.ts';
+import type { Workload } from './workloads.ts';
+
+export interface DataDirectory {
+  readonly container: string;
+  readonly image: string;
+  readonly directory: string;
+  /** The volume that holds it. Without one, it is in the container. */
+  readonly volume: Volume | undefined;
+  /** Whether the manifest says that the data may be lost. */
+  readonly isDisposable: boolean;
+}
+
+const testFile = '.kubarium-test';
+
+/** The usual data directory of a server that listens on a database's port. */
+const directoryByPort: Readonly<Record<number, string>> = {
+  3306: '/var/lib/mysql',
+  5432: '/var/lib/postgresql/data',
+  6379: '/data',
+  9042: '/var/lib/cassandra',
+  9200: '/usr/share/elasticsearch/data',
+  27017: '/data/db',
+};
+const dataPath = /\/(data|db|uploads|storage)$/;
+const disposableName = /cache|te?mp|scratch/;
+
+const isWithin = (path: string, directory: string): boolean =>
+  `${path}/`.startsWith(`${directory}/`);
+
+export function imageOf(copy: ClusterCopy, pod: Pod, { image = '' }: Container): Image | undefined {
+  const machine = copy.world.machines.get(pod.spec.nodeName ?? '');
+  return machine && runtimeOf(machine)?.findImage(image);
+}
+
+export function findDataDirectories(copy: ClusterCopy, workload: Workload): DataDirectory[] {
+  const [pod] = workload.pods;
+  // The directories of a node's agent belong to that node.
+  if (pod === undefined || workload.name.kind === 'DaemonSet') return [];
+  const mayBeEvicted =
+    workload.annotations['cluster-autoscaler.kubernetes.io/safe-to-evict'] === 'true';
+  return pod.spec.containers.flatMap((container) => {
+    const mounts = writableMounts(pod, container);
+    return directoriesOf(pod, container, imageOf(copy, pod, container)).map((directory) => {
+      const { volume } = mounts.findLast(({ path }) => isWithin(directory, path)) ?? {};
+      const isDisposable =
+        volume?.persistentVolumeClaim === undefined &&
+        (mayBeEvicted || disposableName.test(volume?.name ?? '') || savesNothing(container));
+      const { name, image = '' } = container;
+      return { container: name, image, directory, volume, isDisposable };
+    });
+  });
+}
+
+/** Returns the mounts that can hold data, outer ones first. */
+function writableMounts({ spec }: Pod, { volumeMounts = [] }: Container) {
+  return volumeMounts
+    .flatMap(({ name, mountPath, readOnly }) => {
+      const volume = spec.volumes?.find((each) => each.name === name);
+      const isConfiguration = volume?.configMap ?? volume?.secret ?? volume?.projected;
+      return volume && !readOnly && !isConfiguration
+        ? { path: normalizePath(mountPath), volume }
+        : [];
+    })
+    .toSorted((a, b) => a.path.length - b.path.length);
+}
+
+function directoriesOf(pod: Pod, container: Container, image: Image | undefined): string[] {
+  const mounts = writableMounts(pod, container);
+  const claimed = mounts.filter(({ volume }) => volume.persistentVolumeClaim ?? volume.nfs);
+  const { ports = [], env = [], command = [], args = [] } = container;
+  const settings = [...env.map(({ value = '' }) => value), ...command, ...args];
+  const isStandIn = image?.standInFor !== undefined;
+  const usual =
+    image?.volumes?.[0] ??
+    (isStandIn
+      ? ports.map((port) => directoryByPort[port.containerPort]).find(Boolean)
+      : undefined);
+  if (usual === undefined) {
+    // A volume that another container mounts too is filled again in each Pod.
+    const others = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])]
+      .filter((other) => other !== container)
+      .flatMap(({ volumeMounts = [] }) => volumeMounts.map(({ name }) => name));
+    return mounts
+      .filter((mount) => claimed.includes(mount) || dataPath.test(mount.path))
+      .filter((mount) => claimed.includes(mount) || !others.includes(mount.volume.name))
+      .map(({ path }) => path);
+  }
+  // The program's settings may have moved its data to a mount. A stand-in's real image may have, too.
+  const moved = mounts.filter(
+    (mount) =>
+      (claimed.includes(mount) || dataPath.test(mount.path)) &&
+      !isWithin(usual, mount.path) &&
+      (isStandIn || isWithin(mount.path, usual) || settings.some((s) => s.includes(mount.path))),
+  );
+  const isClaimed = claimed.some(({ path }) => isWithin(usual, path));
+  return moved.length > 0 && !isClaimed ? moved.map(({ path }) => path) : [usual];
+}
+
+/** Whether the arguments turn Redis's snapshots off, and leave its log off. */
+function savesNothing({ command = [], args = [] }: Container): boolean {
+  const line = [...command, ...args].map((word) => word || "''").join(' ');
+  return /--save (''|"")/.test(line) && !/--appendonly "?yes/.test(line);
+}
+
+/** Whether each replica would have data of its own, so that more replicas are no remedy. */
+export function hasOwnData(
+  { cluster }: ClusterCopy,
+  { name, pods }: Workload,
+  directories: readonly DataDirectory[],
+): boolean {
+  const claims = (pods[0]?.spec.volumes ?? []).flatMap(
+    ({ persistentVolumeClaim }) =>
+      cluster.find<PersistentVolumeClaim>(
+        'PersistentVolumeClaim',
+        persistentVolumeClaim?.claimName ?? '',
+        name.namespace,
+      ) ?? [],
+  );
+  return (
+    claims.some(({ spec }) => !spec.accessModes?.some((mode) => mode.endsWith('Many'))) ||
+    directories.some(({ volume }) => !volume?.persistentVolumeClaim && !volume?.nfs)
+  );
+}
+
+/** Writes the test file in each Pod. Returns the directories in which that has worked. */
+export function* writeTestFiles(
+  copy: ClusterCopy,
+  workload: Workload,
+  directories: readonly DataDirectory[],
+): Work<DataDirectory[]> {
+  const written: DataDirectory[] = [];
+  for (const each of directories.filter(({ isDisposable }) => !isDisposable))
+    if (yield* succeedsInAllPods(copy, workload, each, 'touch')) written.push(each);
+  return written;
+}
+
+/** Returns the first directory whose test file a Pod does not have. */
+export function* findLostFile(
+  copy: ClusterCopy,
+  workload: Workload,
+  directories: readonly DataDirectory[],
+): Work<DataDirectory | undefined> {
+  for (const each of directories)
+    if (!(yield* succeedsInAllPods(copy, workload, each, 'ls'))) return each;
+  return undefined;
+}
+
+function* succeedsInAllPods(
+  copy: ClusterCopy,
+  workload: Workload,
+  { container, directory }: DataDirectory,
+  command: 'touch' | 'ls',
+): Work<boolean> {
+  const words = [command, `${directory}/${testFile}`];
+  for (const pod of workload.pods.filter(isPodActive)) {
+    // A stand-in does not have its real image's directories.
+    const create =
+      command === 'touch' ? `${execIn(pod, container, 'mkdir', '-p', directory)} && ` : '';
+    if (!(yield* copy.run(create + execIn(pod, container, ...words)))) return false;
+  }
+  return true;
+}

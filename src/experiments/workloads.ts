@@ -1,0 +1,188 @@
+/** The user's workloads in a copy of the cluster, and the state of their Pods. */
+import { addons } from '../addons/index.ts';
+import { isPodActive, isPodFinished, isPodReady, podCondition } from '../api/kinds/pod/queries.ts';
+import type { ApiObject } from '../api/object.ts';
+import { matches, matchesPairs, toSelector } from '../api/selectors.ts';
+import type {
+  DaemonSet,
+  Deployment,
+  Event,
+  HorizontalPodAutoscaler,
+  Pod,
+  PodDisruptionBudget,
+  PodSpec,
+  Service,
+} from '../api/types.gen.ts';
+import { isHealthy, workloadOf } from '../lesson/review/objects.ts';
+import type { ObjectName } from '../lib/experiments/report.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
+import { isIngressController, isTraefik } from '../trace/ingress-controller.ts';
+import type { ClusterCopy } from './cluster-copy.ts';
+
+/** The fields of all kinds of controllers. Each kind has only some of them. */
+interface Controller extends ApiObject {
+  readonly spec: Deployment['spec'] & DaemonSet['spec'];
+  readonly status?: Deployment['status'] & DaemonSet['status'];
+}
+
+const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Pod'];
+
+export const nameOf = ({ kind, metadata }: ApiObject): ObjectName => ({
+  kind,
+  namespace: metadata.namespace ?? '',
+  name: metadata.name,
+});
+
+export const idOf = ({ kind, namespace, name }: ObjectName): string =>
+  `${kind}/${namespace}/${name}`;
+
+export class Workload {
+  readonly name: ObjectName;
+  readonly id: string;
+  /** The object as it was before the experiments. */
+  readonly object: ApiObject;
+  readonly spec: PodSpec;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly annotations: Readonly<Record<string, string>>;
+  readonly replicas: number;
+  private readonly cluster: ClusterState;
+
+  constructor(object: ApiObject, cluster: ClusterState) {
+    const template = object.kind === 'Pod' ? (object as Pod) : (object as Deployment).spec.template;
+    this.name = nameOf(object);
+    this.id = idOf(this.name);
+    this.object = object;
+    this.cluster = cluster;
+    this.spec = template.spec as PodSpec;
+    this.labels = template.metadata?.labels ?? {};
+    this.annotations = template.metadata?.annotations ?? {};
+    this.replicas =
+      object.kind === 'DaemonSet'
+        ? ((object as DaemonSet).status?.desiredNumberScheduled ?? 0)
+        : ((object as Deployment).spec.replicas ?? 1);
+  }
+
+  get current(): ApiObject | undefined {
+    return this.cluster.objects.get(this.object.metadata.uid);
+  }
+
+  /** Its Pods, including the terminating ones. */
+  get pods(): Pod[] {
+    return [...this.cluster.of<Pod>('Pod').values()].filter(
+      (pod) => this.owns(pod) && !isPodFinished(pod),
+    );
+  }
+
+  owns(pod: Pod): boolean {
+    return (
+      pod.metadata.namespace === this.name.namespace &&
+      workloadOf(pod, this.cluster).metadata.uid === this.object.metadata.uid
+    );
+  }
+
+  /** Whether no Pod is ready on a machine that runs. */
+  get isDown(): boolean {
+    return !this.pods.some(
+      (pod) => isPodActive(pod) && isPodReady(pod) && !isNodeOff(this.cluster, pod.spec.nodeName),
+    );
+  }
+
+  /** Whether all its Pods are ready and up to date, and none is terminating. */
+  get isSettled(): boolean {
+    const { current } = this;
+    if (current === undefined || !isHealthy(current)) return false;
+    const { pods } = this;
+    const { metadata, status } = current as unknown as Controller;
+    const updated = status?.updatedReplicas ?? status?.updatedNumberScheduled ?? 0;
+    return (
+      pods.length > 0 &&
+      pods.every((pod) => isPodActive(pod) && isPodReady(pod)) &&
+      (current.kind === 'Pod' || status?.observedGeneration === metadata.generation) &&
+      (!this.rollsOut || updated >= pods.length)
+    );
+  }
+
+  /** Whether a change of its template replaces all its Pods. */
+  get rollsOut(): boolean {
+    const { paused, updateStrategy } = (this.object as unknown as Controller).spec;
+    const { partition = 0 } = (updateStrategy?.rollingUpdate ?? {}) as { partition?: number };
+    const hasRollouts = !['Pod', 'ReplicaSet'].includes(this.name.kind);
+    return hasRollouts && paused !== true && updateStrategy?.type !== 'OnDelete' && partition === 0;
+  }
+
+  isSelectedBy({ metadata, spec: { selector = {} } }: Service): boolean {
+    return (
+      metadata.namespace === this.name.namespace &&
+      Object.keys(selector).length > 0 &&
+      matchesPairs(selector, this.labels)
+    );
+  }
+
+  get budgets(): PodDisruptionBudget[] {
+    return [...this.cluster.of<PodDisruptionBudget>('PodDisruptionBudget').values()].filter(
+      ({ metadata, spec }) =>
+        metadata.namespace === this.name.namespace &&
+        matches(toSelector(spec.selector), this.labels),
+    );
+  }
+
+  get autoscaler(): HorizontalPodAutoscaler | undefined {
+    return [...this.cluster.of<HorizontalPodAutoscaler>('HorizontalPodAutoscaler').values()].find(
+      ({ metadata: { namespace = '' }, spec: { scaleTargetRef } }) =>
+        idOf({ ...scaleTargetRef, namespace }) === this.id,
+    );
+  }
+
+  /** Returns the cluster's own words for why it is not settled. */
+  get problem(): string {
+    const pod = this.pods.find((each) => isPodActive(each) && !isPodReady(each));
+    if (pod === undefined) {
+      const { conditions = [] } = (this.current as Deployment | undefined)?.status ?? {};
+      return conditions.find(({ type }) => type === 'ReplicaFailure')?.message ?? '';
+    }
+    const scheduled = podCondition(pod, 'PodScheduled');
+    if (scheduled?.status === 'False') return scheduled.message ?? 'Pending';
+    const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+    const { state, lastState } =
+      [...initContainerStatuses, ...containerStatuses].find(({ ready }) => !ready) ?? {};
+    const ended = state?.terminated ?? lastState?.terminated;
+    return [state?.waiting?.reason, ended?.reason, state?.waiting?.message ?? this.warningOf(pod)]
+      .filter(Boolean)
+      .join(': ');
+  }
+
+  private warningOf(pod: Pod): string | undefined {
+    return eventsOf(this.cluster, pod).findLast(({ type }) => type === 'Warning')?.message;
+  }
+}
+
+export const eventsOf = (cluster: ClusterState, { metadata }: Pod): Event[] =>
+  [...cluster.of<Event>('Event').values()].filter(
+    ({ involvedObject }) => involvedObject.uid === metadata.uid,
+  );
+
+export const isNodeOff = ({ hardware }: ClusterState, node: string | undefined): boolean =>
+  hardware.get(node ?? '')?.isOn === false;
+
+function isAddOn({ name, spec, labels }: Workload): boolean {
+  const pod = { metadata: { labels }, spec } as Pod;
+  return (
+    name.namespace.startsWith('kube-') ||
+    isIngressController(pod) ||
+    isTraefik(pod) ||
+    spec.containers.some(({ image = '' }) =>
+      addons.some(({ images }) => images.some(({ repository }) => image.startsWith(repository))),
+    )
+  );
+}
+
+/** Returns the workloads that the user has created to keep running, without the cluster's add-ons. */
+export function findWorkloads({ cluster, ownObjects }: ClusterCopy): Workload[] {
+  return ownObjects
+    .list(cluster)
+    .flatMap(({ isNew, manifest: { kind, metadata } }) => {
+      const object = isNew && cluster.find(kind, metadata.name, metadata.namespace);
+      return object && workloadKinds.includes(kind) ? new Workload(object, cluster) : [];
+    })
+    .filter((each) => each.spec.restartPolicy === 'Always' && each.replicas > 0 && !isAddOn(each));
+}
