@@ -14,6 +14,10 @@ export const executable = (program: string, release?: string): string =>
 /** Returns a file that runs as another does, but has its own checksum. */
 export const variantOf = (file: string, name: string): string => `${file}\0${name}\n`;
 
+/** Whether a file is a real compiled program, which Kubarium cannot run. */
+export const isCompiledProgram = (text: string): boolean =>
+  text.startsWith(magic.trimEnd()) && !text.startsWith(magic);
+
 /** Returns the program key in an executable file, or undefined if the text is not an executable. */
 export const programIn = (text: string): string | undefined =>
   text.startsWith(magic) ? text.slice(magic.length).split('\0', 1)[0]?.trimEnd() : undefined;

@@ -34,6 +34,8 @@ export interface Assumptions {
   readonly described: readonly AssumedField[];
   /** The programs that the stand-in has skipped so far. */
   readonly skipped: readonly string[];
+  /** The instructions of its Dockerfile that the build has skipped. Absent unless the user has built it. */
+  readonly skippedBuildSteps?: readonly string[];
 }
 
 /** Sent by a stand-in in a Pod whenever its assumptions change. It is not hashed. */

@@ -6,6 +6,7 @@ import {
   programIn,
   defaultPath,
 } from '../host/index.ts';
+import { compilerAdvice } from './missing-programs.ts';
 import type { ShellState } from './state.ts';
 import { unsimulatedProgram } from '../host/unsimulated.ts';
 import { standInScopeOf } from '../host/runtime/stand-in/scope.ts';
@@ -93,6 +94,14 @@ function findNodeFor(process: SearchContext, path: string, script: string): Foun
   return { program: found.program, interpreter: found.args, path: script };
 }
 
+const adviceProgram = (name: string, advice: string): Program => ({
+  name,
+  *main(process) {
+    process.printError(`${advice}\n`);
+    return 127;
+  },
+});
+
 /** Finds the program for a command that is about to run. A stand-in replaces those that it lacks. */
 export function findCommand(
   process: Process,
@@ -100,6 +109,10 @@ export function findCommand(
   words: readonly string[],
 ): FoundProgram | string {
   const [name = ''] = words;
+  // These scripts only download a build tool, and start it with Java.
+  const advice =
+    /\/(mvnw|gradlew)$/.test(name) && process.container === undefined && compilerAdvice(name);
+  if (advice) return { program: adviceProgram(name, advice), path: name };
   const scope = standInScopeOf(process);
   const replaced =
     scope &&

@@ -7,6 +7,7 @@ import { alternativeToCommand } from '../host/tool-alternatives.ts';
 import type { Files, Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 import { leftOutNote } from '../host/left-out-packages.ts';
+import { formatNote } from '../lib/notes/format.ts';
 import { packagesWith } from './commands/packages/other-programs.ts';
 import { toolPackages } from './commands/packages/archive.ts';
 import { installedPackages } from './commands/packages/machine/database.ts';
@@ -27,6 +28,13 @@ export const multiplexerAdvice = (name: string): string | undefined =>
   /^(tmux|screen|byobu|zellij)$/.test(name)
     ? `${name} is not simulated. For a second terminal, press Alt+Shift+Enter, or click "New terminal" at the console's right edge.`
     : undefined;
+
+const compiler =
+  /^(go|java|javac|mvn|gradle|ant|sbt|lein|kotlinc|dotnet|cargo|rustc|composer|bundle|mix|(.*\/)?(mvnw|gradlew))$/;
+
+/** Returns the advice for a compiler or a build tool, or undefined for any other program. */
+export const compilerAdvice = (name: string): string | undefined =>
+  compiler.test(name) ? `kubarium: ${formatNote('compilerOnLaptop', { name })}` : undefined;
 
 const alternatives: Readonly<Record<string, string>> = {
   docker: `${onLaptop} On Ubuntu, install it with: sudo apt-get install docker.io`,
@@ -66,10 +74,6 @@ const alternatives: Readonly<Record<string, string>> = {
   pip3: python,
   node: nodeJs,
   npm: nodeJs,
-  go: 'Go is not simulated.',
-  mvn: 'Java is not simulated.',
-  dotnet: '.NET is not simulated.',
-  java: 'Java is not simulated.',
   make: 'make is not simulated. Run a script with bash FILE.',
   adduser: 'Use useradd -m NAME, and usermod -aG GROUP NAME.',
   passwd: passwords,
@@ -101,6 +105,7 @@ export function adviceForMissing(
   if (!isContainer && alternatives[name] === apacheTools && files.stat('/etc/redhat-release'))
     return 'Install it with: sudo dnf install httpd-tools';
   if (!isContainer && Object.hasOwn(alternatives, name)) return alternatives[name];
+  if (!isContainer && compilerAdvice(name)) return compilerAdvice(name);
   const alternative = isContainer ? undefined : alternativeToCommand(name);
   if (alternative !== undefined) return `kubarium: ${alternative}`;
   if (!isContainer && multiplexerAdvice(name)) return multiplexerAdvice(name);

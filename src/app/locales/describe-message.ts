@@ -76,6 +76,8 @@ function describeFact(
         isUnfinished ? texts.command.unfinished : '',
       ];
     }
+    case 'stand-in-build':
+      return [texts.standInBuild, fact.needsRepeat ? texts.repeatCommand : ''];
     case 'lacking-images': {
       const named = fact.images.slice(0, MAX_IMAGES).map((image) => code(image));
       return [

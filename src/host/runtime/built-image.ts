@@ -11,6 +11,7 @@ import type { BuiltImage, Layer } from './image-data.ts';
 import { configOf, historyOf } from './image-history.ts';
 import { configBlobOf, manifestOf } from './image-manifest.ts';
 import { blobDigestOf } from './layer.ts';
+import { standInForLabel } from './stand-in-labels.ts';
 
 export type {
   BuiltImage,
@@ -101,7 +102,7 @@ export function runnableImage(
     tag,
     built,
     base,
-    standInFor: base?.standInFor,
+    standInFor: base?.standInFor && (config.labels[standInForLabel] ?? base.standInFor),
     digest: steps.length === 0 && base !== undefined ? base.digest : blobDigestOf(configBlob),
     manifestDigest: blobDigestOf(manifestOf(configBlob, history)),
     sizeBytes: layers.reduce((sum, layer) => sum + layer.downloadBytes, base?.sizeBytes ?? 0),

@@ -18,6 +18,7 @@ import { ProcFiles } from './proc-files.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import type { Sandbox } from './sandbox.ts';
 import { findStandInMain, originOfMain } from './stand-in/commands.ts';
+import { describeStandInBuild, standInBuildOf } from './stand-in-labels.ts';
 import { StandInRun } from './stand-in/run.ts';
 import { type StandInScope, setStandInScope } from './stand-in/scope.ts';
 import { capabilitiesOf } from './capabilities.ts';
@@ -300,6 +301,10 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
       ? findStandInMain({ ...standIn, cwd, path: PATH }, args)
       : findExecutable(this.programs, this.port.machine.programs, this.files, args, PATH, cwd);
     if (typeof found === 'string') return this.failLookup(args, found);
+    // A web server with a placeholder page has no stand-in that would name the skipped steps.
+    if (standIn === undefined && args.at(-1) === image.command.at(-1))
+      for (const line of describeStandInBuild(standInBuildOf(image)))
+        stdout.write(`[stand-in] ${line}\n`);
     this.startedAt = this.port.machine.site.clock;
     const tty = this.port.standalone?.tty ?? { columns: 80, foreground: [], isAtPrompt: false };
     this.cpu.start(this.setUpMs);

@@ -81,7 +81,7 @@ export const referenceOf = (image: Image): string =>
 export const imageIdOf = (image: Image): string =>
   `${image.repository}@${image.manifestDigest ?? image.digest}`;
 
-/** Returns the same image under another name. */
+/** Returns the same image under another name. A stand-in that was built then stands for that name. */
 export function renameImage(image: Image, repository: string, tag: string): Image {
   if (image.repository === repository && image.tag === tag) return image;
   const own = {
@@ -89,6 +89,9 @@ export function renameImage(image: Image, repository: string, tag: string): Imag
     tag: { value: tag },
     digest: { value: image.digest },
     origin: { value: image.origin ?? referenceOf(image) },
+    ...(image.built &&
+      image.standInFor &&
+      tag !== noTag && { standInFor: { value: `${repository}:${tag}` } }),
   };
   return Object.create(image, own) as Image;
 }

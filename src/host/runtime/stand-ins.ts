@@ -68,6 +68,9 @@ const describedOptionsOf = (machine: Machine, repository: string): DescribedOpti
 /** The name of the stand-in for every image that Kubarium lacks. */
 export const anyImage = '*';
 
+/** The name of the stand-in for every image that Kubarium cannot build. It covers no pull. */
+export const anyBuild = 'builds *';
+
 /** Returns the name of the stand-in for all missing tags and digests of a repository. */
 export const allTagsOf = ({ repository }: ImageReference): string => `${repository}:*`;
 
@@ -138,6 +141,14 @@ export function containerOptionsOf(
     .find(Boolean);
   if (described === undefined) return flags;
   return { ...described, ...flags, ports: [...(described.ports ?? []), ...(flags?.ports ?? [])] };
+}
+
+/** Whether the user has agreed that a build of images with these full names makes a stand-in. */
+export function allowsStandInBuild(machine: Machine, names: readonly string[]): boolean {
+  const references = names.map(parseReference).filter((one) => typeof one !== 'string');
+  return [anyBuild, anyImage, ...references.flatMap(candidatesFor)].some(
+    (name) => standInNamed(machine, name) !== undefined,
+  );
 }
 
 /** Whether a published key is that of a stand-in or description that may cover an image. */

@@ -23,6 +23,8 @@ const iterationsPerPause = 500;
 const pauseMs = 50;
 const longestRange = 1_000_000;
 
+const simulatedModule = /^(os|sys|time|random|socket)\b/;
+
 /** `sys.exit`. */
 class SystemExitError extends Error {
   readonly value: PythonValue;
@@ -66,7 +68,7 @@ class Script {
   private *statement(one: Statement): Coroutine<Jump> {
     switch (one.type) {
       case 'import':
-        if (!/^(os|sys|time|random|socket)\b/.test(one.name))
+        if (!simulatedModule.test(one.name))
           throw new UnsupportedPythonError(`the module ${one.name}`);
         return void this.imports.set(one.as, one.name);
       case 'do':
@@ -221,6 +223,17 @@ function range(args: readonly PythonValue[]): PythonValue[] {
 
 /** Matches the usual ways to allocate much memory, such as `bytearray(n)` and `' ' * 10**8`. */
 const memoryFiller = /\b(bytearray|urandom)\(|["'\]] ?\*[ (]*([\d_]{6}|\w+ ?\*)/;
+
+/** Whether a script has only the syntax and the imports that are simulated, or a mistake that Python reports. */
+export function isSimulatedPython(text: string): boolean {
+  try {
+    return parsePython(text).every(
+      (one) => one.type !== 'import' || simulatedModule.test(one.name),
+    );
+  } catch (problem) {
+    return problem instanceof PythonError || findSyntaxError(text) !== undefined;
+  }
+}
 
 /** Runs a script and returns its exit code. */
 export function* runPython(

@@ -48,7 +48,7 @@ class Application implements Daemon {
   }
 
   signal(signal: Signal): boolean {
-    if (signal !== 'SIGTERM' && signal !== 'SIGINT' && signal !== 'SIGQUIT') return false;
+    if (!['SIGTERM', 'SIGINT', 'SIGQUIT', this.run.stopSignal].includes(signal)) return false;
     const { sigterm = 'exit' } = this.run.options;
     if (sigterm === 'unhandled') {
       if (this.process.isInit) this.log(`Ignoring ${signal} as PID 1 (sigterm: unhandled)`);

@@ -3,6 +3,7 @@
  * Upstream: pkg/kubelet/kubelet_pods.go (GenerateRunContainerOptions, makeMounts, ensureHostsFile),
  * pkg/kubelet/network/dns/dns.go, pkg/kubelet/kuberuntime/kuberuntime_container.go.
  */
+import { hasRealUser } from '../../host/runtime/stand-in-labels.ts';
 import { amountOf, allContainersOf, podRequests } from '../../api/kinds/pod/queries.ts';
 import { qosOf } from '../../api/kinds/pod/qos.ts';
 import type { Container, Pod, VolumeMount } from '../../api/types.gen.ts';
@@ -52,10 +53,10 @@ export function verifyRunAsNonRoot(
   if (runAsUser !== undefined) {
     return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${about}` : undefined;
   }
-  const { user = '', standInFor } = kubelet.runtime.findImage(spec.image ?? '') ?? {};
-  // A stand-in gets a user that fits.
-  if (standInFor !== undefined) return undefined;
-  const [name = ''] = user.split(':');
+  const image = kubelet.runtime.findImage(spec.image ?? '');
+  // A stand-in gets a user that fits, unless its Dockerfile decides.
+  if (image?.standInFor !== undefined && !hasRealUser(image)) return undefined;
+  const [name = ''] = (image?.user ?? '').split(':');
   if (name === '' || name === '0' || name === 'root') {
     return `container has runAsNonRoot and image will run as root ${about}`;
   }

@@ -12,7 +12,10 @@ import {
   isStandInController,
   isStandInKeyFor,
   standInOptionsOf,
+  standInPath,
 } from '../../host/runtime/stand-ins.ts';
+import { configOf } from '../../host/runtime/image-history.ts';
+import { hasRealUser } from '../../host/runtime/stand-in-labels.ts';
 import type { NodeContext } from './context.ts';
 import { portOf } from './handlers.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
@@ -57,12 +60,16 @@ function probedPorts(spec: ContainerSpec): readonly number[] {
 }
 
 /** Whether a container is expected to exit: an init container, or the main one of a task. */
-function completes({ metadata, spec: podSpec }: Pod, spec: ContainerSpec): boolean {
+function completes(
+  { metadata, spec: podSpec }: Pod,
+  spec: ContainerSpec,
+  exposesPorts: boolean,
+): boolean {
   const isIn = (list: readonly ContainerSpec[] = []) => list.some(({ name }) => name === spec.name);
   if (isIn(podSpec.initContainers)) return !isSidecar(spec);
   if (!isIn(podSpec.containers) || restartPolicyOf(spec, podSpec) === 'Always') return false;
   const isInJob = metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
-  return isInJob || (spec.ports ?? []).length + probedPorts(spec).length === 0;
+  return isInJob || (!exposesPorts && (spec.ports ?? []).length + probedPorts(spec).length === 0);
 }
 
 /** Returns the mounts of ConfigMaps and Secrets, and of directories that an init container may fill. */
@@ -116,8 +123,15 @@ export function standInConfig(
   const real = others.filter(
     ({ image = '' }) => standInOptionsOf(machine, normalizeReference(image) ?? '') === undefined,
   );
+  const image = runtime.findImage(spec.image ?? '');
+  // Only an image that a user has built has these settings.
+  const { exposedPorts, entrypoint, command } = configOf(image?.built && image);
+  const exposed = (protocol: string) =>
+    exposedPorts.flatMap((port) =>
+      port.toUpperCase().endsWith(protocol) ? parseInt(port, 10) : [],
+    );
   const ownPorts = (protocol: string) =>
-    declaredPorts(spec, protocol).filter(
+    [...declaredPorts(spec, protocol), ...exposed(protocol)].filter(
       (port) => !real.some((other) => declaredPorts(other, protocol).includes(port)),
     );
   const theirs = [
@@ -126,19 +140,23 @@ export function standInConfig(
   ];
   const { runAsNonRoot, runAsUser } = { ...securityContext, ...spec.securityContext };
   return {
-    ...(runAsNonRoot === true && runAsUser === undefined ? { user: nonRootUser } : {}),
+    ...(runAsNonRoot === true && runAsUser === undefined && !(image && hasRealUser(image))
+      ? { user: nonRootUser }
+      : {}),
     standIn: {
       // A downloaded controller's scripts and probes wait for work that its stand-in never does.
       runsCommands:
         hasCorrection(machine, 'standInCommands') && !isStandInController(machine, spec.image),
-      hasEntrypoint:
-        (spec.command?.[0] ?? runtime.findImage(spec.image ?? '')?.entrypoint[0]) !== undefined,
+      hasEntrypoint: (spec.command?.[0] ?? entrypoint[0]) !== undefined,
       foreignPorts: hostNetwork ? 'all' : [...theirs, ...others.flatMap(probedPorts)],
-      completes: completes(pod, spec),
+      completes: completes(pod, spec, exposedPorts.length > 0),
       tcpPorts: [...ownPorts('TCP'), ...probedPorts(spec).filter((port) => !theirs.includes(port))],
       udpPorts: ownPorts('UDP'),
       mayGuessPorts: others.length === 0 && !hostNetwork,
-      command: [...(spec.command ?? []), ...(spec.args ?? [])],
+      command: [
+        ...(spec.command ?? entrypoint),
+        ...(spec.args ?? (spec.command ? [] : command)),
+      ].filter((word) => word !== standInPath),
       secretVariables: [...secretNames],
       pod: {
         uid: pod.metadata.uid,

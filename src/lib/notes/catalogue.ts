@@ -142,6 +142,27 @@ const causeNotes = {
     'an autoscaler that you install cannot add nodes here. In the world cloud, the provider runs a cluster autoscaler. "nodepool status" shows its limits.',
   lackingImage:
     'Kubarium does not have the image {image}, so its Pods cannot start. If the name is right, "standin --all-tags {image}" starts them without the real program. "standin --auto" does so for every such image.',
+  buildOffer:
+    'no image was built. To skip what Kubarium cannot do, run "standin --builds" and build again. The image is then a stand-in: it keeps the settings of your Dockerfile, and serves a test page in place of your program.',
+  buildUnrunnable:
+    'the image is built, but Kubarium cannot run its program, {program}. For a stand-in that serves a test page in its place, run "standin --builds" and build again.',
+  buildRunLimits:
+    'RUN has a shell, common commands and Node.js, but no compilers and no package managers of other languages.',
+  buildMadeOutside:
+    '{path} looks like the output of a compiler or a package manager. Kubarium cannot make it, and leaves such files out when it copies a large folder.',
+  buildImageFile: 'the real image may have {path}, but the simulated one has fewer files.',
+  builtStandIn:
+    '{image} is a stand-in for the sources {sources}. It serves a test page, and does not run your program. These steps were skipped:',
+  builtPlaceholder:
+    '{image} has the real web server, but a placeholder page for the sources {sources} in place of your site. These steps were skipped:',
+  compilerOnLaptop:
+    '{name} is not simulated, and you can go on without it. Run "standin --builds", and then docker build. The build skips the compiled files, and makes a stand-in.',
+  standInTagged:
+    'no build has made {image}, so its stand-in is used. To keep the settings of a Dockerfile, run docker build again.',
+  standInPageNotJson:
+    'this is the test page of a stand-in, and the real program does not run. To get the page as JSON, add -H "Accept: application/json" to curl.',
+  addedStandInBuilds:
+    'builds now skip what Kubarium cannot do, as after "standin --builds". Their images are stand-ins.',
   addedStandIns: 'stand-ins created, as with "{command}". The real programs do not run.',
   tooManyStandIns: 'Kubarium keeps at most {count} stand-ins. Remove some with "standin --remove".',
   automaticStandIn:

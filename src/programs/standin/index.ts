@@ -12,6 +12,7 @@ import {
 import {
   type StandInOptions,
   allTagsOf,
+  anyBuild,
   anyImage,
   descriptionPrefix,
   maxStandIns,
@@ -103,6 +104,11 @@ function* run(process: Process): Coroutine<number> {
       operands.flatMap((one) => readTarget(one, false).reference ?? []),
     );
   }
+  if (has('builds')) {
+    if (operands.length > 0 || given.length > (has('remove') ? 2 : 1))
+      throw usageError('--builds takes no other arguments, except --remove');
+    return allowBuilds(process, published, !has('remove'));
+  }
   if (has('auto') && (has('all') || has('all-tags') || operands.length > 0))
     throw usageError('--auto cannot be used with image names, --all or --all-tags');
   if (!has('auto') && has('all') === operands.length > 0)
@@ -138,6 +144,16 @@ function* run(process: Process): Coroutine<number> {
   );
 }
 
+function allowBuilds(process: Process, published: Published, isAllowed: boolean): number {
+  published.publish(standInPrefix + anyBuild, isAllowed ? {} : undefined);
+  process.print(
+    isAllowed
+      ? 'Builds now skip what Kubarium cannot do, and make stand-ins. Run your build again.\n'
+      : '--builds is off. The images that you have built stay.\n',
+  );
+  return 0;
+}
+
 const targetOf = (reference: ImageReference, isAllTags: boolean): Target => ({
   name: isAllTags ? allTagsOf(reference) : fullNameOf(reference),
   reference,
@@ -149,7 +165,11 @@ const distinct = (targets: readonly Target[]): Iterable<Target> =>
   new Map(targets.map((target) => [target.name, target])).values();
 
 const displayName = (name: string): string =>
-  name === anyImage ? 'every missing image (--auto)' : name;
+  name === anyImage
+    ? 'every missing image (--auto)'
+    : name === anyBuild
+      ? 'every build that needs one (--builds)'
+      : name;
 
 /** Reads an image's name, or `REPOSITORY:*` as `--list` prints it. */
 function readTarget(operand: string, isAllTags: boolean): Target {
@@ -273,6 +293,7 @@ function create(
     } else if (
       typeof found !== 'string' &&
       !found.yieldsToStandIn &&
+      found.standInFor === undefined &&
       options.replacesImage !== true
     ) {
       const advice = 'To use one in Pods anyway, add --replace.';

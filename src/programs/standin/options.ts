@@ -16,7 +16,7 @@ export const behaviourOptions = [
 ];
 
 export const optionSpec: OptionSpec = {
-  simulated: `all,A all-tags auto file,f= show list,l remove help,h crash crash-after= start-delay= not-ready memory= port,p= replace`,
+  simulated: `all,A all-tags auto builds file,f= show list,l remove help,h crash crash-after= start-delay= not-ready memory= port,p= replace`,
 };
 
 export const help = `Runs a stand-in in place of an image that Kubarium does not have.
@@ -29,11 +29,13 @@ Usage:
   standin [OPTION]... IMAGE...   Create stand-ins, or replace their options
   standin [OPTION]... --all      Create them for all images that Pods cannot pull
   standin [OPTION]... --auto     From now on, use one for each image that Kubarium lacks
+  standin --builds               From now on, finish each docker build that needs a compiler
+                                 or a missing image, as a stand-in
   standin -f FILE                Add image descriptions: ports, pages, log lines, calls
   standin --show [IMAGE]         Print an image's description, or list the described ones
   standin --list                 List the stand-ins
   standin --remove IMAGE...      Remove stand-ins (with --all: every one)
-  standin --remove --auto        Turn --auto off
+  standin --remove --auto        Turn --auto off. --builds is turned off in the same way
 
       --all-tags                 Cover every missing tag of each image, not only one
 

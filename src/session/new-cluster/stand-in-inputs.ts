@@ -1,6 +1,7 @@
 import type { Machine } from '../../host/index.ts';
 import { publishedOf } from '../../host/runtime/published.ts';
 import {
+  anyBuild,
   anyImage,
   descriptionPrefix,
   type StandInOptions,
@@ -26,7 +27,7 @@ export function standInInputs([machine]: Iterable<Machine>): Input[] {
     .map(([name, options]) =>
       [
         'standin',
-        name === anyImage ? '--auto' : `'${name}'`,
+        name === anyImage ? '--auto' : name === anyBuild ? '--builds' : `'${name}'`,
         ...formatLiveOptions(options),
         ...formatStartOptions(options),
       ].join(' '),

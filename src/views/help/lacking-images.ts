@@ -5,7 +5,7 @@ import type { CronJob, Pod } from '../../api/types.gen.ts';
 import { classifyImage } from '../../host/runtime/classify-image.ts';
 import { lackingImageNote } from '../../host/runtime/pull.ts';
 import { familiarName, parseReference } from '../../host/runtime/reference.ts';
-import { maxStandIns, standInOptionsOf } from '../../host/runtime/stand-ins.ts';
+import { allowsStandInBuild, maxStandIns, standInOptionsOf } from '../../host/runtime/stand-ins.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import { machineOfTerminal } from '../queries/complete.ts';
 import type { LackingImages, LastLine } from './situation.ts';
@@ -35,6 +35,13 @@ export function findLackingImages(
     images: selectLacking(world, [...ofCommand, ...later]).slice(0, maxStandIns),
     hasStoppedCommand: selectLacking(world, ofCommand).length > 0,
   };
+}
+
+/** Whether the last command's output offers `standin --builds`, and the user has not agreed since. */
+export function needsStandInBuild(world: ObservedWorld, command: LastLine | undefined): boolean {
+  if (!/^kubarium: .*"standin --builds" and build again/m.test(command?.output ?? '')) return false;
+  const laptop = world.machines.get(machineOfTerminal(world.definition.machines, ''));
+  return laptop !== undefined && !allowsStandInBuild(laptop, []);
 }
 
 /** Returns the images that the kubelet has still to pull for a Pod's containers and volumes. */

@@ -131,6 +131,8 @@ export type HelpFact =
       readonly images: readonly string[];
       readonly needsRepeat: boolean;
     }
+  /** A build needs a stand-in: it has failed, or its program cannot run. */
+  | { readonly is: 'stand-in-build'; readonly needsRepeat: boolean }
   /** The page that failed has no broken link any more. */
   | { readonly is: 'cause-gone' }
   | ({ readonly is: 'progress' } & HelpActivity)
@@ -145,7 +147,8 @@ export type HelpAction =
   /** Creates stand-ins at once, and then runs the line `retry`. */
   | {
       readonly do: 'stand-ins';
-      readonly images: readonly string[];
+      /** Undefined lets builds make stand-ins. */
+      readonly images: readonly string[] | undefined;
       readonly retry: string | undefined;
     }
   /** `more` is the next level of help: a hint, the cause, or "Show me". */

@@ -15,7 +15,7 @@ import { homeFilesOf } from '../queries/console-queries.ts';
 import { activityOf } from './activity.ts';
 import { isAttempt } from './attempts.ts';
 import { objectsOfGoal } from './goal-objects.ts';
-import { findLackingImages } from './lacking-images.ts';
+import { findLackingImages, needsStandInBuild } from './lacking-images.ts';
 import type { CommandPlace, HelpRequest } from './message.ts';
 import { laptop } from './placed-commands.ts';
 import type { LastLine, Situation, UnmetGoal } from './situation.ts';
@@ -43,6 +43,7 @@ export async function observeSituation(
     actions,
     command,
     lacking: lesson ? undefined : findLackingImages(world, command),
+    needsStandInBuild: !lesson && needsStandInBuild(world, command),
     visit:
       request.text && visit && visit.state !== 'done'
         ? { ...(await diagnoseAddress(world, visit.text)), action: visit }

@@ -24,6 +24,8 @@ export interface Situation {
   readonly visit?: (AddressDiagnosis & { readonly action: UserAction }) | undefined;
   /** Set only in the sandbox. */
   readonly lacking?: LackingImages | undefined;
+  /** Whether the last command was a build that needs a stand-in. Set only in the sandbox. */
+  readonly needsStandInBuild?: boolean;
   /** All files and commands of the lesson's setups. A value that is not in them was not planted. */
   readonly given: string;
   /** The objects that the last attempt wrote. */

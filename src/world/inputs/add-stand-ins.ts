@@ -5,6 +5,7 @@ import { publishedOf } from '../../host/runtime/published.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
 import {
   allTagsOf,
+  anyBuild,
   anyImage,
   maxStandIns,
   standInNamed,
@@ -19,7 +20,7 @@ export function addStandIns(machine: Machine, input: Input & { readonly type: 's
   const names = input.images
     ?.map(parseReference)
     .flatMap((reference) => (typeof reference === 'string' ? [] : allTagsOf(reference))) ?? [
-    anyImage,
+    input.isForBuilds ? anyBuild : anyImage,
   ];
   const added = new Set(names.filter((name) => standInNamed(machine, name) === undefined));
   if (published.list(standInPrefix).length + added.size > maxStandIns)
@@ -28,4 +29,5 @@ export function addStandIns(machine: Machine, input: Input & { readonly type: 's
   const command = describeInput(input);
   machine.site.trace({ type: 'stand-ins', what: command });
   if (input.images !== undefined) showNote(machine, 'addedStandIns', { command });
+  else if (input.isForBuilds) showNote(machine, 'addedStandInBuilds');
 }

@@ -41,7 +41,12 @@ export type Input =
   /** A real file, which the simulated internet serves at this URL from now on. */
   | { readonly type: 'download'; readonly url: string; readonly text: string }
   /** Stand-ins for all tags of these images. Without `images`, for every image that Kubarium lacks. */
-  | { readonly type: 'stand-ins'; readonly images?: readonly string[] }
+  | {
+      readonly type: 'stand-ins';
+      readonly images?: readonly string[];
+      /** Only lets builds make stand-ins, as `standin --builds` does. */
+      readonly isForBuilds?: boolean;
+    }
   /** A request to the editor that has this file open, such as to write it or to exit. */
   | (EditRequest & {
       readonly type: 'edited';
@@ -176,6 +181,7 @@ export function describeInput(input: Input): string {
     case 'download':
       return input.url.slice(0, 200);
     case 'stand-ins':
+      if (input.isForBuilds) return 'standin --builds';
       return input.images ? `standin --all-tags ${input.images.join(' ')}` : 'standin --auto';
     case 'visitors':
       return `visitors ${input.to.kind === 'Service' ? 'svc' : 'ingress'}/${input.to.name.slice(0, 200)} ${input.rate}/s`;

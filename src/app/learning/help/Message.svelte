@@ -54,7 +54,7 @@
         };
       case 'stand-ins':
         return {
-          label: words.useStandIns(action.images.length, action.retry !== undefined),
+          label: words.useStandIns(action.images?.length ?? 1, action.retry !== undefined),
           run: () => addStandIns(action.images, action.retry),
         };
       case 'edit': {
@@ -95,12 +95,15 @@
   }
 
   /** Sends inputs past the line editor, so a running command and a half-typed line both stay. */
-  async function addStandIns(images: readonly string[], retry: string | undefined): Promise<void> {
+  async function addStandIns(
+    images: readonly string[] | undefined,
+    retry: string | undefined,
+  ): Promise<void> {
     if (taken === message) return;
     taken = message;
     const terminal = shell.active;
     if (!isNarrow()) terminal.focus();
-    await world.act({ type: 'stand-ins', images });
+    await world.act({ type: 'stand-ins', ...(images ? { images } : { isForBuilds: true }) });
     if (retry !== undefined)
       await world.act({ type: 'line', terminal: terminal.feed.terminal, text: retry });
   }

@@ -91,6 +91,8 @@ export const messages = {
   // Actions
   lackingImages: (names: readonly string[], more: number) =>
     `Kubarium does not have the ${names.length === 1 ? 'image' : 'images'} ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}. A stand-in covers all tags, without the real program.`,
+  standInBuild:
+    'Kubarium cannot build or run this program. A stand-in keeps the settings of your Dockerfile, and serves a test page.',
   repeatCommand: 'Afterwards, run your command again.',
   useStandIns: (count: number, retries: boolean) =>
     `Use ${count === 1 ? 'a stand-in' : 'stand-ins'}${retries ? ' and run again' : ''}`,

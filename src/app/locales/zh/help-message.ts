@@ -75,6 +75,8 @@ export const messages: typeof english = {
   wrong: (answer) => `答案不是 ${answer}。`,
   lackingImages: (names, more) =>
     `Kubarium 没有镜像 ${names.join('、')}${more > 0 ? ` 以及另外 ${more} 个镜像` : ''}。替身镜像可以代替所有缺少的标签，但不会运行真实的程序。`,
+  standInBuild:
+    'Kubarium 无法构建或运行这个程序。替身镜像会保留 Dockerfile 中的设置，并提供一个测试页面。',
   repeatCommand: '之后请重新运行你的命令。',
   useStandIns: (_count, retries) => `使用替身镜像${retries ? '并重新运行' : ''}`,
   actions: { run: '改用', replace: '撤销你的命令，改用', look: '试试', visit: '打开' },

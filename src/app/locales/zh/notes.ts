@@ -124,6 +124,27 @@ export const messages: typeof english = {
       '你自己安装的自动扩缩器在这里无法添加节点。在集群环境 cloud 中，云厂商已在运行集群自动扩缩器。"nodepool status" 会显示它的上下限。',
     lackingImage:
       'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，可以运行 "standin --all-tags {image}" 让 Pod 启动，但其中不会运行真实的程序。"standin --auto" 对所有这类镜像生效。',
+    buildOffer:
+      '没有构建出镜像。要跳过 Kubarium 做不到的步骤，请运行 "standin --builds"，然后重新构建。得到的是替身镜像：它保留 Dockerfile 中的设置，但不运行你的程序，只提供一个测试页面。',
+    buildUnrunnable:
+      '镜像已构建，但 Kubarium 无法运行其中的程序 {program}。要改用提供测试页面的替身镜像，请运行 "standin --builds"，然后重新构建。',
+    buildRunLimits:
+      'RUN 可以使用 shell、常用命令和 Node.js，但没有编译器，也没有其他语言的包管理器。',
+    buildMadeOutside:
+      '{path} 看起来是编译器或包管理器生成的。Kubarium 无法生成它，复制较大的文件夹时也会略过这类文件。',
+    buildImageFile: '真实的镜像里可能有 {path}，但模拟的镜像文件较少。',
+    builtStandIn:
+      '{image} 是源码 {sources} 的替身镜像。它只提供测试页面，不会运行你的程序。构建跳过了以下步骤：',
+    builtPlaceholder:
+      '{image} 运行真实的 Web 服务器，但你的网站换成了源码 {sources} 的占位页面。构建跳过了以下步骤：',
+    compilerOnLaptop:
+      '这里没有模拟 {name}，不过没有它也能继续。请先运行 "standin --builds"，再运行 docker build。构建会跳过编译产物，生成一个替身镜像。',
+    standInTagged:
+      '还没有构建出 {image}，所以使用了它的替身镜像。要保留 Dockerfile 中的设置，请重新运行 docker build。',
+    standInPageNotJson:
+      '这是替身镜像的测试页面，真实的程序并没有运行。要获得 JSON 格式的页面，请给 curl 加上 -H "Accept: application/json"。',
+    addedStandInBuilds:
+      '从现在起，构建会跳过 Kubarium 做不到的步骤，效果与 "standin --builds" 相同。得到的镜像是替身镜像。',
     addedStandIns: '已创建替身镜像，相当于运行 "{command}"。真实的程序不会运行。',
     tooManyStandIns: 'Kubarium 最多保留 {count} 个替身镜像。请用 "standin --remove" 删除一些。',
     automaticStandIn: 'Kubarium 没有镜像 {image}，已改用替身镜像，真实的程序不会运行。',

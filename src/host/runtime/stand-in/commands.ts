@@ -1,4 +1,5 @@
 /** Decides which commands run in a stand-in's container, and which the stand-in program replaces. */
+import { isCompiledProgram } from '../../executable.ts';
 import { normalizePath, parentOf } from '../../files.ts';
 import { defaultPath } from '../../login.ts';
 import { type Program, sleep } from '../../program.ts';
@@ -158,6 +159,8 @@ export function replaceCommand(lookup: Lookup, words: readonly string[]): Execut
   if (lookup.origin.kind === 'user') return undefined;
   const at = locate(lookup, words[0] ?? '');
   if (at === undefined) return replaceMissing(lookup, words);
+  if (isCompiledProgram(lookup.run.files.read(at) ?? ''))
+    return standIn(lookup, words[0] ?? '', words);
   assumeTargetDirectory(lookup, words);
   return (
     replaceScript(lookup, words) ??

@@ -16,6 +16,7 @@ import {
   onStandInOptions,
   standInOptionsOf,
 } from '../stand-ins.ts';
+import { describeStandInBuild, type StandInBuild, standInBuildOf } from '../stand-in-labels.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import { containerPrograms } from '../added-commands.ts';
 import { CallPlan } from './call-plan.ts';
@@ -36,6 +37,9 @@ export class StandInRun {
   readonly machine: Machine;
   /** The full name of the image that it replaces. */
   readonly image: string;
+  /** The facts about its build, if a user has built it. */
+  readonly build: StandInBuild | undefined;
+  readonly stopSignal: Image['stopSignal'];
   readonly plan: StandInPlan;
   readonly programs: Programs;
   /** The container's files, as root sees them. */
@@ -70,12 +74,16 @@ export class StandInRun {
   ) {
     this.machine = machine;
     this.image = image.standInFor ?? '';
+    this.build = standInBuildOf(image);
     this.programs = containerPrograms(image, machine);
     this.files = files;
     this.plan = plan;
     this.output = output;
     this.config = config;
-    this.names = [config.image, this.image];
+    this.names = [config.image, this.image, this.build?.builtAs, image.base?.standInFor].filter(
+      (name) => name !== undefined,
+    );
+    this.stopSignal = image.stopSignal;
     this.options = containerOptionsOf(machine, this.names) ?? {};
     this.startsAt = machine.site.now + (this.options.startDelayMs ?? 0);
   }
@@ -134,6 +142,7 @@ export class StandInRun {
     if (this.isIntroduced) return;
     this.isIntroduced = true;
     this.log(`This is a stand-in for ${this.image}. The real application does not run.`);
+    for (const line of describeStandInBuild(this.build)) this.log(line);
   }
 
   /** Writes a line to the container's log, or to another output. */
@@ -195,6 +204,7 @@ export class StandInRun {
         sigterm: options.sigterm ?? 'exit',
         described: (Object.keys(given) as AssumedField[]).filter((one) => given[one] !== undefined),
         skipped: [...new Set(this.skipped)],
+        ...(this.build && { skippedBuildSteps: this.build.skippedSteps }),
       },
     };
     const text = JSON.stringify(report);

@@ -65,10 +65,17 @@ const addgroup = (): Program =>
     addAccount(process, words, translate(words, 'g:-g S:-r')),
   );
 
-/** Returns the account commands that the real image with these files has, by path. */
-export function accountProgramsFor(files: FileTable): Record<string, Program> {
+/**
+ * Returns the account commands that the real image with these files has, by path.
+ * @param isStandIn whether the real image's system is unknown.
+ */
+export function accountProgramsFor(files: FileTable, isStandIn: boolean): Record<string, Program> {
   if (!('/bin/sh' in files)) return {};
   const isBusybox = '/bin/ash' in files;
-  const programs = [adduser(isBusybox), addgroup(), ...(isBusybox ? [] : userCommands)];
+  const programs = [
+    adduser(isBusybox),
+    addgroup(),
+    ...(isBusybox && !isStandIn ? [] : userCommands),
+  ];
   return Object.fromEntries(programs.map((program) => [`/usr/sbin/${program.name}`, program]));
 }

@@ -14,6 +14,8 @@ export interface BuildErrorDetails {
   readonly ofTask?: string;
   /** The exit code of a failed `RUN`. */
   readonly exitCode?: number;
+  /** Whether a source of `COPY` or `ADD` does not exist. */
+  readonly isMissingSource?: boolean;
   /** Whether the real builder would have succeeded, so that a stand-in is worth offering. */
   readonly isNotSimulated?: boolean;
   /** One more line that names the cause, where the real message does not. */

@@ -4,13 +4,18 @@ import type { ImageConfig, ImageStep, LayerChanges } from '../../../host/runtime
 import type { Image } from '../../../host/runtime/image.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ExpansionMode, Variables } from './expand.ts';
+import type { Instruction } from './instructions.ts';
 import type { BuildOutput } from './output.ts';
+import type { SkippedSteps } from './skipped-steps.ts';
+import type { SourceHistory, Sources } from './source-fingerprint.ts';
 
 /** The results that an engine keeps between builds. */
 export interface BuildCache {
   readonly steps: Map<string, ImageStep>;
   /** The base images that BuildKit has downloaded. `docker images` does not list them. */
   readonly bases: Map<string, Image>;
+  /** The sources of earlier stand-ins, by the path of their Dockerfile. */
+  readonly sources: Map<string, SourceHistory>;
 }
 
 /** An image that a Dockerfile names. */
@@ -44,8 +49,11 @@ export interface RunResult {
 export interface BuildHost {
   readonly isPodman: boolean;
   readonly cache: BuildCache;
-  /** Finds an image in the engine's store or in its registry. Throws a BuildError. */
-  resolve(name: string): Coroutine<BaseImage>;
+  /**
+   * Finds an image in the engine's store or in its registry. Throws a BuildError.
+   * @param allowsStandIn whether an image that Kubarium lacks gets a stand-in.
+   */
+  resolve(name: string, allowsStandIn: boolean): Coroutine<BaseImage>;
   /** Runs a container until it exits, and removes it. */
   run(request: RunRequest): Coroutine<RunResult>;
   store(image: Image, names: readonly string[]): void;
@@ -61,6 +69,9 @@ export interface BuildSession {
   readonly globalArgs: Variables;
   /** The messages about things that are not simulated, from commands that succeeded anyway. */
   readonly notes: Set<string>;
+  readonly skipped: SkippedSteps;
+  /** The files that the build has read from its context. */
+  readonly sources: Sources;
 }
 
 /** The stage in which an instruction runs. */
@@ -68,11 +79,22 @@ export interface StepScope {
   readonly session: BuildSession;
   readonly config: ImageConfig;
   readonly image: Image;
+  /** All instructions of the stage. */
+  readonly instructions: readonly Instruction[];
+  /** Whether the stage lacks files of the real build, so that a step may fail without a mistake. */
+  readonly isIncomplete: boolean;
+  /** The folders that skipped steps would have filled. */
+  readonly missingFolders: Set<string>;
   readonly args: Variables;
   readonly variables: Variables;
   expand(text: string, mode?: ExpansionMode): string;
   /** Returns a new, writable copy of the image's files. */
   createFiles(): Files;
+}
+
+export interface StepResult extends LayerChanges {
+  /** Whether the step could not do all of its work. */
+  readonly isSkipped?: boolean;
 }
 
 /** An instruction whose variables are expanded and whose sources are read. */
@@ -82,5 +104,5 @@ export interface PreparedStep {
   /** Plain data about everything else that the result depends on. */
   readonly inputs?: unknown;
   /** Does the work. Absent if the instruction adds no layer. */
-  readonly change?: () => Coroutine<LayerChanges>;
+  readonly change?: () => Coroutine<StepResult>;
 }

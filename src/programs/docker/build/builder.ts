@@ -5,6 +5,7 @@ import { fileSize } from '../../../host/large-files.ts';
 import { createRootFiles } from '../../../host/runtime/container.ts';
 import type { Image } from '../../../host/runtime/image.ts';
 import { normalizeReference } from '../../../host/runtime/reference.ts';
+import { standInBuildOf } from '../../../host/runtime/stand-in-labels.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { BuildError } from './build-error.ts';
 import type { BaseImage, BuildSession } from './build-session.ts';
@@ -14,7 +15,7 @@ import { expand } from './expand.ts';
 import { FileSource } from './file-source.ts';
 import type { Dockerfile, Instruction, Stage } from './instructions.ts';
 import { type BuildPlan, type Origin, stageNameOf } from './plan.ts';
-import { StageBuilder } from './stage-builder.ts';
+import { isIncompleteImage, StageBuilder } from './stage-builder.ts';
 
 const isCounted = ({ keyword }: Instruction): boolean => /^(RUN|COPY|ADD|WORKDIR)$/.test(keyword);
 
@@ -55,13 +56,13 @@ export class Builder {
   }
 
   private *resolve(name: string): Coroutine<BaseImage> {
-    const { host, output } = this.session;
+    const { host, output, skipped } = this.session;
     const reference = normalizeReference(name) ?? name;
     const known = this.bases.get(reference);
     if (known !== undefined) return known;
     output.beginTask?.(`[internal] load metadata for ${reference}`);
-    const base = yield* host.resolve(name);
-    output.endTask?.(false);
+    const base = yield* host.resolve(name, skipped.isAllowed);
+    output.endTask?.('done');
     this.bases.set(reference, base);
     return base;
   }
@@ -69,13 +70,17 @@ export class Builder {
   /** Returns a finished stage, or an image with its layers. */
   private *fetch(origin: Origin, prefix: string): Coroutine<StageBuilder | Image | undefined> {
     if (typeof origin !== 'string') return origin && this.builders.get(origin);
-    const { output } = this.session;
+    const { output, skipped } = this.session;
     const base = yield* this.resolve(origin);
     if (this.fetched.has(base.name)) return this.fetched.get(base.name);
     output.beginTask?.(`${prefix}FROM ${base.name}`);
     const image = yield* base.fetch(output);
     this.fetched.set(base.name, image);
-    output.endTask?.(false);
+    const isMissing = image.standInFor !== undefined && image.built === undefined;
+    const steps = isMissing ? [`FROM ${origin}`] : standInBuildOf(image)?.skippedSteps;
+    for (const step of steps ?? []) skipped.texts.add(step);
+    skipped.isAllowed ||= steps !== undefined;
+    output.endTask?.(isMissing ? 'skipped' : 'done');
     return image;
   }
 
@@ -107,8 +112,8 @@ export class Builder {
     const from = expand(stage.from.text, globalArgs, escape, 'display');
     output.beginInstruction?.(from, { ...position, step: 1, isLast: isTarget && steps === 1 });
     const base = yield* during(stage.from, this.fetch(origin, prefix(1)));
-    const builder = new StageBuilder(this.session, base);
-    output.endInstruction?.(() => builder.image.digest, false);
+    const builder = new StageBuilder(this.session, base, stage.instructions);
+    output.endInstruction?.(() => builder.image.digest, 'done');
     let count = first;
     for (const [i, instruction] of stage.instructions.entries()) {
       const isLast = isTarget && i + 2 === steps;
@@ -117,9 +122,9 @@ export class Builder {
       if (readsContext(instruction)) this.loadContext(context, builder);
       const isTask = isCounted(instruction);
       if (isTask) output.beginTask?.(prefix((count += 1)) + taskNameOf(instruction, builder));
-      const isCached = yield* during(instruction, builder.execute(instruction, source));
-      if (isTask) output.endTask?.(isCached);
-      output.endInstruction?.(() => builder.image.digest, isCached);
+      const outcome = yield* during(instruction, builder.execute(instruction, source));
+      if (isTask) output.endTask?.(outcome);
+      output.endInstruction?.(() => builder.image.digest, outcome);
     }
     return builder;
   }
@@ -132,9 +137,12 @@ export class Builder {
     // An image's own programs have no file, but a Dockerfile may copy them.
     const programs = Object.entries(image.programs).map(([at, { name }]) => [at, executable(name)]);
     const files = { ...(Object.fromEntries(programs) as Image['files']), ...image.files };
-    return new FileSource(
+    const source = new FileSource(
       createRootFiles(Object.create(image, { files: { value: files } }) as Image, () => 0),
     );
+    source.isIncomplete =
+      from instanceof StageBuilder ? from.isIncomplete : isIncompleteImage(image);
+    return source;
   }
 
   /** Shows the size of the files that the build reads from its context. */
@@ -163,7 +171,7 @@ export class Builder {
     const bytes = [...sizes].reduce((sum, [path, size]) => sum + size + path.length + 26, 2);
     output.beginTask('[internal] load build context');
     output.addStatus?.(`transferring context: ${formatTransferSize(bytes)}`);
-    output.endTask?.(false);
+    output.endTask?.('done');
   }
 }
 

@@ -7,7 +7,7 @@
 import type { Process } from '../../../host/index.ts';
 import type { TimerHandle } from '../../../kernel/index.ts';
 import type { BuildError } from './build-error.ts';
-import type { BuildOutput, BuildSummary } from './output.ts';
+import type { BuildOutput, BuildSummary, StepOutcome } from './output.ts';
 
 export type ProgressMode = 'plain' | 'tty' | 'quiet';
 
@@ -149,8 +149,10 @@ export class BuildKitOutput implements BuildOutput {
     for (const status of task.statuses) this.addRow(status);
   }
 
-  endTask(isCached: boolean): void {
-    this.close(isCached ? 'CACHED ' : '', (seconds) => (isCached ? 'CACHED' : `DONE ${seconds}`));
+  endTask(outcome: StepOutcome): void {
+    const word = outcome.toUpperCase();
+    if (outcome === 'done') this.close('', (seconds) => `${word} ${seconds}`);
+    else this.close(`${word} `, () => word);
   }
 
   private printRows(): void {

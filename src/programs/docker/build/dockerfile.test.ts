@@ -68,7 +68,6 @@ describe('the Dockerfile parser', () => {
     ['FROM a\nENV A=b c', `can't find = in "c"`],
     ['FROM a\nCMD ["a", 1]', 'arrays must be comprised of strings only'],
     ['FROM a\nRUN <<EOF\na', 'unterminated heredoc'],
-    ['FROM a\nONBUILD RUN a', 'Kubarium does not simulate ONBUILD'],
     ['FROM $A', 'base name ($A) should not be blank'],
     ['FROM Nginx', 'repository name (library/Nginx) must be lowercase'],
     ['FROM a AS b\nCOPY --from=b . .', 'circular dependency detected on stage: b'],

@@ -10,7 +10,7 @@ import type { BuildCache, BuildHost, RunRequest, RunResult } from './build-sessi
 const caches = new WeakMap<Engine, BuildCache>();
 
 function cacheOf(engine: Engine): BuildCache {
-  const cache = caches.get(engine) ?? { steps: new Map(), bases: new Map() };
+  const cache = caches.get(engine) ?? { steps: new Map(), bases: new Map(), sources: new Map() };
   caches.set(engine, cache);
   return cache;
 }
@@ -52,7 +52,8 @@ function* run({ engine, flags }: CommandContext, request: RunRequest): Coroutine
 export const engineHost = (command: CommandContext): BuildHost => ({
   isPodman: command.flavor === 'podman',
   cache: cacheOf(command.engine),
-  resolve: (name) => resolveBaseImage(command, cacheOf(command.engine), name),
+  resolve: (name, allowsStandIn) =>
+    resolveBaseImage(command, cacheOf(command.engine), name, allowsStandIn),
   run: (request) => run(command, request),
   store: (image, names) => void command.engine.images.add(image, names),
 });

@@ -23,6 +23,8 @@ export interface CopySource {
 export class FileSource {
   private readonly files: Files;
   readonly root: string;
+  /** Whether it is a stage or an image that lacks files of the real one. */
+  isIncomplete = false;
   private readonly rules: IgnoreRules | undefined;
 
   constructor(files: Files, root = '/', rules?: IgnoreRules) {
@@ -31,11 +33,11 @@ export class FileSource {
     this.rules = rules;
   }
 
-  private entry(path: string): FileEntry | undefined {
+  entry(path: string): FileEntry | undefined {
     return this.files.entry(normalizePath(this.root + path));
   }
 
-  private list(path: string): readonly string[] | undefined {
+  list(path: string): readonly string[] | undefined {
     return this.files.list(normalizePath(this.root + path));
   }
 
@@ -87,14 +89,19 @@ export class FileSource {
 
   private missing(message: string, path: string, written = ''): BuildError {
     const podman = `checking on sources under "${this.root}": copier: stat: "${path}": no such file or directory`;
-    if (this.rules === undefined) return new BuildError(message, undefined, { podman });
+    if (this.rules === undefined)
+      return new BuildError(message, undefined, { podman, isMissingSource: true });
     const note =
       this.entry(path) !== undefined && this.rules.excludes(path)
         ? `${path.slice(1)} exists, but .dockerignore leaves it out of the build context.`
         : /^(\.\.|~|\/home)\//.test(written)
           ? `Sources must be inside the build context, which is ${this.root}.`
           : undefined;
-    return new BuildError(message, undefined, { podman, ...(note && { note }) });
+    return new BuildError(message, undefined, {
+      podman,
+      isMissingSource: true,
+      ...(note && { note }),
+    });
   }
 
   private walk(

@@ -3,10 +3,10 @@
  * frontend/dockerfile/instructions.
  *
  * Simplified (Docker): `ONBUILD`, `RUN --mount` other than of a cache, and `ADD` of a URL or a Git
- * repository are refused.
+ * repository are refused, or skipped in a stand-in.
  */
 import { goQuote } from '../../../lib/go/text.ts';
-import { BuildError, didYouMean, notSimulated } from './build-error.ts';
+import { BuildError, didYouMean } from './build-error.ts';
 import { joinHeredocMarkers, splitDockerfile, splitWords, type Statement } from './dockerfile.ts';
 
 /** The flags of each instruction. `=` follows one that needs a value, and `!` one that is refused. */
@@ -100,7 +100,6 @@ function parseInstruction(statement: Statement, escape: string): Instruction {
     const names = /[A-Z]/.test(word) ? keywords : keywords.map((each) => each.toLowerCase());
     throw parseError(statement, `unknown instruction: ${word}${didYouMean(word, names)}`);
   }
-  if (keyword === 'ONBUILD') throw notSimulated('ONBUILD', statement);
   const hasList = /^(RUN|CMD|ENTRYPOINT|SHELL|COPY|ADD|VOLUME)$/.test(keyword);
   const list = hasList ? parseJsonList(rest, statement) : undefined;
   const isSplit = /^(FROM|COPY|ADD|VOLUME|EXPOSE|HEALTHCHECK)$/.test(keyword);
@@ -116,6 +115,14 @@ function parseInstruction(statement: Statement, escape: string): Instruction {
   const problem = argumentProblem(instruction);
   if (problem !== undefined) throw parseError(statement, problem);
   return instruction;
+}
+
+/** Returns the instruction or its flag that Kubarium lacks, if there is one. */
+export function unsimulatedFeatureOf({ keyword, options }: Instruction): string | undefined {
+  if (keyword === 'ONBUILD') return keyword;
+  const known = flagsByKeyword[keyword].split(' ');
+  const flag = [...options.keys()].find((name) => known.includes(`!${name}`));
+  return flag && `${keyword} --${flag}`;
 }
 
 /** Parses the exec form. Returns undefined if the text is not JSON, and so is the shell form. */
@@ -137,12 +144,11 @@ function parseOptions(statement: Statement, keyword: Keyword): Instruction['opti
   const options = new Map<string, string[]>();
   for (const flag of statement.flags) {
     const [name = '', ...parts] = flag.slice(2).split('=');
-    if (known.includes(`!${name}`)) throw notSimulated(`${keyword} --${name}`, statement);
-    if (!known.includes(name) && !known.includes(`${name}=`)) {
+    if (![name, `${name}=`, `!${name}`].some((each) => known.includes(each))) {
       const names = known.map((each) => each.replace(/[!=]/, ''));
       throw parseError(statement, `unknown flag: --${name}${didYouMean(name, names)}`);
     }
-    if (options.has(name) && name !== 'mount')
+    if (options.has(name) && name !== 'mount' && name !== 'exclude')
       throw parseError(statement, `duplicate flag specified: --${name}`);
     if (parts.length === 0 && known.includes(`${name}=`))
       throw parseError(statement, `missing a value on flag: --${name}`);

@@ -11,6 +11,9 @@ export interface StepPosition {
   readonly isLast: boolean;
 }
 
+/** A `skipped` step is one that Kubarium cannot do. */
+export type StepOutcome = 'done' | 'cached' | 'skipped';
+
 export interface BuildSummary {
   readonly id: string;
   /** The full references that the image got. */
@@ -23,10 +26,10 @@ export interface BuildOutput {
   beginTask?(name: string): void;
   /** Adds a finished part to the current task, such as `exporting layers`. */
   addStatus?(text: string, amount?: string): void;
-  endTask?(isCached: boolean): void;
+  endTask?(outcome: StepOutcome): void;
   beginInstruction?(text: string, position: StepPosition): void;
   /** @param idOf returns the id of the image so far. */
-  endInstruction?(idOf: () => string, isCached: boolean): void;
+  endInstruction?(idOf: () => string, outcome: StepOutcome): void;
   /** Takes the output of a `RUN`. */
   log(text: string, isError: boolean): void;
   succeed(summary: BuildSummary): void;

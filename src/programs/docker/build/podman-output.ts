@@ -1,7 +1,7 @@
 /** The output of `podman build`. Follows imagebuildah of containers/buildah. */
 import type { Process } from '../../../host/index.ts';
 import type { BuildError } from './build-error.ts';
-import type { BuildOutput, BuildSummary, StepPosition } from './output.ts';
+import type { BuildOutput, BuildSummary, StepOutcome, StepPosition } from './output.ts';
 
 export class PodmanOutput implements BuildOutput {
   private readonly process: Process;
@@ -30,10 +30,11 @@ export class PodmanOutput implements BuildOutput {
     this.print(`${this.stagePrefix}STEP ${step}/${steps}: ${text}`);
   }
 
-  endInstruction(idOf: () => string, isCached: boolean): void {
+  endInstruction(idOf: () => string, outcome: StepOutcome): void {
+    if (outcome === 'skipped') this.print('--> Skipped by Kubarium');
     if (this.text === undefined && !this.isLast) return;
     const id = idOf().slice('sha256:'.length);
-    if (isCached) this.print(`--> Using cache ${id}`);
+    if (outcome === 'cached') this.print(`--> Using cache ${id}`);
     if (this.isLast) this.print(`${this.stagePrefix}COMMIT ${this.tag ?? ''}`.trimEnd());
     this.print(`--> ${id.slice(0, 12)}`);
     this.text = undefined;

@@ -3,6 +3,8 @@ import { Files, type Process, sleep } from '../../../host/index.ts';
 import { publishLocalNames } from '../../../host/runtime/classify-image.ts';
 import type { Image } from '../../../host/runtime/image.ts';
 import { familiarName } from '../../../host/runtime/reference.ts';
+import { standInBuildOf } from '../../../host/runtime/stand-in-labels.ts';
+import { allowsStandInBuild } from '../../../host/runtime/stand-ins.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readInput } from '../../../shell/command.ts';
@@ -19,7 +21,15 @@ import type { BuildOutput } from './output.ts';
 import { parseIgnoreFile } from './patterns.ts';
 import { type Origin, planBuild } from './plan.ts';
 import { reportBuild } from './report.ts';
-import { formatNote } from '../../../lib/notes/format.ts';
+import { SkippedSteps } from './skipped-steps.ts';
+import { addAllSources, fingerprintSources } from './source-fingerprint.ts';
+import type { StageBuilder } from './stage-builder.ts';
+import { standInImageOf } from './stand-in-image.ts';
+import { findUnrunnableProgram } from './unrunnable-program.ts';
+import { formatNote, type Note } from '../../../lib/notes/format.ts';
+
+/** The name that a stand-in has if the build gives it none. */
+const unnamed = 'docker.io/library/unnamed:latest';
 
 export interface BuildOptions {
   /** The absolute path of the context. Undefined for an empty one. */
@@ -43,6 +53,8 @@ export class BuildRun {
   private name = 'Dockerfile';
   private text = '';
   private warnings: readonly string[] = [];
+  /** The program that keeps the new image from running here. */
+  private unrunnable: string | undefined;
 
   constructor(process: Process, host: BuildHost, output: BuildOutput, options: BuildOptions) {
     this.process = process;
@@ -57,8 +69,7 @@ export class BuildRun {
     try {
       const image = yield* this.build();
       output.succeed({ id: image.digest, names: options.names, warnings: this.warnings });
-      for (const note of this.notes)
-        process.printError(`kubarium: ${formatNote('buildLimit', { message: note })}\n`);
+      this.printNotes(image);
       return image;
     } catch (problem) {
       if (!(problem instanceof BuildError)) throw problem;
@@ -67,9 +78,56 @@ export class BuildRun {
       const code = output.fail(problem, excerpt, this.warnings);
       if (details.note !== undefined)
         process.printError(`\nkubarium: ${details.note.replace(/^kubarium: /, '')}\n`);
-      if (details.isNotSimulated) process.printError(standInOffer(options.names));
+      if (details.isNotSimulated && !allowsStandInBuild(process.machine, options.names)) {
+        process.printError('\n');
+        this.printNote('buildOffer');
+      }
       return code;
     }
+  }
+
+  private printNote(...note: Note): void {
+    this.process.printError(`kubarium: ${formatNote(...note)}\n`);
+  }
+
+  /** Says how the new image differs from the real one. */
+  private printNotes(image: Image): void {
+    const { unrunnable: program } = this;
+    const build = standInBuildOf(image);
+    if (build === undefined) {
+      for (const message of this.notes) this.printNote('buildLimit', { message });
+      if (program !== undefined) this.printNote('buildUnrunnable', { program });
+      return;
+    }
+    const values = { image: build.builtAs, sources: build.fingerprint };
+    this.printNote(image.standInFor === undefined ? 'builtPlaceholder' : 'builtStandIn', values);
+    for (const step of build.skippedSteps) this.process.printError(`  ${step}\n`);
+  }
+
+  /** Returns the target's image, or its stand-in if the build has skipped a step or its program cannot run. */
+  private finish(target: StageBuilder, dockerfile: string): Image {
+    const { process, host, name: fileName } = this;
+    const { context, buildArgs, names } = this.options;
+    const { image, session } = target;
+    const { skipped, sources } = session;
+    if (skipped.texts.size === 0) {
+      this.unrunnable = findUnrunnableProgram(process.machine, image, target.createFiles());
+      if (this.unrunnable === undefined || !skipped.isAllowed) return image;
+      skipped.texts.add(`CMD ${[...image.entrypoint, ...image.command].join(' ')}`);
+    }
+    if (skipped.readsContext && context !== undefined)
+      addAllSources(sources, process.files, context);
+    sources.set(fileName, this.text);
+    for (const [name, value] of buildArgs) sources.set(`--build-arg ${name}`, value);
+    const history = host.cache.sources.get(dockerfile) ?? { last: undefined, changes: new Map() };
+    host.cache.sources.set(dockerfile, history);
+    const [name = unnamed] = names;
+    const build = {
+      builtAs: familiarName(name),
+      ...fingerprintSources(sources, history),
+      skippedSteps: skipped.lines,
+    };
+    return standInImageOf(target, build, name);
   }
 
   /** Reads the Dockerfile, and returns its path. */
@@ -82,7 +140,7 @@ export class BuildRun {
     output.beginTask?.(`[internal] load build definition from ${this.name}`);
     yield* sleep(20);
     output.addStatus?.(`transferring dockerfile: ${transferSizeOf(raw ?? '')}`);
-    output.endTask?.(false);
+    output.endTask?.('done');
     if (raw === undefined) throw missingDockerfile(process, path, context);
     this.text = decodeBuildFile(this.name, raw);
     return path;
@@ -95,7 +153,7 @@ export class BuildRun {
     const ignored = readIgnoreFile(process, context, dockerfile || `${context}/`, host.isPodman);
     output.beginTask?.('[internal] load .dockerignore');
     output.addStatus?.(`transferring context: ${transferSizeOf(ignored)}`);
-    output.endTask?.(false);
+    output.endTask?.('done');
     return new FileSource(process.files, context, parseIgnoreFile(ignored));
   }
 
@@ -111,11 +169,23 @@ export class BuildRun {
     if (!host.isPodman) this.warnings = lintDockerfile(dockerfile);
     const plan = planBuild(dockerfile, buildArgs, target);
     const { globalArgs } = plan;
-    const session = { process, host, output, escape, ignoresCache, buildArgs, globalArgs, notes };
+    const skipped = new SkippedSteps(allowsStandInBuild(process.machine, names));
+    const session = {
+      process,
+      host,
+      output,
+      escape,
+      ignoresCache,
+      buildArgs,
+      globalArgs,
+      notes,
+      skipped,
+      sources: new Map<string, string>(),
+    };
     const builder = new Builder(session, dockerfile, plan);
     if (!host.isPodman) yield* builder.loadMetadata();
     const result = yield* builder.build(this.openContext(path), labels);
-    const { image } = result;
+    const image = this.finish(result, path);
     output.beginTask?.('exporting to image');
     yield* sleep(60);
     host.store(image, names);
@@ -123,10 +193,10 @@ export class BuildRun {
     output.addStatus?.('exporting layers');
     output.addStatus?.(`writing image ${image.digest}`);
     for (const name of names) output.addStatus?.(`naming to ${name.replace(/:latest$/, '')}`);
-    output.endTask?.(false);
+    output.endTask?.('done');
     let base: Origin = plan.stages.at(-1);
     while (typeof base === 'object') base = plan.origins.get(base.from);
-    reportBuild(result, base ?? '', names);
+    reportBuild(result, image, base ?? '', names);
     return image;
   }
 }
@@ -134,10 +204,3 @@ export class BuildRun {
 /** Returns the size that BuildKit reports for one file, which includes its name and attributes. */
 const transferSizeOf = (text: string): string =>
   formatTransferSize(text === '' ? 2 : byteLength(text) + 37);
-
-const standInOffer = (names: readonly string[]): string => `
-kubarium: No image was built. To try your manifests anyway, ${names.length > 0 ? '' : 'apply them and '}create a stand-in.
-It passes probes and serves a test page, but runs none of your code:
-
-  standin ${names.map(familiarName).join(' ') || '--all'}
-`;

@@ -1,11 +1,18 @@
 /** The instruction `RUN`: a command in a container, whose changes to the files become a layer. */
 import { normalizePath } from '../../../host/files.ts';
-import type { LayerChanges } from '../../../host/runtime/built-image.ts';
+import { leftOutNote } from '../../../host/left-out-packages.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { goQuote } from '../../../lib/go/text.ts';
+import { formatNote } from '../../../lib/notes/format.ts';
 import { accountProgramsFor } from './account-programs.ts';
 import { BuildError, notSimulated } from './build-error.ts';
-import type { CacheMount, PreparedStep, RunRequest, StepScope } from './build-session.ts';
+import type {
+  CacheMount,
+  PreparedStep,
+  RunRequest,
+  StepResult,
+  StepScope,
+} from './build-session.ts';
 import { commandOf } from './configure.ts';
 import { parseOwnership } from './copy.ts';
 import type { Instruction } from './instructions.ts';
@@ -18,8 +25,8 @@ const notSimulatedLine = /Kubarium (does|has|simulates)|not simulated|This simul
 const missingTool =
   /\b(go|pnpm|pip3?|mvn|gradle|javac?|cargo|dotnet|bundle|composer|make|gcc|git): (command )?not found/;
 const maxNotes = 30;
-const runLimits =
-  'RUN has a shell, common commands and Node.js, but no compilers and no package managers of other languages.';
+/** The commands that fail without a message if a file or a program is missing. */
+const silentCheck = /\b(test|e?grep|which|command|type|cmp|curl|wget)\s|\[|>|\.sh\b|\.\//;
 
 export function prepareRun(instruction: Instruction, scope: StepScope): PreparedStep {
   const { config, session, variables } = scope;
@@ -44,7 +51,10 @@ export function prepareRun(instruction: Instruction, scope: StepScope): Prepared
     change() {
       const { image } = scope;
       const files = path ? { ...image.files, [path]: script?.content ?? '' } : image.files;
-      const programs = { ...accountProgramsFor(files), ...image.programs };
+      const programs = {
+        ...accountProgramsFor(files, image.standInFor !== undefined),
+        ...image.programs,
+      };
       const own = { ...image, files, programs, startMs: 0 };
       return runCommand({ image: own, args, env, mounts }, scope);
     },
@@ -72,38 +82,52 @@ function limitIn(text: string): string | undefined {
   if (tool !== undefined) return `Kubarium cannot run ${tool}, even in an image that has it.`;
   if (/Could not resolve host|bad address|unable to resolve host/.test(text))
     return 'The simulated internet has only a few sites.';
+  if (text.includes('can only install with an existing package-lock.json'))
+    return formatNote('buildMadeOutside', { path: 'package-lock.json' });
   return text.split('\n').find((line) => notSimulatedLine.test(line));
 }
 
-function* runCommand(request: Omit<RunRequest, 'log'>, scope: StepScope): Coroutine<LayerChanges> {
-  const { host, output, notes } = scope.session;
+function* runCommand(request: Omit<RunRequest, 'log'>, scope: StepScope): Coroutine<StepResult> {
+  const { host, output, notes, skipped } = scope.session;
   const before = scope.createFiles();
   if (scope.config.user !== '') parseOwnership(before, scope.config.user);
   const limits: string[] = [];
+  let lastOutput = '';
   const log = (text: string, isError: boolean): void => {
+    lastOutput = text;
     const limit = isError ? limitIn(text) : undefined;
     if (limit !== undefined && !limits.includes(limit) && limits.length < maxNotes)
       limits.push(limit);
     output.log(text, isError);
   };
   const { exitCode, files } = yield* host.run({ ...request, log });
-  if (exitCode !== 0) {
-    // A package that an earlier step has left out may be the cause.
-    const note = limits.join('\n') || [...notes].find((one) => one.includes('left out'));
-    throw new BuildError(
-      `process ${goQuote(request.args.join(' '))} did not complete successfully: exit code: ${exitCode}`,
-      undefined,
-      {
-        podman: `while running runtime: exit status ${exitCode}`,
-        exitCode,
-        ...(note !== undefined && { isNotSimulated: true, note: `${note}\n${runLimits}` }),
-      },
-    );
+  const targets = request.mounts.map(({ target }) => target);
+  if (exitCode === 0) {
+    for (const limit of limits) notes.add(limit.replace(/^kubarium: /, ''));
+    return diffFiles(before, files, targets);
   }
-  for (const limit of limits) notes.add(limit.replace(/^kubarium: /, ''));
-  return diffFiles(
-    before,
-    files,
-    request.mounts.map(({ target }) => target),
+  const command = request.args.join(' ');
+  const isMistake =
+    limits.length === 0 &&
+    (lastOutput === ''
+      ? !silentCheck.test(command)
+      : /^\/bin\/sh: .*syntax error/i.test(lastOutput));
+  // A package that an earlier step has left out may be the cause.
+  const note = isMistake
+    ? undefined
+    : limits.join('\n') || leftOutNote(files, 'A program or file', true);
+  if (skipped.isAllowed && !isMistake && (scope.isIncomplete || note !== undefined))
+    return { ...diffFiles(before, files, targets), isSkipped: true };
+  throw new BuildError(
+    `process ${goQuote(command)} did not complete successfully: exit code: ${exitCode}`,
+    undefined,
+    {
+      podman: `while running runtime: exit status ${exitCode}`,
+      exitCode,
+      ...(note !== undefined && {
+        isNotSimulated: true,
+        note: `${note}\nkubarium: ${formatNote('buildRunLimits')}`,
+      }),
+    },
   );
 }

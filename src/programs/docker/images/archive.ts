@@ -21,9 +21,11 @@ import { EngineError, NotSimulatedError } from '../engine/errors.ts';
 import type { StoredImage } from '../engine/image-store.ts';
 import { builtInImagesOf, checkPlatform, requireReference } from './connect.ts';
 import { copyingBlobLine, copyingConfigLines } from './pull.ts';
+import { storeNamedStandIn } from './named-stand-in.ts';
 
 /** Returns the tags that an argument stands for. To Docker, a name without a tag means all its tags. */
-function namesToSave({ engine, flavor }: CommandContext, name: string): readonly string[] {
+function namesToSave(context: CommandContext, name: string): readonly string[] {
+  const { engine, flavor } = context;
   const reference = parseReference(name);
   if (
     flavor === 'docker' &&
@@ -34,6 +36,7 @@ function namesToSave({ engine, flavor }: CommandContext, name: string): readonly
     const tags = all.filter((one) => one.replace(/:[^:/]*$/, '') === reference.repository);
     if (tags.length > 0) return tags;
   }
+  storeNamedStandIn(context, name);
   if (engine.images.find(name) !== undefined) return [name];
   throw new EngineError('reference does not exist', `${name}: image not known`);
 }

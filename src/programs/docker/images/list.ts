@@ -1,4 +1,5 @@
 /** `images` and `history`. The columns follow docker/cli 28 and Podman 4.9. */
+import { standInBuildOf } from '../../../host/runtime/stand-in-labels.ts';
 import type { Image } from '../../../host/runtime/image.ts';
 import { configOf, historyOf, unpackedBytesOf } from '../../../host/runtime/image-history.ts';
 import { familiarName } from '../../../host/runtime/reference.ts';
@@ -119,6 +120,7 @@ function rowsOf(
       Containers: engine.flavor === 'docker' ? 'N/A' : engine.containersOf(id).length,
       ...commonFields(context, id, createdAtOf(image)),
       Digest: digests.get(repository) ?? '<none>',
+      ...(standInBuildOf(image) !== undefined && { Note: 'placeholder page' }),
       ...(image.standInFor !== undefined && { Note: 'stand-in' }),
       Repository: engine.images.displayName(repository),
       Size: sizeText(context, unpackedBytesOf(image)),

@@ -27,6 +27,7 @@ import {
   shortDigest,
 } from './connect.ts';
 import { copyingBlobLine, copyingConfigLines } from './pull.ts';
+import { storeNamedStandIn } from './named-stand-in.ts';
 
 /** Returns the path of another repository in the same registry that is known to have a layer. */
 function otherPathWith(
@@ -119,6 +120,7 @@ function* pushWithDocker(context: CommandContext): Coroutine {
   if (flags.has('all-tags') && tag !== undefined)
     throw clientError('docker', "tag can't be used with --all-tags/-a");
   if (!flags.has('all-tags') && tag === undefined) print('Using default tag: latest\n');
+  if (!flags.has('all-tags')) storeNamedStandIn(context, args[0] ?? '');
   print(`The push refers to repository [${repository}]\n`);
   const known = engine.images.all
     .flatMap(({ names }) => [...names])
@@ -144,6 +146,7 @@ function* pushWithDocker(context: CommandContext): Coroutine {
 
 function* pushWithPodman(context: CommandContext): Coroutine {
   const { process, engine, flags, args } = context;
+  storeNamedStandIn(context, args[0] ?? '');
   const [source = '', destination = engine.images.resolveName(source) ?? source] = args;
   const { image } = engine.images.get(source);
   const transport = /^(containers-storage|dir|docker-archive|docker-daemon|oci|oci-archive):/.exec(

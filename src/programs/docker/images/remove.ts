@@ -17,9 +17,12 @@ import { humanSize } from '../format.ts';
 import { shortDigest } from './connect.ts';
 import { parseImageFilter, splitName } from './list.ts';
 import { ask } from './login.ts';
+import { storeNamedStandIn } from './named-stand-in.ts';
 
-function tag({ engine, flavor, args }: CommandContext): void {
+function tag(context: CommandContext): void {
+  const { engine, flavor, args } = context;
   const [source = '', ...targets] = args;
+  storeNamedStandIn(context, source);
   for (const name of flavor === 'docker' ? args : targets) {
     const parsed = parseReference(name);
     if (typeof parsed === 'string' && engine.images.find(name) === undefined)

@@ -4,6 +4,7 @@
  * Simplified (Text tools): `jq` has no modules, streaming or colours, and few mathematical and date
  * functions. `debug` prints nothing.
  */
+import { formatNote } from '../../../lib/notes/format.ts';
 import { checkDepth } from '../../../lib/depth.ts';
 import { checkWhole } from './limits.ts';
 import { type Json, isObject, isList } from '../../../lib/json.ts';
@@ -210,6 +211,8 @@ export const jq = command('jq', spec, function* (process, words) {
   } catch {
     const column = (/^\s*\S*/.exec(text)?.[0].length ?? 0) + 1;
     process.printError(`parse error: Invalid literal at line 1, column ${column}\n`);
+    if (text.startsWith('Stand-in for '))
+      process.printError(`kubarium: ${formatNote('standInPageNotJson')}\n`);
     return 4;
   }
   let taken = 0;
