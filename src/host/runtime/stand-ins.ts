@@ -224,6 +224,7 @@ export interface StandInPod {
   readonly labels: Readonly<Record<string, string>>;
   /** The ConfigMap or Secret of each variable that comes from `envFrom`. */
   readonly importedFrom: Readonly<Record<string, string>>;
+  readonly hasReadinessProbe: boolean;
   /** The paths at which the container may have configuration files. */
   readonly configurationMounts: readonly string[];
 }

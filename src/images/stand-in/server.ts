@@ -65,6 +65,8 @@ export class StandInServer {
   private readonly listeners: Listener[] = [];
   /** The connections that wait for an answer, or have not sent their first request yet. */
   private readonly busy = new Set<Connection>();
+  /** Visitors read only the status, so they all get the same page. */
+  private visitorPage: HttpResponse | undefined;
   private onIdle: (() => void) | undefined;
 
   constructor(process: Process, run: StandInRun, log: Log) {
@@ -168,11 +170,12 @@ export class StandInServer {
     };
     if (isProbe(request)) return answer(answerProbe(run, request));
     this.log(`${request.method} ${request.path} from ${connection.remote.ip}`);
+    const page = process.machine.calls.current
+      ? (this.visitorPage ??= standInPage(process, run, request))
+      : standInPage(process, run, request);
     const { caller } = run;
-    if (caller === undefined) return answer(standInPage(process, run, request));
-    caller.callAll((failure) =>
-      answer(failure ? this.fail(failure) : standInPage(process, run, request)),
-    );
+    if (caller === undefined) answer(page);
+    else caller.callAll((failure) => answer(failure ? this.fail(failure) : page));
   };
 
   private readonly plain = requestConnection(false, this.serve);

@@ -163,6 +163,7 @@ export function standInConfig(
         namespace: pod.metadata.namespace ?? 'default',
         labels: pod.metadata.labels ?? {},
         importedFrom: Object.fromEntries(importedFrom),
+        hasReadinessProbe: spec.readinessProbe !== undefined,
         configurationMounts: configurationMounts(pod, spec),
       },
       facts: [

@@ -186,6 +186,8 @@ const causeNotes = {
     'the stand-in for {image} uses only 1 MB. With so low a memory limit, the real program may be OOMKilled. To see that, run: standin {image} --memory 100Mi',
   standInCallFailed:
     'the stand-in for {image} answers with 503, because its call to the Service {service} failed. That call is assumed, from {source}. If the real program can do without it, mark it as optional: "standin --show {image}" prints a description to edit.',
+  standInNoProbe:
+    '"readiness: {readiness}" has no effect on a container of {image}. It has no readiness probe, so it is ready as soon as it runs.',
   standInPath:
     'the stand-in for {image} assumes that the real image has {path}, and continues as if that were empty.',
   standInLacks:

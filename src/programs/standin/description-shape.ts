@@ -152,7 +152,7 @@ const oneOf = <Name extends string>(names: readonly Name[]): Reader<Name> =>
 const imageFields: FieldReaders<ImageFields> = {
   base: textThat(
     (name) => findBaseDefinition(name, imageDefinitions) !== undefined,
-    'stand-in or a built-in base image, such as alpine, debian, nginx or scratch',
+    'a built-in base image, such as alpine, debian, nginx or scratch, or stand-in',
   ),
   tools: listOf(matching(/^\w[\w.-]*$/, "a command's name")),
   files: mapOf(

@@ -14,6 +14,8 @@ import {
   allTagsOf,
   anyBuild,
   anyImage,
+  describedOptionsPrefix,
+  describesImage,
   descriptionPrefix,
   maxStandIns,
   standInNamed,
@@ -232,6 +234,7 @@ function describeAbsence({ machine }: Process, { name, reference }: Target): str
 function remove(process: Process, published: Published, targets: readonly Target[]): number {
   let status = 0;
   let count = 0;
+  let corrections = 0;
   for (const target of distinct(targets)) {
     const { name } = target;
     const repository = target.reference?.repository ?? name;
@@ -247,6 +250,8 @@ function remove(process: Process, published: Published, targets: readonly Target
       );
       continue;
     }
+    if (!isStandIn && !describesImage(published.get(descriptionPrefix + repository)))
+      corrections += 1;
     if (isStandIn) published.publish(standInPrefix + name, undefined);
     else publishDescription(published, repository, undefined);
     process.print(
@@ -257,7 +262,15 @@ function remove(process: Process, published: Published, targets: readonly Target
   const isCovered = targets.some(
     ({ name }) => standInOptionsOf(process.machine, name) !== undefined,
   );
-  if (count > 0 && isCovered) process.print('The stand-in of --all-tags or --auto applies now.\n');
+  const isDescribed = targets.some(
+    ({ reference }) => reference && published.get(describedOptionsPrefix + reference.repository),
+  );
+  if (count > 0 && count === corrections)
+    process.print('Running stand-ins use their defaults again.\n');
+  else if (count > 0 && isCovered && isDescribed)
+    process.print("The image's description still gives it a stand-in.\n");
+  else if (count > 0 && isCovered)
+    process.print('The stand-in of --all-tags or --auto applies now.\n');
   else if (count > 0)
     process.print('Running containers keep running. New ones need the real image.\n');
   else if (status === 0) process.print('No stand-ins to remove.\n');

@@ -23,7 +23,9 @@ export const help = `Runs a stand-in in place of an image that Kubarium does not
 
 A stand-in runs the shell commands of a container, its probes and its hooks. It skips
 each program that it lacks, and says so. In place of the application, it serves a page
-about itself on any port, or exits with code 0 in an init container or a Job.
+about itself on any port, or exits with code 0 in an init container or a Job. For each
+request, it calls the Services that its container names. To correct what it assumes,
+edit the output of 'standin --show IMAGE', and add it with -f.
 
 Usage:
   standin [OPTION]... IMAGE...   Create stand-ins, or replace their options

@@ -164,6 +164,8 @@ export const messages: typeof english = {
       '{image} 的替身镜像只占用 1 MB 内存。内存限制这么低，真实的程序可能会被 OOMKilled。要观察这种情况，请运行：standin {image} --memory 100Mi',
     standInCallFailed:
       '{image} 的替身镜像调用 Service {service} 失败，因此返回 503。这个调用是根据 {source} 假设的。如果真实的程序没有它也能工作，请把它标为可选：“standin --show {image}”会输出一份可供修改的镜像描述。',
+    standInNoProbe:
+      '“readiness: {readiness}”对 {image} 的一个容器不起作用：它没有就绪探针，所以一运行就算就绪。',
     standInPath: '{image} 的替身镜像假定真实镜像中有 {path}，并把它当作空的继续运行。',
     standInLacks: '这个替身镜像中没有 {name}。Kubarium 没有模拟真实镜像 {image} 中的程序和文件。',
     standInSecondPort:

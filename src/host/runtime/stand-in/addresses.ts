@@ -25,11 +25,13 @@ export interface NamedAddress {
 
 const addressWords =
   'host ?name|host|addr|address|addresse|server|endpoint|url|uri|dsn|broker|upstream';
-const addressEnding = new RegExp(`(${addressWords}|\\b(service|svc|seed|node|pass|h))s?$`);
+const addressEnding = new RegExp(
+  `((${addressWords})s?|(?<= )(service|svc)|(proxy|cgi|grpc|wsgi) pass|\\b(seeds|nodes|h))$`,
+);
 const addressStart = /^(host|url|addr)s? (?!.*\b(user|password|name|type|path|port|prefix)$)/;
 /** Settings with addresses that the program does not connect to. */
 const unusedAddress =
-  /\b(cors|origins?|allow(ed)?|whitelist|trusted|redirect|callback|public|advertised?|no proxy|listen|bind|issuer|audience|resolver|image|server name|header|virtual)\b|\bext(ernal)? (url|endpoint)$/;
+  /\b(cors|origins?|allow(ed)?|whitelist|trusted|redirect|callback|public|advertised?|no proxy|listen|bind|issuer|audience|resolver|image|server name|header|virtual)\b|\b(ext(ernal)? (url|endpoint)|(dd|otel|log) service|(web|app) server)$/;
 
 const token = /[^\s"'`,;=(){}[\]<>|\\]+/g;
 const hostAndPort = /^([a-z\d][a-z\d.-]*)(?::(\d{1,5}))?(?:[/?#]|$)/;
@@ -134,6 +136,15 @@ function addressesIn(
   return found;
 }
 
+/** Leaves out the names of nginx's `upstream` blocks, which stand for the servers in them. */
+function withoutUpstreamNames(values: readonly Value[]): readonly Value[] {
+  const names = new Set(values.flatMap(({ key, text }) => (key === 'upstream' ? text : [])));
+  if (!values.some(({ key }) => key.endsWith('_pass'))) return values;
+  return values.filter(
+    ({ key, text }) => key === 'server' || !names.has(text.replace(/^\w+:\/\/|\/.*/g, '')),
+  );
+}
+
 /** Whether the kubelet has set a variable, as it does for every Service of the namespace. */
 const isServiceVariable = (name: string, value: string): boolean =>
   /_SERVICE_HOST$|_PORT(_\d+_[A-Z]+(_ADDR)?)?$/.test(name) &&
@@ -156,7 +167,7 @@ export function findAddresses({ env, args, files }: ContainerSettings): readonly
     ...Object.entries(files).flatMap(([name, text]) => {
       // A file of one word is a key of a Secret or a ConfigMap, such as `db-host`.
       const key = /\s/.test(text.trim()) ? '' : name.slice(name.lastIndexOf('/') + 1);
-      const values = [...valuesOf(text, key)];
+      const values = withoutUpstreamNames([...valuesOf(text, key)]);
       return addressesIn(values, portsIn(values), () => ({ in: 'file', name }));
     }),
   ].slice(0, maxAddresses);

@@ -1,4 +1,10 @@
-/** Makes the assumed calls of a stand-in, each over a new connection. */
+/**
+ * Makes the assumed calls of a stand-in, each over a new connection.
+ *
+ * Simplified (Container images): For each request, a stand-in calls every Service that its container
+ * names, all at once and without retries. A real program calls only some, and may keep its connections.
+ * A target that is no stand-in only has to accept the connection.
+ */
 import type { Coroutine, TimerHandle } from '../../../kernel/index.ts';
 import type { AssumedRequest } from '../../net/assumed-call.ts';
 import type { CallTarget } from '../../net/call-tracer.ts';
@@ -10,7 +16,7 @@ import type { CloseReason } from '../../socket.ts';
 import { TaskGroup } from '../../task-group.ts';
 import type { CallPlan } from './call-plan.ts';
 import type { PlannedCall } from './find-calls.ts';
-import { serviceKey } from './services.ts';
+import { knownServicesOf, serviceKey } from './services.ts';
 
 export interface CallFailure {
   readonly call: PlannedCall;
@@ -153,8 +159,10 @@ export class Caller {
     const fail = (reason: CloseReason | 'late'): void => {
       if (!end()) return;
       const error = goRequestError(remote, { phase, reason });
-      // A Service's address stays, unless it is deleted. Those of a headless one change with its Pods.
-      if (reason !== 'refused') this.known.delete(host);
+      // The address may be that of a deleted Service, or of a headless Service's former Pod.
+      const { byKey } = knownServicesOf(process.machine);
+      if (byKey.get(serviceKey(call.namespace, call.service))?.clusterIp !== ip)
+        this.known.delete(host);
       if (reason === 'late') open.done(error);
       else if (others.length > 0) this.connect(open, host, others);
       else this.tryNextHost(open, error);

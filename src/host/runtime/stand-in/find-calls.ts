@@ -58,7 +58,7 @@ const defaultPortOf = ({ tcpPorts }: KnownService): number | undefined =>
 
 /** Returns the TCP port of a call. One that the Service lacks is kept, since the real call fails too. */
 function portOf(address: NamedAddress, service: KnownService): number | undefined {
-  const { scheme = '', nearbyPort = 0, isCertain, source, context } = address;
+  const { scheme = '', nearbyPort = 0, isCertain, source } = address;
   const { tcpPorts, udpPorts } = service;
   // `PORT` beside `HOST`, or a port in a list of servers, may belong to something else.
   const isPair = source.in === 'env' && scheme === '' && wordsOf(source.name).includes(' ');
@@ -66,9 +66,7 @@ function portOf(address: NamedAddress, service: KnownService): number | undefine
   const port =
     address.port ??
     ((nearby && nearbyPort) ||
-      (Object.hasOwn(schemePorts, scheme) && !context.includes('upstream')
-        ? schemePorts[scheme]
-        : defaultPortOf(service)));
+      (Object.hasOwn(schemePorts, scheme) ? schemePorts[scheme] : defaultPortOf(service)));
   if (port === undefined || port < 1 || port > 65_535 || scheme === 'udp') return undefined;
   return tcpPorts.includes(port) || (isCertain && !udpPorts.includes(port)) ? port : undefined;
 }

@@ -226,6 +226,12 @@ export class StandInRun {
     }
     if (isNotReady !== before.isNotReady)
       this.log(isNotReady ? 'Failing readiness probes (--not-ready)' : 'Passing readiness probes');
+    const { readiness } = options;
+    if (
+      (readiness === 'calls' || readiness === 'never') &&
+      this.plan.pod?.hasReadinessProbe === false
+    )
+      this.warn('standInNoProbe', { image: this.shortName, readiness });
     if (memoryBytes === before.memoryBytes) return;
     const bytes = memoryBytes ?? idleMemoryBytes;
     this.log(
