@@ -18,6 +18,9 @@ export const variantOf = (file: string, name: string): string => `${file}\0${nam
 export const isCompiledProgram = (text: string): boolean =>
   text.startsWith(magic.trimEnd()) && !text.startsWith(magic);
 
+/** Whether a path is that of a script that only downloads Maven or Gradle, and starts it with Java. */
+export const isBuildToolWrapper = (path: string): boolean => /\/(mvnw|gradlew)$/.test(path);
+
 /** Returns the program key in an executable file, or undefined if the text is not an executable. */
 export const programIn = (text: string): string | undefined =>
   text.startsWith(magic) ? text.slice(magic.length).split('\0', 1)[0]?.trimEnd() : undefined;

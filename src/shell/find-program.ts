@@ -6,6 +6,7 @@ import {
   programIn,
   defaultPath,
 } from '../host/index.ts';
+import { isBuildToolWrapper } from '../host/executable.ts';
 import { compilerAdvice } from './missing-programs.ts';
 import type { ShellState } from './state.ts';
 import { unsimulatedProgram } from '../host/unsimulated.ts';
@@ -109,9 +110,8 @@ export function findCommand(
   words: readonly string[],
 ): FoundProgram | string {
   const [name = ''] = words;
-  // These scripts only download a build tool, and start it with Java.
   const advice =
-    /\/(mvnw|gradlew)$/.test(name) && process.container === undefined && compilerAdvice(name);
+    isBuildToolWrapper(name) && process.container === undefined && compilerAdvice(name);
   if (advice) return { program: adviceProgram(name, advice), path: name };
   const scope = standInScopeOf(process);
   const replaced =

@@ -2,6 +2,7 @@
  * Advice for programs that courses use and that are not simulated. Like Ubuntu's command-not-found,
  * the shell prints it below the error.
  */
+import { isBuildToolWrapper } from '../host/executable.ts';
 import { calicoctlNote } from '../host/network-plugins.ts';
 import { alternativeToCommand } from '../host/tool-alternatives.ts';
 import type { Files, Process } from '../host/index.ts';
@@ -30,11 +31,13 @@ export const multiplexerAdvice = (name: string): string | undefined =>
     : undefined;
 
 const compiler =
-  /^(go|java|javac|mvn|gradle|ant|sbt|lein|kotlinc|dotnet|cargo|rustc|composer|bundle|mix|(.*\/)?(mvnw|gradlew))$/;
+  /^(go|java|javac|mvn|gradle|ant|sbt|lein|kotlinc|dotnet|cargo|rustc|composer|bundle|mix)$/;
 
 /** Returns the advice for a compiler or a build tool, or undefined for any other program. */
 export const compilerAdvice = (name: string): string | undefined =>
-  compiler.test(name) ? `kubarium: ${formatNote('compilerOnLaptop', { name })}` : undefined;
+  compiler.test(name) || isBuildToolWrapper(`/${name}`)
+    ? `kubarium: ${formatNote('compilerOnLaptop', { name })}`
+    : undefined;
 
 const alternatives: Readonly<Record<string, string>> = {
   docker: `${onLaptop} On Ubuntu, install it with: sudo apt-get install docker.io`,

@@ -12,6 +12,8 @@ import type { SourceHistory, Sources } from './source-fingerprint.ts';
 /** The results that an engine keeps between builds. */
 export interface BuildCache {
   readonly steps: Map<string, ImageStep>;
+  /** The limits of Kubarium that each step has met. */
+  readonly limits: WeakMap<ImageStep, readonly string[]>;
   /** The base images that BuildKit has downloaded. `docker images` does not list them. */
   readonly bases: Map<string, Image>;
   /** The sources of earlier stand-ins, by the path of their Dockerfile. */
@@ -83,6 +85,8 @@ export interface StepScope {
   readonly instructions: readonly Instruction[];
   /** Whether the stage lacks files of the real build, so that a step may fail without a mistake. */
   readonly isIncomplete: boolean;
+  /** The limits that its earlier steps have met, such as a package that was left out. */
+  readonly limits: ReadonlySet<string>;
   /** The folders that skipped steps would have filled. */
   readonly missingFolders: Set<string>;
   readonly args: Variables;
@@ -95,6 +99,8 @@ export interface StepScope {
 export interface StepResult extends LayerChanges {
   /** Whether the step could not do all of its work. */
   readonly isSkipped?: boolean;
+  /** The limits of Kubarium that it has met, although it succeeded. */
+  readonly limits?: readonly string[];
 }
 
 /** An instruction whose variables are expanded and whose sources are read. */

@@ -142,6 +142,7 @@ export class Builder {
     );
     source.isIncomplete =
       from instanceof StageBuilder ? from.isIncomplete : isIncompleteImage(image);
+    if (from instanceof StageBuilder) source.limits = from.limits;
     return source;
   }
 

@@ -6,6 +6,7 @@ import { clientError, type CommandContext, type DockerCommand } from '../command
 import { NotSimulatedError } from '../engine/errors.ts';
 import { humanSize } from '../format.ts';
 import { podmanRegistryFlags } from '../images/connect.ts';
+import { pushWithDocker } from '../images/push.ts';
 import { BuildKitOutput, type ProgressMode } from './buildkit-output.ts';
 import { clearBuildCache, engineHost } from './engine-host.ts';
 import { isSimulatedPlatform } from './plan.ts';
@@ -95,6 +96,8 @@ function* runBuild(command: CommandContext): Coroutine<number> {
   if (flavor === 'docker' && process.env['DOCKER_BUILDKIT'] === '0')
     throw new NotSimulatedError('the legacy builder', 'Run: unset DOCKER_BUILDKIT');
   const options = optionsOf(command);
+  if (flags.has('push') && options.names.length === 0)
+    throw clientError(flavor, 'ERROR: tag is needed when pushing to registry');
   const output =
     flavor === 'docker'
       ? new BuildKitOutput(process, progressModeOf(command))
@@ -109,6 +112,8 @@ function* runBuild(command: CommandContext): Coroutine<number> {
     const message = `writing image ID file: open ${idFile}: no such file or directory`;
     throw clientError(flavor, `ERROR: ${message}`, message);
   }
+  for (const name of flags.has('push') ? options.names : [])
+    yield* pushWithDocker({ ...command, args: [name] });
   return 0;
 }
 
@@ -133,13 +138,14 @@ const build = (only: 'docker' | 'podman'): DockerCommand => ({
     'target=string': 'Stop after this stage of the Dockerfile',
   },
   dockerFlags: {
+    push: 'Push the image to its registry afterwards',
     'progress=string': 'How to show the steps: auto, quiet, plain or tty',
   },
   podmanFlags: podmanRegistryFlags,
   notSimulated: `add-host allow annotation attest build-context builder cache-from cache-to call
     cgroup-parent check compress c,cpu-shares cpu-period cpu-quota cpuset-cpus D,debug force-rm format
     ignorefile isolation layers manifest m,memory memory-swap metadata-file no-cache-filter o,output
-    provenance push sbom secret security-opt shm-size squash squash-all ssh ulimit v,volume`,
+    provenance sbom secret security-opt shm-size squash squash-all ssh ulimit v,volume`,
   argumentCount: [only === 'docker' ? 1 : 0, 1],
   run: runBuild,
 });

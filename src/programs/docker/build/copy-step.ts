@@ -85,7 +85,7 @@ function readSources(
   const isExcused = (path: string): boolean =>
     isContext
       ? isMadeOutside(source, path, destination, scope.instructions)
-      : source.isIncomplete || isSystemPath(path);
+      : source.isIncomplete || source.limits.size > 0 || isSystemPath(path);
   const missing = paths.filter((path) => {
     try {
       // A wildcard may match nothing. In `yarn.lock*`, that is intended.

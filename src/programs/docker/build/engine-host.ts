@@ -10,7 +10,12 @@ import type { BuildCache, BuildHost, RunRequest, RunResult } from './build-sessi
 const caches = new WeakMap<Engine, BuildCache>();
 
 function cacheOf(engine: Engine): BuildCache {
-  const cache = caches.get(engine) ?? { steps: new Map(), bases: new Map(), sources: new Map() };
+  const cache = caches.get(engine) ?? {
+    steps: new Map(),
+    limits: new WeakMap(),
+    bases: new Map(),
+    sources: new Map(),
+  };
   caches.set(engine, cache);
   return cache;
 }

@@ -25,6 +25,8 @@ export class FileSource {
   readonly root: string;
   /** Whether it is a stage or an image that lacks files of the real one. */
   isIncomplete = false;
+  /** The limits of Kubarium that its stage has met. */
+  limits: ReadonlySet<string> = new Set();
   private readonly rules: IgnoreRules | undefined;
 
   constructor(files: Files, root = '/', rules?: IgnoreRules) {

@@ -111,9 +111,12 @@ export class BuildRun {
     const { image, session } = target;
     const { skipped, sources } = session;
     if (skipped.texts.size === 0) {
-      this.unrunnable = findUnrunnableProgram(process.machine, image, target.createFiles());
+      this.unrunnable = findUnrunnableProgram(target);
       if (this.unrunnable === undefined || !skipped.isAllowed) return image;
-      skipped.texts.add(`CMD ${[...image.entrypoint, ...image.command].join(' ')}`);
+      const start = target.instructions.findLast(({ keyword }) =>
+        /^(CMD|ENTRYPOINT)$/.test(keyword),
+      );
+      skipped.texts.add(start?.text ?? `CMD ${JSON.stringify(image.command)}`);
     }
     if (skipped.readsContext && context !== undefined)
       addAllSources(sources, process.files, context);

@@ -24,6 +24,8 @@ const proxyName = /^(https?|ftp|no|all)_proxy$/i;
 const notSimulatedLine = /Kubarium (does|has|simulates)|not simulated|This simulated|^kubarium: /i;
 const missingTool =
   /\b(go|pnpm|pip3?|mvn|gradle|javac?|cargo|dotnet|bundle|composer|make|gcc|git): (command )?not found/;
+const download = /\b(curl|wget|git)\s[^;&|]*(https?:\/\/[\w-]+\.|\$)/;
+const fewSites = 'The simulated internet has only a few sites.';
 const maxNotes = 30;
 /** The commands that fail without a message if a file or a program is missing. */
 const silentCheck = /\b(test|e?grep|which|command|type|cmp|curl|wget)\s|\[|>|\.sh\b|\.\//;
@@ -80,8 +82,7 @@ function cacheMount(text: string, { config }: StepScope): CacheMount {
 function limitIn(text: string): string | undefined {
   const tool = missingTool.exec(text)?.[1];
   if (tool !== undefined) return `Kubarium cannot run ${tool}, even in an image that has it.`;
-  if (/Could not resolve host|bad address|unable to resolve host/.test(text))
-    return 'The simulated internet has only a few sites.';
+  if (/Could not resolve host|bad address|unable to resolve host/.test(text)) return fewSites;
   if (text.includes('can only install with an existing package-lock.json'))
     return formatNote('buildMadeOutside', { path: 'package-lock.json' });
   return text.split('\n').find((line) => notSimulatedLine.test(line));
@@ -102,20 +103,23 @@ function* runCommand(request: Omit<RunRequest, 'log'>, scope: StepScope): Corout
   };
   const { exitCode, files } = yield* host.run({ ...request, log });
   const targets = request.mounts.map(({ target }) => target);
+  const command = request.args.join(' ');
+  // A quiet download fails without a message.
+  const met = new Set(download.test(command) ? [...limits, fewSites] : limits);
   if (exitCode === 0) {
     for (const limit of limits) notes.add(limit.replace(/^kubarium: /, ''));
-    return diffFiles(before, files, targets);
+    return { ...diffFiles(before, files, targets), limits: [...met] };
   }
-  const command = request.args.join(' ');
   const isMistake =
-    limits.length === 0 &&
+    met.size === 0 &&
     (lastOutput === ''
       ? !silentCheck.test(command)
       : /^\/bin\/sh: .*syntax error/i.test(lastOutput));
-  // A package that an earlier step has left out may be the cause.
+  // A limit that an earlier step has met may be the cause.
   const note = isMistake
     ? undefined
-    : limits.join('\n') || leftOutNote(files, 'A program or file', true);
+    : [...(met.size > 0 ? met : scope.limits)].join('\n') ||
+      leftOutNote(files, 'A program or file', true);
   if (skipped.isAllowed && !isMistake && (scope.isIncomplete || note !== undefined))
     return { ...diffFiles(before, files, targets), isSkipped: true };
   throw new BuildError(

@@ -52,6 +52,7 @@ export class StageBuilder implements StepScope {
   /** This build's steps, each with its instruction and whether it came from the cache. */
   readonly outcomes: Map<ImageStep, { readonly text: string; readonly isCached: boolean }>;
   readonly instructions: readonly Instruction[];
+  readonly limits: Set<string>;
   readonly missingFolders: Set<string>;
   /** The skipped instructions that the image's history has, each as one line. */
   readonly skippedLines: string[];
@@ -74,6 +75,7 @@ export class StageBuilder implements StepScope {
     this.args = new Map(parent?.args);
     this.outcomes = new Map(parent?.outcomes);
     this.instructions = instructions;
+    this.limits = new Set(parent?.limits);
     this.missingFolders = new Set(parent?.missingFolders);
     this.skippedLines = [
       ...(parent?.skippedLines ?? (image && standInBuildOf(image)?.skippedSteps) ?? []),
@@ -150,6 +152,7 @@ export class StageBuilder implements StepScope {
   *execute(instruction: Instruction, source: FileSource): Coroutine<StepOutcome> {
     const { process, host, ignoresCache, skipped } = this.session;
     this.isIncomplete ||= source.isIncomplete;
+    for (const limit of source.limits) this.limits.add(limit);
     this.addMissingAccounts(instruction);
     const { shown, inputs, change } = this.prepareOrSkip(instruction, source);
     const createdBy = host.isPodman ? podmanHistoryOf(shown) : shown + suffixOf(instruction);
@@ -173,7 +176,9 @@ export class StageBuilder implements StepScope {
         ...(changes && { layer: createLayer(changes) }),
       };
       host.cache.steps.set(key, step);
+      host.cache.limits.set(step, changes?.limits ?? []);
     }
+    for (const limit of host.cache.limits.get(step) ?? []) this.limits.add(limit);
     // A step that ran again has a new time, so all later steps run again too.
     this.key = `${key} ${step.createdAt}`;
     this.outcomes.set(step, { text: instruction.text, isCached: found !== undefined });

@@ -4,7 +4,7 @@
  * Simplified (Docker): A build runs no compiler, and no package manager of a language except npm.
  * Once you agree, it skips such steps, and makes a stand-in with the Dockerfile's files and settings.
  */
-import { programIn } from '../../../host/executable.ts';
+import { isBuildToolWrapper, programIn } from '../../../host/executable.ts';
 import { type Files, normalizePath } from '../../../host/files.ts';
 import type { Machine } from '../../../host/machine.ts';
 import {
@@ -69,6 +69,7 @@ function changesForStandIn(machine: Machine, image: Image, files: Files): LayerC
   }
   const added = builtImageOf(image).steps.flatMap(({ layer }) => Object.keys(layer?.entries ?? {}));
   const deleted = [...new Set(added)].filter((path) => {
+    if (isBuildToolWrapper(path)) return true;
     const name = programIn(image.files[path] ?? '');
     if (name === undefined || (baseOf(image)?.standInFor && path in image.programs)) return false;
     return interpreter.test(name) || !machine.programs.has(name);

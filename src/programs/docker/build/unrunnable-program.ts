@@ -1,5 +1,5 @@
 /** Finds the program of a built image that the real Docker could start, and Kubarium cannot. */
-import { isCompiledProgram, programIn } from '../../../host/executable.ts';
+import { isBuildToolWrapper, isCompiledProgram, programIn } from '../../../host/executable.ts';
 import { type Files, normalizePath } from '../../../host/files.ts';
 import { leftOutNote } from '../../../host/left-out-packages.ts';
 import { defaultPath } from '../../../host/login.ts';
@@ -10,6 +10,7 @@ import type { Image } from '../../../host/runtime/image.ts';
 import { objectIn, textIn, tryJson } from '../../../host/runtime/distribution/json-fields.ts';
 import { isUnsimulated } from '../../../host/unsimulated.ts';
 import { isSimulatedPython } from '../../../images/python/run.ts';
+import type { StepScope } from './build-session.ts';
 
 /** The words before a command, and the shell's own commands. */
 const prefixWord = /^(\w+=.*|exec|env|nohup|then|do|else|[{!]|(.*\/)?(tini|dumb-init)|--)$/;
@@ -23,6 +24,7 @@ const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 const commandsIn = (script: string): string[][] =>
   script
     .replaceAll('\\\n', ' ')
+    .replaceAll(/<<-?\s*["']?(\w+)[^]*?^\s*\1$/gm, '')
     .replaceAll(/(^|\s)#.*|"[^"\n]*[;&|][^"\n]*"|'[^'\n]*[;&|][^'\n]*'/g, ' ')
     .split(/[;|\n]|(?<!>)&/)
     .map((command) => command.replaceAll(/["']/g, '').trim().split(/\s+/));
@@ -32,12 +34,18 @@ class ProgramCheck {
   private readonly image: Image;
   private readonly files: Files;
   private readonly programs: Programs;
+  /** The shell functions that its scripts define. */
+  private readonly functions = new Set<string>();
 
-  constructor(machine: Machine, image: Image, files: Files) {
-    this.machine = machine;
-    this.image = image;
-    this.files = files;
-    this.programs = containerPrograms(image, machine);
+  /** Whether the build has left out packages or downloads, which may have a missing program. */
+  private readonly hasLimits: boolean;
+
+  constructor(stage: StepScope) {
+    this.machine = stage.session.process.machine;
+    this.image = stage.image;
+    this.files = stage.createFiles();
+    this.programs = containerPrograms(this.image, this.machine);
+    this.hasLimits = stage.limits.size > 0;
   }
 
   private pathOf(name: string): string {
@@ -51,8 +59,10 @@ class ProgramCheck {
       .find((path) => path in this.programs || this.files.stat(path)?.type === 'file');
   }
 
-  private inScript(script: string | undefined, depth: number): string | undefined {
-    for (const words of commandsIn(script ?? '')) {
+  private inScript(script: string, depth: number): string | undefined {
+    const functions = [...script.matchAll(/^\s*(?:function +([\w-]+)|([\w-]+) *\(\))/gm)];
+    for (const [, name, other] of functions) this.functions.add(name ?? other ?? '');
+    for (const words of commandsIn(script)) {
       const found = this.inCommand(words, depth + 1);
       if (found !== undefined) return found;
     }
@@ -65,17 +75,19 @@ class ProgramCheck {
     const [name = '', ...args] = start < 0 ? [] : all.slice(start);
     if (name === '' || shellWord.test(name) || /[=()]/.test(name) || depth > maxDepth)
       return undefined;
+    if (this.functions.has(name)) return undefined;
     const { files } = this;
     const path = this.locate(name);
     if (path === undefined) {
-      const isLimit = leftOutNote(files, name, true) ?? isUnsimulated(files, name, true);
+      const isLimit =
+        this.hasLimits || (leftOutNote(files, name, true) ?? isUnsimulated(files, name, true));
       return isLimit && !/\.(sh|py|js)$/.test(name) ? name : undefined;
     }
     const text = files.read(path) ?? '';
     const key = programIn(text);
     if (path in this.programs || this.machine.programs.has(key ?? ''))
       return this.inArguments(baseName(name), args, depth);
-    if (key !== undefined || isCompiledProgram(text)) return name;
+    if (key !== undefined || isCompiledProgram(text) || isBuildToolWrapper(path)) return name;
     const interpreter = /^#![ \t]*(?:\S*\/env +)?(\S+)/.exec(text)?.[1] ?? 'sh';
     return this.inCommand([baseName(interpreter), path], depth + 1);
   }
@@ -87,7 +99,7 @@ class ProgramCheck {
       args.some((word) => /^-\w+$/.test(word) && word.endsWith(letter));
     const script = (): string | undefined =>
       hasOption('c') ? first : this.files.read(this.pathOf(first));
-    if (/^(ba|a|da)?sh$/.test(name)) return this.inScript(script(), depth);
+    if (/^(ba|a|da)?sh$/.test(name)) return this.inScript(script() ?? '', depth);
     if (/^python3?$/.test(name)) {
       if (hasOption('m')) return first === 'http.server' ? undefined : `${name} -m ${first}`;
       // A script in a command line has lost its quotes.
@@ -106,13 +118,9 @@ class ProgramCheck {
 }
 
 /** Returns the name of the program that keeps an image's command from running here, if there is one. */
-export function findUnrunnableProgram(
-  machine: Machine,
-  image: Image,
-  files: Files,
-): string | undefined {
-  const check = new ProgramCheck(machine, image, files);
-  const { entrypoint, command } = image;
+export function findUnrunnableProgram(stage: StepScope): string | undefined {
+  const check = new ProgramCheck(stage);
+  const { entrypoint, command } = stage.image;
   const found = check.inCommand([...entrypoint, ...command]);
   // An entry point script usually ends by starting its arguments.
   const isWrapper = /\.sh$|entry-?point/.test(entrypoint.at(-1) ?? '');

@@ -111,7 +111,7 @@ const describeUpload = (upload: LayerUpload): string =>
       ? 'Layer already exists'
       : 'Pushed';
 
-function* pushWithDocker(context: CommandContext): Coroutine {
+export function* pushWithDocker(context: CommandContext): Coroutine {
   const { process, engine, flags, args } = context;
   const reference = requireReference(context, args[0] ?? '');
   const { repository, tag, digest } = reference;
