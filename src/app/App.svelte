@@ -236,10 +236,7 @@
   />
 {/if}
 {#if imageCard.opened}
-  <Lazy
-    load={() => import('./workspace/image-card/ImageCard.svelte')}
-    image={imageCard.opened.image}
-  />
+  <Lazy load={() => import('./workspace/image-card/ImageCard.svelte')} onact={act} />
 {/if}
 {#if pageOptions.embed !== undefined}
   <Lazy load={() => import('./teaching/embed/Embed.svelte')} onact={act} />

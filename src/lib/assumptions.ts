@@ -12,6 +12,8 @@ export interface AssumedCall {
   readonly source: { readonly in: 'env' | 'args' | 'file' | 'description'; readonly name: string };
   /** Whether the user's description has set `need`. */
   readonly isDescribed: boolean;
+  /** The `need` that the description has replaced. */
+  readonly guess?: CallNeed;
 }
 
 /** The facts about a program that a description can set, besides its calls. */
@@ -50,3 +52,6 @@ export type AssumptionsReport = {
 export const readinessModes = ['started', 'always', 'calls', 'never'] as const;
 export const sigtermModes = ['exit', 'finish', 'unhandled'] as const;
 export const callNeeds = ['required', 'optional', 'none'] as const satisfies readonly CallNeed[];
+
+/** The file of image descriptions that `kubarium try` reads in an application's folder. */
+export const descriptionsFile = 'kubarium-images.yaml';

@@ -31,6 +31,8 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   explainRequest: true,
   inspect: true,
   podUsage: true,
+  imageCard: true,
+  descriptionsFile: true,
   cpuShortages: true,
   diagram: true,
   picture: true,

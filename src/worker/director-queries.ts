@@ -13,6 +13,8 @@ import {
 import { changedEditorSchema, type EditorSchema } from '../views/queries/editor-schema.ts';
 import { findYamlProblems } from '../views/yaml/find-problems.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
+import { descriptionsFileText } from '../views/image-card/descriptions-file.ts';
+import { imageCardOf } from '../views/image-card/image-card.ts';
 import { inspect } from '../views/queries/inspect.ts';
 import { cpuShortages, podUsage } from '../views/usage/usage.ts';
 import { diagnose } from '../views/diagnosis/diagnose.ts';
@@ -40,6 +42,8 @@ export class DirectorQueries {
 
   readonly inspect = this.withEngine(inspect);
   readonly podUsage = this.withEngine(podUsage);
+  readonly imageCard = this.withEngine(imageCardOf);
+  readonly descriptionsFile = this.withEngine(descriptionsFileText);
   readonly cpuShortages = this.withEngine(cpuShortages);
   readonly picture = this.withEngine(queryPicture);
   readonly diagram = this.withEngine(queryDiagram);

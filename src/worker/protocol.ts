@@ -27,6 +27,7 @@ import type {
   StateHit,
 } from '../views/diagrams/types.ts';
 import type { ContainerUsage, CpuShortage } from '../views/usage/usage-data.ts';
+import type { ImageCardView, ImageDraft } from '../views/image-card/card-data.ts';
 import type { Inspection, InspectorSubject } from '../views/inspection.ts';
 import type { VisitorRequest } from '../lib/traffic/visitors.ts';
 import type { RequestExplanation } from '../views/failed-request/explanation.ts';
@@ -52,6 +53,7 @@ export type { FileCopy, SessionDifference };
 export * from '../views/views.ts';
 export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export type * from '../views/help/message.ts';
+export type * from '../views/image-card/card-data.ts';
 export type * from '../views/pictures/picture-view.ts';
 export type * from '../lesson/lesson.ts';
 export type { ResultFile } from '../lesson/results/result.ts';
@@ -282,6 +284,9 @@ export interface Director {
   preview(at: number): Promise<ClusterPreview | undefined>;
   inspect(subject: InspectorSubject): Promise<Inspection | undefined>;
   podUsage(uid: string): Promise<readonly ContainerUsage[] | undefined>;
+  imageCard(image: string, draft: ImageDraft): Promise<ImageCardView | undefined>;
+  /** Returns the new text of `kubarium-images.yaml`, with an image's unsaved changes. */
+  descriptionsFile(image: string, draft: ImageDraft): Promise<string | undefined>;
   /** Returns the Pods that are short of CPU, by uid. */
   cpuShortages(): Promise<Readonly<Record<string, CpuShortage>> | undefined>;
   picture(request: PictureRequest): Promise<PictureView | undefined>;

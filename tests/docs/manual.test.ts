@@ -15,7 +15,11 @@ import {
   type ManualTopic,
   manualTopics,
 } from '../../src/app/route/manual.ts';
-import { formatLink, noteTarget, splitAtLink } from '../../src/app/workspace/console/note-links.ts';
+import {
+  formatLink,
+  noteTarget,
+  splitAtLinks,
+} from '../../src/app/workspace/console/note-links.ts';
 import { lessonLanguages } from '../../src/lib/languages.ts';
 import { noteTexts } from '../../src/lib/notes/catalogue.ts';
 import { formatNote } from '../../src/lib/notes/format.ts';
@@ -109,11 +113,11 @@ test('a note leads to its program, its feature, or the topic of the message that
 
 test('the plain console shows only links into the manual', () => {
   const link = { address: manualAddress('lesson', 'zh'), label: 'Manual' };
-  expect(splitAtLink(`note ${formatLink(link.address, link.label)}`)).toEqual({
+  expect(splitAtLinks(`note ${formatLink(link.address, link.label)}`)).toEqual({
     text: 'note ',
-    link,
+    links: [link],
   });
-  expect(splitAtLink(formatLink('https://example.org/', 'Manual')).link).toBeUndefined();
+  expect(splitAtLinks(formatLink('https://example.org/', 'Manual')).links).toEqual([]);
 });
 
 async function searchOf(page: string) {

@@ -19,6 +19,7 @@ export const manualTopics = {
   board: 'classroom.md#the-board',
   differences: 'simplified.md',
   standIns: 'own-application.md#stand-in-images',
+  imageCard: 'own-application.md#correct-what-is-assumed',
   ownFiles: 'own-application.md#bring-and-take-files',
   npm: 'own-application.md#npm',
   node: 'node.md#what-works',

@@ -15,6 +15,8 @@ import type { PictureRequest, PictureView } from '../../views/pictures/picture-v
 import { queryPicture } from '../../views/pictures/query.ts';
 import { queryDiagram } from '../../views/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../../views/diagrams/types.ts';
+import { descriptionsFileText } from '../../views/image-card/descriptions-file.ts';
+import { imageCardOf } from '../../views/image-card/image-card.ts';
 import { inspect } from '../../views/queries/inspect.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import {
@@ -40,6 +42,7 @@ import type {
   DiffView,
   Director,
   ClusterPreview,
+  ImageDraft,
   Input,
   Inspection,
   UpdateListener,
@@ -235,6 +238,16 @@ export class LiveDirector implements Director {
 
   async podUsage(uid: string): ReturnType<Director['podUsage']> {
     return await (this.past?.director.podUsage(uid) ?? podUsage(this.live.world.engine, uid));
+  }
+
+  async imageCard(image: string, draft: ImageDraft): ReturnType<Director['imageCard']> {
+    return await (this.past?.director.imageCard(image, draft) ??
+      imageCardOf(this.live.world.engine, image, draft));
+  }
+
+  async descriptionsFile(image: string, draft: ImageDraft): Promise<string | undefined> {
+    return await (this.past?.director.descriptionsFile(image, draft) ??
+      descriptionsFileText(this.live.world.engine, image, draft));
   }
 
   async cpuShortages(): ReturnType<Director['cpuShortages']> {

@@ -10,6 +10,7 @@ import { ClusterState } from '../../trace/cluster-state.ts';
 import { recordOf } from '../../trace/records.ts';
 import { describeInput, type Fault, type Input } from '../../world/inputs/input.ts';
 import { faultForms } from '../../world/inputs/parse-fault.ts';
+import { assumptionsCommand } from '../../world/inputs/set-assumptions.ts';
 import { isHeartbeat } from '../check/settled.ts';
 import { isReadOnlyLine } from '../goals/read-only-commands.ts';
 import { quote, withInput, writeCommand } from './shell-text.ts';
@@ -128,6 +129,8 @@ class ActionRecorder {
         return add('file', input.url, 'unsupported');
       case 'stand-ins':
         return add('command', describeInput(input), [{ command: describeInput(input) }]);
+      case 'assumptions':
+        return add('command', describeInput(input), [{ command: assumptionsCommand(input) }]);
       case 'visitors':
         return add('command', describeInput(input), 'unsupported');
       case 'visit':

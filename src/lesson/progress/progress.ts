@@ -402,7 +402,8 @@ export class Progress {
 
   /** Whether the current step accepts a learner's input. Lines have `forbiddenCommandIn`. */
   allows(input: Input): boolean {
-    if (input.type !== 'visitors') return input.type !== 'stand-ins';
+    if (input.type !== 'visitors')
+      return input.type !== 'stand-ins' && input.type !== 'assumptions';
     return allowsVisitors(input, this.lesson, this.steps.at(-1)?.step.id);
   }
 

@@ -164,6 +164,7 @@ const causeNotes = {
   addedStandInBuilds:
     'builds now skip what Kubarium cannot do, as after "standin --builds". Their images are stand-ins.',
   addedStandIns: 'stand-ins created, as with "{command}". The real programs do not run.',
+  invalidDescription: 'the description of {name} was not saved: {problem}',
   tooManyStandIns: 'Kubarium keeps at most {count} stand-ins. Remove some with "standin --remove".',
   automaticStandIn:
     'Kubarium does not have the image {image}, so a stand-in takes its place. The real program does not run.',

@@ -26,10 +26,14 @@ import { parseDescriptionFile } from './description-file.ts';
 import { describedOptions, startingDescription } from './stand-in-description.ts';
 import { classifyImage, localImagePrefix } from '../../host/runtime/classify-image.ts';
 
-const maxDescriptions = 100;
+export const maxDescriptions = 100;
 
 const repositoryOf = ({ image }: Description): string =>
   (parseReference(image) as ImageReference).repository;
+
+/** Returns the descriptions of Kubarium's own images, by repository. */
+export const builtInDescriptions = (): ReadonlyMap<string, Description> =>
+  new Map([...sampleImages, ...courseImages].map((one) => [repositoryOf(one), one]));
 
 /** Sets or removes the description of a repository. */
 export function publishDescription(
@@ -119,10 +123,10 @@ export function showDescriptions(
   published: Published,
   references: readonly ImageReference[],
 ): number {
-  const builtIn = [...sampleImages, ...courseImages].map(
-    (one) => [repositoryOf(one), one] as const,
-  );
-  const all = new Map<string, unknown>([...builtIn, ...published.list(descriptionPrefix)]);
+  const all = new Map<string, unknown>([
+    ...builtInDescriptions(),
+    ...published.list(descriptionPrefix),
+  ]);
   const textOf = (reference: ImageReference): string => {
     const { repository } = reference;
     if (all.has(repository)) return writeYaml(all.get(repository) as object);

@@ -127,5 +127,5 @@ export const formatStartOptions = ({ startDelayMs, ports = [], replacesImage }: 
   ...(replacesImage === true ? ['--replace'] : []),
 ];
 
-const formatMemory = (bytes: number): string =>
+export const formatMemory = (bytes: number): string =>
   formatQuantity(quantityOf(bytes, bytes % 1024 ** 2 === 0 ? 'BinarySI' : 'DecimalSI'));

@@ -11,6 +11,7 @@ import { yamlText } from '../../lib/yaml/print.ts';
 import { chartOwnerOf } from '../diagrams/statechart/owners.ts';
 import { verdictsOn } from '../diagnosis/autoscaler/verdicts.ts';
 import { linkTo } from '../diagnosis/examination.ts';
+import { assumedImagesOf } from '../image-card/image-kind.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import { helmReleaseTables } from './inspect/helm-release.ts';
 import { objectTables } from './inspect/object-tables.ts';
@@ -45,8 +46,12 @@ export async function inspect(
   const details = query && (await world.queryMachine(query.machine, query.request));
   const context = { observer, clock: epoch + now };
   switch (subject.type) {
-    case 'object':
-      return inspectObject(context, subject, details);
+    case 'object': {
+      const inspection = inspectObject(context, subject, details);
+      const object = observer.objects.get(subject.uid);
+      const assumedImages = object ? assumedImagesOf(world, [object]) : [];
+      return inspection && assumedImages.length > 0 ? { ...inspection, assumedImages } : inspection;
+    }
     case 'machine':
       return inspectMachine(context, subject, details);
     case 'component':

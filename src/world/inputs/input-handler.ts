@@ -7,6 +7,7 @@ import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
 import { addStandIns } from './add-stand-ins.ts';
+import { setAssumptions } from './set-assumptions.ts';
 import type { ApiPort } from './api-port.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { LoginTerminals } from './login-terminals.ts';
@@ -88,6 +89,8 @@ export class InputHandler {
         return;
       case 'stand-ins':
         return addStandIns(this.machine, input);
+      case 'assumptions':
+        return setAssumptions(this.machine, input);
       case 'edited':
         if (input.machine === this.machine.name)
           editorOf(this.machine, input.path, input.pid)?.requests.push(input);

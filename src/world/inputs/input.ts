@@ -1,6 +1,7 @@
 /** The inputs of a world: everything that can be done to it from outside. */
 import type { EditRequest } from '../../host/editing.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
+import type { AssumedField } from '../../lib/assumptions.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import { isObject } from '../../lib/json.ts';
 import { hasVisitorsShape } from '../../lib/traffic/visitor-input.ts';
@@ -46,6 +47,14 @@ export type Input =
       readonly images?: readonly string[];
       /** Only lets builds make stand-ins, as `standin --builds` does. */
       readonly isForBuilds?: boolean;
+    }
+  /** The description of an image, in YAML, as for `standin -f`. Without `text`, it is removed. */
+  | {
+      readonly type: 'assumptions';
+      readonly image: string;
+      readonly text?: string;
+      /** The fields whose options of `standin` are removed, because they would win. */
+      readonly replaces?: readonly AssumedField[];
     }
   /** A request to the editor that has this file open, such as to write it or to exit. */
   | (EditRequest & {
@@ -142,6 +151,13 @@ function hasShape(input: Record<string, unknown>): boolean {
   if (input['type'] === 'revision') return Number.isInteger(input['revision']);
   if (input['type'] === 'stand-ins')
     return input['images'] === undefined || areImageNames(input['images']);
+  if (input['type'] === 'assumptions')
+    return (
+      areImageNames([input['image']]) &&
+      typeof (input['text'] ?? '') === 'string' &&
+      input['text'] !== null &&
+      Array.isArray(input['replaces'] ?? [])
+    );
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
@@ -183,6 +199,8 @@ export function describeInput(input: Input): string {
     case 'stand-ins':
       if (input.isForBuilds) return 'standin --builds';
       return input.images ? `standin --all-tags ${input.images.join(' ')}` : 'standin --auto';
+    case 'assumptions':
+      return `standin -f (${input.image.slice(0, 200)})`;
     case 'visitors':
       return `visitors ${input.to.kind === 'Service' ? 'svc' : 'ingress'}/${input.to.name.slice(0, 200)} ${input.rate}/s`;
     case 'fault': {

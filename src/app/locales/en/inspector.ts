@@ -10,6 +10,7 @@ export const messages = {
   changedByWebhook: (name: string) => `The webhook ${name} changed it before it was stored.`,
   changedIt: 'changed it',
   deletedIt: 'deleted it',
+  assumedAbout: (image: string) => `What is assumed about ${image}`,
   gone: 'This object no longer exists.',
   actions: 'Actions',
   openInEditor: 'Open in the editor',

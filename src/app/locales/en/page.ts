@@ -142,6 +142,7 @@ export const messages = {
   cpuThrottled: 'Throttled',
   cpuWaiting: 'Waiting for CPU',
   loadAndTarget: 'load/target',
+  assumptions: 'What is assumed',
   standIn: 'stand-in',
   stageAllReady: 'all Ready',
   stageNotReady: 'not ready',

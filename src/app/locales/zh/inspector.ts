@@ -10,6 +10,7 @@ export const messages: typeof english = {
   changedByWebhook: (name: string) => `保存之前，Webhook ${name} 修改了它。`,
   changedIt: '修改了它',
   deletedIt: '删除了它',
+  assumedAbout: (image) => `查看对 ${image} 的假设`,
   gone: '这个对象已不存在。',
   actions: '操作',
   openInEditor: '在编辑器中打开',

@@ -146,6 +146,7 @@ export const messages: typeof english = {
     addedStandInBuilds:
       '从现在起，构建会跳过 Kubarium 做不到的步骤，效果与 "standin --builds" 相同。得到的镜像是替身镜像。',
     addedStandIns: '已创建替身镜像，相当于运行 "{command}"。真实的程序不会运行。',
+    invalidDescription: '{name} 的描述未能保存：{problem}',
     tooManyStandIns: 'Kubarium 最多保留 {count} 个替身镜像。请用 "standin --remove" 删除一些。',
     automaticStandIn: 'Kubarium 没有镜像 {image}，已改用替身镜像，真实的程序不会运行。',
     missingMount: '挂载的路径 {path} 不存在。{reason}',

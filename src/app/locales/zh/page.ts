@@ -164,6 +164,7 @@ export const messages: PageMessages = {
   cpuThrottled: '被节流',
   cpuWaiting: '等待 CPU',
   loadAndTarget: '当前值/目标值',
+  assumptions: '查看假设',
   standIn: '替身',
   stageAllReady: '全部就绪',
   stageNotReady: '未就绪',

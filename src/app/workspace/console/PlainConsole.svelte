@@ -24,7 +24,8 @@
     withoutEscapes,
   } from './output.ts';
   import ScrollCue from './ScrollCue.svelte';
-  import { type LinkedLine, splitAtLink } from './note-links.ts';
+  import { openImageCard } from '../image-card/image-card.svelte.ts';
+  import { type LinkedLine, parseCardAddress, splitAtLinks } from './note-links.ts';
   import { withLinkedNotes } from './notes.ts';
   import { announceOutput } from './speech.ts';
 
@@ -83,7 +84,7 @@
     const all = withoutEscapes(output + streamed + terminal.sent.join('\n')).split('\n');
     const command = outputStart((index) => all[index] ?? '', all.length - 1, terminal.prompt) - 1;
     const first = Math.max(0, all.length - LINES_MAX, Math.min(command, all.length - LINES_KEPT));
-    lines = all.slice(first).map((text, index) => ({ id: first + index, ...splitAtLink(text) }));
+    lines = all.slice(first).map((text, index) => ({ id: first + index, ...splitAtLinks(text) }));
     void tick().then(follow);
   }
 
@@ -143,7 +144,7 @@
       },
       note: (text) => {
         const id = (lines.at(-1)?.id ?? 0) + 0.5;
-        lines = [...lines, { id, text }];
+        lines = [...lines, { id, text, links: [] }];
         void tick().then(follow);
       },
       focus: () => field.focus(),
@@ -235,14 +236,15 @@
             </button>{:else}{text}{/if}{/each}{#each line.text.match(TOKEN) ?? [] as token, index (index)}<Lazy
             load={() => import('../browser/CopyToken.svelte')}
             {token}
-          />{/each}{#if line.link}<a
-            class="address"
-            href={line.link.address}
-            target="_blank"
-            rel="noopener"
-          >
-            {line.link.label}
-          </a>{/if}
+          />{/each}{#each line.links as { address, label }, index (index)}{@const card =
+            parseCardAddress(address)}{#if card}<button
+              class="address"
+              onclick={() => openImageCard(...card)}
+            >
+              {label}
+            </button>{:else}<a class="address" href={address} target="_blank" rel="noopener">
+              {label}
+            </a>{/if}{/each}
       </div>{/each}
   </div>
   <form

@@ -1,14 +1,17 @@
-/** Links in the terminal. A click opens an address in the laptop's browser or the manual in a tab, or copies a token. */
+/** Links in the terminal. A click opens an address in the laptop's browser, an image's card or the manual, or copies a token. */
 import type { ILink, Terminal } from '@xterm/xterm';
+import { openImageCard } from '../image-card/image-card.svelte.ts';
 import { splitAtAddresses, TOKEN } from './addresses.ts';
-import { isManualAddress } from './note-links.ts';
+import { isManualAddress, parseCardAddress } from './note-links.ts';
 
 export function linkAddresses(terminal: Terminal, open: (address: string) => void): void {
   terminal.options.linkHandler = {
     // The manual's addresses are relative.
     allowNonHttpProtocols: true,
     activate(_event, address) {
-      if (isManualAddress(address)) window.open(address, '_blank', 'noopener');
+      const card = parseCardAddress(address);
+      if (card !== undefined) openImageCard(...card);
+      else if (isManualAddress(address)) window.open(address, '_blank', 'noopener');
       else if (/^https?:/.test(address)) open(address);
     },
   };

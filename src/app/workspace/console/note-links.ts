@@ -1,6 +1,7 @@
-/** Chooses the manual's section for a console note, and writes links as terminal hyperlinks (OSC 8). */
+/** Chooses the links of a console note, and writes them as terminal hyperlinks (OSC 8). */
 import { parseNote } from '../../../lib/notes/format.ts';
 import type { ManualTarget, ManualTopic } from '../../route/manual.ts';
+import type { CardPart } from '../image-card/image-card.svelte.ts';
 // Generated together with docs/simplified.md.
 import features from './note-features.gen.json' with { type: 'json' };
 
@@ -14,6 +15,14 @@ const topics: readonly (readonly [RegExp, ManualTopic])[] = [
   [/^addon|^calico/, 'addOns'],
   [/^gate|Version$/, 'versions'],
   [/Visitors$/, 'visitors'],
+];
+
+/** The part of an image's card that a note is about, by the words in its id. */
+const cardParts: readonly (readonly [RegExp, CardPart])[] = [
+  [/Call/, 'calls'],
+  [/Skipped|^built/, 'skipped'],
+  [/Memory/, 'memory'],
+  [/Handler|Probe/, 'readiness'],
 ];
 
 /** Returns the target for a note's English text, or undefined if the text is no note. */
@@ -34,16 +43,39 @@ export const formatLink = (address: string, label: string): string =>
 export const isManualAddress = (address: string): boolean =>
   /^manual\/\w+\/[\w-]+\.html(#[\w-]+)?$/.test(address);
 
-export interface LinkedLine {
-  readonly text: string;
-  readonly link?: { readonly address: string; readonly label: string };
+const cardScheme = 'image-card:';
+
+/** Returns the address of the image's card for a note about a stand-in, from its English text. */
+export function cardAddressOf(line: string): string | undefined {
+  const note = parseNote(line);
+  if (note === undefined || !/standIn/i.test(note.id)) return undefined;
+  const { command = '', image = /--all-tags (\S+)/.exec(command)?.[1] } = note.values;
+  const part = cardParts.find(([words]) => words.test(note.id))?.[1] ?? '';
+  return image !== undefined && /^[\w./:@-]+$/.test(image)
+    ? `${cardScheme}${image}#${part}`
+    : undefined;
 }
 
-/** Separates a line from the link to the manual at its end. */
-export function splitAtLink(line: string): LinkedLine {
+/** Returns the arguments of `openImageCard` for an address from `cardAddressOf`. */
+export function parseCardAddress(
+  address: string,
+): readonly [image: string, part: CardPart | undefined] | undefined {
+  if (!address.startsWith(cardScheme)) return undefined;
+  const [image = '', name] = address.slice(cardScheme.length).split('#');
+  return [image, cardParts.find(([, part]) => part === name)?.[1]];
+}
+
+export interface LinkedLine {
+  readonly text: string;
+  readonly links: readonly { readonly address: string; readonly label: string }[];
+}
+
+/** Separates a line from the links at its end, to an image's card and to the manual. */
+export function splitAtLinks(line: string): LinkedLine {
   // oxlint-disable-next-line no-control-regex
-  const found = /\x1b]8;;([^\x07\x1b]+)\x07([^\x1b]+)\x1b]8;;\x07$/.exec(line);
+  const found = /\x1b]8;;([^\x07\x1b]+)\x07([^\x1b]+)\x1b]8;;\x07 ?$/.exec(line);
   const [, address = '', label = ''] = found ?? [];
-  if (!isManualAddress(address)) return { text: line };
-  return { text: line.slice(0, found?.index), link: { address, label } };
+  if (!isManualAddress(address) && !parseCardAddress(address)) return { text: line, links: [] };
+  const { text, links } = splitAtLinks(line.slice(0, found?.index));
+  return { text, links: [...links, { address, label }] };
 }

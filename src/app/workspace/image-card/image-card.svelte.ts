@@ -1,7 +1,7 @@
 /** Opens and closes the card that shows what is assumed about an image. */
 import type { AssumedField } from '../../../lib/assumptions.ts';
 import { can } from '../../route/capabilities.ts';
-import { offersAids } from '../guide.ts';
+import { guide, offersAids } from '../guide.ts';
 
 /** The part of the card that is highlighted and focused when it opens. */
 export type CardPart = AssumedField | 'calls' | 'skipped';
@@ -14,7 +14,10 @@ export const imageCard = {
   },
   /** Whether this page has the card. Show a link to it only then. */
   get isAvailable(): boolean {
-    return can.interact && can.query && offersAids.current;
+    const { helpLevel, hidesUpstreams } = guide.current;
+    // In a challenge, the list of calls could give the answer away.
+    const isAllowed = offersAids.current && helpLevel !== 'none' && hidesUpstreams !== true;
+    return can.interact && can.query && isAllowed;
   },
   close(): void {
     opened = undefined;

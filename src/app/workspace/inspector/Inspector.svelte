@@ -23,6 +23,8 @@
   import VisitorControls from '../traffic/VisitorControls.svelte';
   import Card from './Card.svelte';
   import { guide } from '../guide.ts';
+  import { imageCard } from '../image-card/image-card.svelte.ts';
+  import ImageLinks from './ImageLinks.svelte';
   import PodUsage from './PodUsage.svelte';
   import Summary from './Summary.svelte';
   import Causes from './Causes.svelte';
@@ -195,6 +197,9 @@
     aria-busy={isStale}
   >
     {#if isStale && shown !== 'summary'}<LoadingNote />{/if}
+    {#if shown === 'summary' && found?.assumedImages && imageCard.isAvailable}
+      <ImageLinks images={found.assumedImages} />
+    {/if}
     {#if shown === 'summary' && pod && guide.current.helpLevel !== 'none'}
       <PodUsage uid={key} isHollow={world.model.hollowNodes.has(pod.node ?? '')} />
     {/if}

@@ -9,6 +9,7 @@ import { inTerminal } from '../../../lesson/assignment/shell-text.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
 import type { Fault, Input } from '../../../world/index.ts';
 import { describeInput } from '../../../world/inputs/input.ts';
+import { assumptionsCommand } from '../../../world/inputs/set-assumptions.ts';
 import { writtenVisitors } from '../../../lesson/visitors-action.ts';
 import { mergeEntries, scriptedTimes } from '../../../session/timeline-entry.ts';
 
@@ -72,6 +73,8 @@ function actionsOf(input: Input): unknown[] {
       return [faultAction(input.fault)];
     case 'stand-ins':
       return [describeInput(input)];
+    case 'assumptions':
+      return [assumptionsCommand(input)];
     case 'visitors':
       return [writtenVisitors(input)];
     default:

@@ -178,7 +178,9 @@ export function correctCalls(
       call.namespace === namespace &&
       (port === undefined || call.port === Number(port));
     if (calls.some(isMeant))
-      calls = calls.map((call) => (isMeant(call) ? { ...call, need, isDescribed: true } : call));
+      calls = calls.map((call) =>
+        isMeant(call) ? { guess: call.need, ...call, need, isDescribed: true } : call,
+      );
     // Several workloads may run one image, and only some of them call this Service.
     else if (service === undefined || !selects(service, pod))
       calls = calls.concat({
