@@ -1,6 +1,7 @@
 /** Runs scripts in a world from outside, and collects their output. */
 import { panicDetails } from '../host/panic-record.ts';
 import type { TraceEntry } from '../kernel/index.ts';
+import type { ClusterState } from '../trace/cluster-state.ts';
 import type { ConsoleNotes } from '../trace/console-notes.ts';
 import type { Input, TimedInput } from '../world/index.ts';
 
@@ -45,9 +46,9 @@ export class ScriptRunner {
   }
 
   /** Passes a trace entry's output or exit code to its script's listener, and a panic to all. */
-  handleEntry(entry: TraceEntry): void {
+  handleEntry(entry: TraceEntry, cluster?: ClusterState): void {
     const { at, record } = entry;
-    this.notes?.take(entry);
+    this.notes?.take(entry, cluster);
     if (record.type === 'panic') {
       for (const listener of this.listeners.values())
         listener.printed('stderr', `kubarium: internal error in ${panicDetails(record)}\n`);

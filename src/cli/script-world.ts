@@ -27,7 +27,7 @@ export class ScriptWorld {
     this.engine = new HeadlessEngine({ ...this.opening, answer, descriptions, inputs: [] });
     this.world = this.engine.world;
     this.world.runUntil(selected.definition.openAt);
-    this.engine.onEntry = (entry) => this.scripts.handleEntry(entry);
+    this.engine.onEntry = (entry) => this.scripts.handleEntry(entry, this.engine.observer.cluster);
   }
 
   /** Schedules an input. */

@@ -17,6 +17,8 @@ export type ConsoleNoteRecord = {
   readonly id?: NoteId;
   /** The part of a program's output that the note repeats. */
   readonly quote?: string;
+  /** Set for a note that matters only after another one of the same series. */
+  readonly series?: string;
   /** Set if the page offers to go back to before a workload began. */
   readonly runaway?: RunawayOrigin;
 };

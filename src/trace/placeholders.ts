@@ -2,9 +2,12 @@
 import { isPodActive, podPhase } from '../api/kinds/pod/queries.ts';
 import { requirementsOf } from '../api/kinds/pod/requirements.ts';
 import type { ApiObject } from '../api/object.ts';
-import type { ConfigMap, Deployment, Pod } from '../api/types.gen.ts';
+import type { ConfigMap, Deployment, Event, Pod } from '../api/types.gen.ts';
+import type { TraceEntry } from '../kernel/index.ts';
+import type { Guess } from '../lib/guesses/guess.ts';
 import { nearMiss } from '../lib/near-miss.ts';
 import type { ClusterState } from './cluster-state.ts';
+import { recordOf } from './records.ts';
 import { allows, instanceOf, rulesIn, type SkippedWriter } from './skipped-writers.ts';
 
 interface Wanted {
@@ -134,4 +137,25 @@ export function findPlaceholders(
     }
   }
   return [...found.values()];
+}
+
+export const guessOfPlaceholder = ({ writer, kind, name, command }: Placeholder): Guess => ({
+  is: 'skippedWriter',
+  image: writer.image,
+  role: writer.role,
+  writer: writer.name,
+  kind,
+  name,
+  remedy: command,
+});
+
+/** Returns the guesses behind a trace entry, if that is a kubelet's warning about a missing object. */
+export function guessesOfWarning(entry: TraceEntry, cluster: ClusterState): Guess[] {
+  const record = recordOf(entry);
+  if (record?.type !== 'write' || record.object.kind !== 'Event') return [];
+  const own = cluster.forCluster(record.clusterName);
+  const { reason = '', involvedObject } = record.object as Event;
+  if (own.skippedWriters.size === 0 || !/^Failed(Mount)?$/.test(reason)) return [];
+  const pod = own.of<Pod>('Pod').get(involvedObject.uid ?? '');
+  return pod ? findPlaceholders(own, [pod]).map(guessOfPlaceholder) : [];
 }

@@ -3,6 +3,7 @@ import { allContainersOf, isSidecar, restartPolicyOf } from '../api/kinds/pod/qu
 import type { ApiObject } from '../api/object.ts';
 import type { Pod, PolicyRule, Role, RoleBinding } from '../api/types.gen.ts';
 import { isAllowedByRule, isBound } from '../k8s/apiserver/rbac.ts';
+import type { Assumptions } from '../lib/assumptions.ts';
 import type { ContainerRecord } from './records.ts';
 
 export interface SkippedWriter {
@@ -22,6 +23,7 @@ export interface SkippedWriter {
 }
 
 interface Objects {
+  readonly assumptions: ReadonlyMap<string, readonly Assumptions[]>;
   of<T extends ApiObject>(kind: string): ReadonlyMap<string, T>;
   find<T extends ApiObject>(kind: string, name: string, namespace?: string): T | undefined;
 }
@@ -84,13 +86,16 @@ export function skippedWriterOf(
   const isInit = !pod.spec.containers.includes(spec) && !isSidecar(spec);
   const isTask = isInit || restartPolicyOf(spec, pod.spec) !== 'Always';
   if (isTask ? record.exitCode !== 0 : record.state !== 'running') return undefined;
+  const { image = '', command = [], args = [], env = [] } = spec;
+  // A script whose commands have all run has done its work.
+  const own = cluster.assumptions.get(record.uid)?.find(({ container }) => container === spec.name);
+  if (isTask && command.length + args.length > 0 && !own?.skipped.length) return undefined;
   const grants = grantsOf(pod, cluster);
   if (!grants.some(({ rule }) => mayWrite(rule))) return undefined;
   const { namespace = '', ownerReferences } = pod.metadata;
   const job = ownerReferences?.find(({ kind }) => kind === 'Job')?.name;
   const role = isInit ? 'init' : isTask ? (job ? 'job' : 'pod') : 'controller';
   const name = isTask && !isInit ? (job ?? pod.metadata.name) : spec.name;
-  const { image = '', command = [], args = [], env = [] } = spec;
   return {
     id: [namespace, role, image, pod.spec.serviceAccountName, spec.name].join(' '),
     image,

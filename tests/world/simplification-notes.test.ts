@@ -359,8 +359,8 @@ const standIns: readonly Row[] = [
   ['standInSkipped', standInJob, 'Error'],
   ['standInCompletes', 'kubectl create job plain --image=jane/app:1; sleep 9'],
   ['standInServes', 'kubectl create deploy web --image=jane/app:1 --replicas=2 -- server; sleep 9'],
-  ['standInHandler', probedStandIn('a', 'check')],
-  ['standInHandlerFailed', probedStandIn('b', 'ls, /ready')],
+  ['standInProbeSkipped', probedStandIn('a', 'check')],
+  ['standInProbeFailed', probedStandIn('b', 'ls, /ready')],
   ['none', 'kubectl exec deploy/web -- curl -s localhost:81', 'Stand-in for'],
   ['standInSecondPort', 'kubectl exec deploy/web -- curl -s localhost:80; sleep 1', 'Stand-in for'],
   [
@@ -369,16 +369,21 @@ const standIns: readonly Row[] = [
     '1/1',
   ],
   ['none', standInWith('c', 'readinessProbe: {httpGet: {port: 80, path: /up}}'), '1/1'],
-  [
-    'standInProbeFails',
-    standInWith('d', 'readinessProbe: {httpGet: {port: 80, path: /not-found}}'),
-    '0/1',
-  ],
+  ['standInTag', standInWith('d', '', 'does-not-exist'), '1/1'],
   ['none', standInWith('e', 'resources: {limits: {memory: 64Mi}}'), 'Running'],
-  ['standInMemory', standInWith('f', 'resources: {limits: {memory: 20Mi}}'), 'Running'],
+  ['standInMemory', standInWith('f', 'resources: {limits: {memory: 30Mi}}'), 'Running'],
   [
     'missingDockerSocket',
     `${apply('Pod', 'g', 'spec: {containers: [{name: c, image: "jane/app:1", volumeMounts: [{name: s, mountPath: /s}]}], volumes: [{name: s, hostPath: {path: /var/run/docker.sock, type: Socket}}]}')}sleep 5`,
+  ],
+  [
+    'standInJavaMemory',
+    standInWith('i', 'env: [{name: JAVA_OPTS, value: -ea}], resources: {limits: {memory: 64Mi}}'),
+  ],
+  [
+    'standInHeap',
+    standInWith('j', 'env: [{name: OPTS, value: -Xmx1g}], resources: {limits: {memory: 512Mi}}'),
+    '-Xmx1g',
   ],
   ['standInPort', 'kubectl exec a -- curl -s localhost:81; sleep 1', 'Stand-in for'],
   ['standInLacks', 'kubectl exec a -- node; sleep 1', 'not found'],

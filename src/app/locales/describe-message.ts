@@ -1,4 +1,5 @@
 /** Puts a help message into words, for the page and for `lesson check`. */
+import type { Guess } from '../../lib/guesses/guess.ts';
 import type { ComparedObject, FieldDifference } from '../../worker/for-lessons.ts';
 import type {
   Block,
@@ -176,13 +177,21 @@ function describeProblem(problem: CommandProblem, texts: HelpTexts): string {
 
 /** Returns a text with code in backquotes. */
 export function describeDiagnosis(
-  { cause, chain }: Pick<Diagnosis, 'cause' | 'chain'>,
+  { cause, chain, guess }: Pick<Diagnosis, 'cause' | 'chain' | 'guess'>,
   texts: HelpTexts,
 ): string {
   const at = chain.at(-1) as ChainLink;
-  if (cause.is === 'unknown')
-    return texts.diagnosis.unknown(`${at.kind} \`${at.name}\``, cause.message);
-  return texts.causes[cause.is](cause as never, at);
+  const text =
+    cause.is === 'unknown'
+      ? texts.diagnosis.unknown(`${at.kind} \`${at.name}\``, cause.message)
+      : texts.causes[cause.is](cause as never, at);
+  return guess ? text + texts.findings.gap + describeGuess(guess, texts) : text;
+}
+
+/** Returns a text with code in backquotes. A backquote in a user's command would end its code. */
+export function describeGuess(guess: Guess, { guesses }: HelpTexts): string {
+  const command = 'command' in guess && { command: guess.command.replaceAll('`', "'") };
+  return guesses[guess.is]({ ...guess, ...command } as never);
 }
 
 function describeGoal(

@@ -19,6 +19,8 @@ import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import type { Sandbox } from './sandbox.ts';
 import { findStandInMain, originOfMain } from './stand-in/commands.ts';
 import { describeStandInBuild, standInBuildOf } from './stand-in-labels.ts';
+import { noteStandInExit } from './stand-in/guesses.ts';
+import { addDescribedFiles } from './stand-in/image-files.ts';
 import { StandInRun } from './stand-in/run.ts';
 import { type StandInScope, setStandInScope } from './stand-in/scope.ts';
 import { capabilitiesOf } from './capabilities.ts';
@@ -148,6 +150,8 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
       security.isPrivileged !== true,
     );
     const profile = config.security?.appArmorProfile;
+    if (image.standInFor !== undefined)
+      addDescribedFiles(port.machine, [config.image, image.standInFor], this.files);
     if (profile !== undefined) applyProfile(port.machine, profile, this.files);
     if (config.security?.isRootReadOnly === true) this.files.freeze();
     this.env = {
@@ -359,6 +363,7 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     if (!this.port.machine.isOn) return;
     const code = process.exitCode ?? 0;
     this.end ??= this.endOf(code, code === 0 ? 'Completed' : 'Error');
+    noteStandInExit(process, this.end.reason === 'OOMKilled', this.log.lines);
     this.actor.send({ type: 'exited' });
   };
 

@@ -1,8 +1,10 @@
 /** Stand-ins: images that the learner has asked to replace those that cannot be pulled. */
 import type { CallNeed, readinessModes, sigtermModes } from '../../lib/assumptions.ts';
+import { formatNote } from '../../lib/notes/format.ts';
 import type { Machine } from '../machine.ts';
 import { showNote } from '../not-simulated.ts';
-import { classifyImage, localImagePrefix } from './classify-image.ts';
+import type { ConsoleNoteRecord } from '../note-record.ts';
+import { classifyImage, describedOptionsPrefix, localImagePrefix } from './classify-image.ts';
 import type { Image } from './image.ts';
 import type { ImageStore } from './image-store.ts';
 import { publishedOf } from './published.ts';
@@ -33,6 +35,8 @@ export interface StandInOptions {
   readonly readiness?: (typeof readinessModes)[number];
   readonly sigterm?: (typeof sigtermModes)[number];
   readonly requestCpuMs?: number;
+  readonly files?: Readonly<Record<string, string>>;
+  readonly missingPaths?: readonly string[];
 }
 
 /** A description with `base: stand-in`, as options. */
@@ -52,8 +56,7 @@ export const standInPrefix = 'stand-in/';
 /** The start of the key for a user's image description. Its repository follows. */
 export const descriptionPrefix = 'description/';
 
-/** The start of the key for a description's `DescribedOptions`. Its repository follows. */
-export const describedOptionsPrefix = 'described-options/';
+export { describedOptionsPrefix };
 
 /** The `base` of a description that corrects a stand-in, and builds no image. */
 export const standInBase = 'stand-in';
@@ -203,6 +206,17 @@ export function findDescribedImage(machine: Machine, reference: ImageReference):
   return typeof found === 'string' ? undefined : found;
 }
 
+/** Says that a tag is only assumed to exist. That is news from an image's second tag on. */
+function noteAssumedTag({ site }: Machine, { repository, tag }: ImageReference): void {
+  if (tag === undefined) return;
+  site.report({
+    type: 'console-note',
+    id: 'standInTag',
+    text: formatNote('standInTag', { image: familiarName(repository), tag }),
+    series: repository,
+  } satisfies ConsoleNoteRecord);
+}
+
 /** Returns the stand-in that a pull gets. A note says so if the learner has not named the image. */
 export function findStandIn(machine: Machine, reference: ImageReference): Image | undefined {
   const described = findDescribedImage(machine, reference);
@@ -211,6 +225,7 @@ export function findStandIn(machine: Machine, reference: ImageReference): Image 
   if (name === undefined) return undefined;
   if (name === anyImage)
     showNote(machine, 'automaticStandIn', { image: familiarName(fullNameOf(reference)) });
+  if (name !== fullNameOf(reference)) noteAssumedTag(machine, reference);
   return publishedOf(machine)?.registry.makeStandIn?.(reference);
 }
 

@@ -101,6 +101,10 @@ export interface StandInFields {
   readonly requestCpu?: string;
   readonly readiness?: (typeof readinessModes)[number];
   readonly sigterm?: (typeof sigtermModes)[number];
+  /** The files that the real image has, or that its program writes. */
+  readonly files?: TextMap;
+  /** The paths that get 404. */
+  readonly missingPaths?: readonly string[];
   /** TCP ports, besides those that the container declares. */
   readonly ports?: readonly number[];
 }

@@ -1,6 +1,7 @@
 /** The program that takes the place of each one that a stand-in lacks. */
 import type { Daemon, Process, Program, Signal } from '../../host/index.ts';
 import { reportSkipped } from '../../host/runtime/stand-in/commands.ts';
+import { noteGuess, settingsOf } from '../../host/runtime/stand-in/guesses.ts';
 import { type StandInRun, summarize } from '../../host/runtime/stand-in/run.ts';
 import { type StandInScope, standInScopeOf } from '../../host/runtime/stand-in/scope.ts';
 import { standInPath } from '../../host/runtime/stand-ins.ts';
@@ -10,8 +11,6 @@ import { StandInServer } from './server.ts';
 
 /** The time that a missing program takes to complete, except in a probe or hook. */
 const workMs = 1_000;
-/** Many real programs do not start with less memory than this. */
-const lowMemoryBytes = 25 * 2 ** 20;
 
 type ApplicationEvent = { readonly type: 'started' | 'completed' };
 
@@ -69,9 +68,9 @@ class Application implements Daemon {
     const command = summarize(isWhole ? plan.command : [name]);
     const line = `Not running the command: ${command}`;
     run.introduce();
-    const freeBytes = process.cgroup?.memory.freeBytes ?? Infinity;
-    if (freeBytes < lowMemoryBytes && run.options.memoryBytes === undefined)
-      run.warn('standInMemory', { image });
+    run.addSkip({ command, place: 'application', kind: 'program' });
+    const limitBytes = process.cgroup?.memory.limitBytes ?? Infinity;
+    noteGuess(run, { is: 'limited', limitBytes, settings: settingsOf(run, process) });
     if (command === '') {
       if (plan.runsCommands && plan.completes) showNote(process, 'standInCompletes', { image });
     } else if (!plan.runsCommands) run.log(line);
@@ -93,8 +92,9 @@ function skip(process: Process, scope: StandInScope): Daemon {
   const { run, origin, role } = scope;
   const { isPipe, file } = process.stdout;
   const isMain = origin.kind === 'command';
-  reportSkipped(scope, process.program.name);
-  if (role === 'captured' || isPipe === true || file !== undefined) origin.lacksOutput = true;
+  const isRead = role === 'captured' || isPipe === true || file !== undefined;
+  reportSkipped(scope, process.program.name, isRead ? 'read' : 'program');
+  if (isRead) origin.lacksOutput = true;
   const launches = isMain && role === 'launcher' && !run.plan.completes;
   process.after(isMain ? Math.max(workMs, launches ? run.startsAt - process.site.now : 0) : 1, {});
   return {

@@ -10,10 +10,9 @@ import {
 } from '../../host/net/http.ts';
 import { type CallFailure, describeFailure } from '../../host/runtime/stand-in/caller.ts';
 import type { Listener } from '../../host/socket.ts';
-import { type StandInRun, summarize } from '../../host/runtime/stand-in/run.ts';
+import type { StandInRun } from '../../host/runtime/stand-in/run.ts';
 import { standInNamed } from '../../host/runtime/stand-ins.ts';
 import { fromTlsRequest } from '../../k8s/client/tls-port.ts';
-import { isMissingOnPurpose } from '../../lib/missing-on-purpose.ts';
 import { requestConnection, type RequestHandler } from '../described/connection.ts';
 import { standInPage } from './page.ts';
 import { Namespace } from '../../host/net/namespace.ts';
@@ -40,13 +39,11 @@ function warnOfSecondPort(run: StandInRun, port: number): void {
     });
 }
 
-/** Passes an HTTP probe, unless its path says that it does not exist. */
+const isMissing = ({ options }: StandInRun, { path }: HttpRequest): boolean =>
+  options.missingPaths?.includes(path.replace(/\?.*/s, '')) === true;
+
 function answerProbe(run: StandInRun, { path }: HttpRequest): HttpResponse {
   const image = run.shortName;
-  if (run.plan.runsCommands && isMissingOnPurpose(path)) {
-    run.warn('standInProbeFails', { image, path: summarize([path]) });
-    return httpResponse(404, 'not found\n', plainText);
-  }
   // A lesson names its stand-in exactly, and lets the learner predict this result.
   if (path !== '/' && standInNamed(run.machine, run.image) === undefined)
     run.warn('standInProbePasses', { image });
@@ -168,6 +165,8 @@ export class StandInServer {
       send(response);
       this.release(connection);
     };
+    if (isMissing(run, request))
+      return answer(httpResponse(404, 'not found (missingPaths)\n', plainText));
     if (isProbe(request)) return answer(answerProbe(run, request));
     this.log(`${request.method} ${request.path} from ${connection.remote.ip}`);
     const page = process.machine.calls.current

@@ -10,6 +10,7 @@ import type { Container } from '../../host/runtime/index.ts';
 import { Actor, type Coroutine } from '../../kernel/index.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { isPodReady } from '../../api/kinds/pod/queries.ts';
+import { noteFatalProbe } from '../../host/runtime/stand-in/guesses.ts';
 import type { PodContext } from './context.ts';
 import { events, fieldPathOf } from './events.ts';
 import { expandAll } from './expansion.ts';
@@ -148,6 +149,7 @@ class Prober {
     const count = isError ? undefined : last === 'failure' ? run + 1 : 1;
     kubelet.traceProbe(pod, spec.name, type, isSuccess ? undefined : { output, count });
     this.actor.send(isError ? { type: 'errored' } : { type: isSuccess ? 'succeeded' : 'failed' });
+    if (type !== 'Readiness' && this.verdict === 'failure') noteFatalProbe(this.container.process);
     if (!isSuccess) this.listener.failed();
   }
 

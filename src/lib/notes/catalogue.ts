@@ -177,16 +177,38 @@ const causeNotes = {
     "the stand-in for {image} completes without doing the image's work. The real program may fail.",
   standInHandler:
     'the stand-in for {image} cannot check "{command}" in a probe or hook, and treats it as successful.',
-  standInHandlerFailed:
-    'the probe or hook "{command}" failed in the stand-in for {image}. If it needs a file that the real image has or writes, create that with kubectl exec.',
   standInProbePasses:
-    'the stand-in for {image} passes an HTTP probe, but cannot check that the real program serves its path.',
-  standInProbeFails:
-    'the stand-in for {image} answers the probe of {path} with 404, because the path says that it does not exist.',
+    'the stand-in for {image} passes an HTTP probe, but cannot check that the real program serves its path. If the probe should get 404, list the path under "missingPaths" in the image\'s description (standin -f).',
+  standInNoOutput:
+    'the stand-in for {image} did not run "{command}", so a script reads no output from it. With the real image, that script may do something else.',
+  standInFailedAfterSkip:
+    'a script in {image} failed after its stand-in skipped "{command}", so files may be missing. With the real image, it may work. A description (standin -f) can add them under "files".',
+  standInFailedWithoutOutput:
+    'a script in {image} failed after its stand-in skipped "{command}", whose output was empty. With the real image, it may work. A description (standin -f) can add a script of that name under "files".',
+  standInSkippedWriter:
+    'Pods wait for the {kind} {name}. {writer} would probably have written it, but the stand-in for {image} skipped its program. For a placeholder, run: {remedy}',
+  standInProbeFailed:
+    'the probe "{command}" fails in the stand-in for {image}. The real program may write the files that it needs. To let it pass, describe the image with "readiness: always" (standin -f).',
+  standInHookFailed:
+    'the hook "{command}" failed in the stand-in for {image}, which lacks the real files and program. A description (standin -f) can add files under "files".',
+  standInProbeSkipped:
+    'a probe passes only because the stand-in for {image} skips "{command}". If the real program is not ready until it has been set up, describe the image with "readiness: never" (standin -f).',
   standInMemory:
-    'the stand-in for {image} uses only 1 MB. With so low a memory limit, the real program may be OOMKilled. To see that, run: standin {image} --memory 100Mi',
+    'the stand-in for {image} uses only 1 MB. Under its limit of {limit}, a real program in Java, Node.js or Python would probably be OOMKilled. To test the limit, describe the image with its "memory" (standin -f).',
+  standInJavaMemory:
+    'the stand-in for {image} uses only 1 MB. Its settings are those of a Java program, which would probably be OOMKilled under the limit of {limit}. To test the limit, describe the image with its "memory" (standin -f).',
+  standInHeap:
+    'the stand-in for {image} uses only 1 MB. With {option}, the real heap alone may fill the limit of {limit}. To test the limit, describe the image with its "memory" (standin -f).',
+  standInOutOfMemory:
+    'the stand-in for {image} was OOMKilled because it is set to use {memory}: "memory" in its description, or --memory. The real program may use more or less.',
+  standInStartTime:
+    'a probe stops the stand-in for {image} because it is set to take {time} to start: "startTime" in its description, or --start-delay. The real program may be faster or slower.',
+  standInTag:
+    'the stand-in for {image} assumes that the tag {tag} exists. If its pull should fail, list it under "missingTags" in the image\'s description (standin -f).',
   standInCallFailed:
-    'the stand-in for {image} answers with 503, because its call to the Service {service} failed. That call is assumed, from {source}. If the real program can do without it, mark it as optional: "standin --show {image}" prints a description to edit.',
+    'the stand-in for {image} answers with 503, because its call to the Service {service} failed. That call is assumed, from {source}. If the real program can do without it, mark it as optional under "calls": "standin --show {image}" prints a description to edit.',
+  standInFileRefused:
+    'the stand-in for {image} cannot have the file {path} of its description. A directory or a read-only volume is in its place.',
   standInNoProbe:
     '"readiness: {readiness}" has no effect on a container of {image}. It has no readiness probe, so it is ready as soon as it runs.',
   standInPath:

@@ -149,19 +149,21 @@ const rows = rowsOf(recordOf(rowFields));
 const oneOf = <Name extends string>(names: readonly Name[]): Reader<Name> =>
   textThat((name) => names.includes(name as Name), `one of ${names.join(', ')}`) as Reader<Name>;
 
+const files = mapOf(
+  text,
+  textThat(
+    (path) => /[^\s./]/.test(path) && path.length <= 200 && !/(^|\/)\.\.?$/.test(path),
+    "a file's path",
+  ),
+);
+
 const imageFields: FieldReaders<ImageFields> = {
   base: textThat(
     (name) => findBaseDefinition(name, imageDefinitions) !== undefined,
     'a built-in base image, such as alpine, debian, nginx or scratch, or stand-in',
   ),
   tools: listOf(matching(/^\w[\w.-]*$/, "a command's name")),
-  files: mapOf(
-    text,
-    textThat(
-      (path) => /[^\s./]/.test(path) && path.length <= 200 && !/(^|\/)\.\.?$/.test(path),
-      "a file's path",
-    ),
-  ),
+  files,
   env: mapOf(text, matching(/^[^=\s]+$/, "a variable's name")),
   workingDir: matching(/^\/.{0,200}$/, 'an absolute path'),
   user: matching(/^[\w-]+(:[\w-]+)?$/, 'a user, such as 1000'),
@@ -236,6 +238,8 @@ const standInFields: FieldReaders<StandInFields> = {
   readiness: oneOf(readinessModes),
   sigterm: oneOf(sigtermModes),
   ports: listOf(integer(1, 65_535)),
+  files,
+  missingPaths: listOf(matching(/^\/[^\s?]{0,200}$/, 'a path without a query, such as /healthz')),
 };
 
 const readStandInFields = recordOf<StandInDescription>({
@@ -250,6 +254,7 @@ const readStandInFields = recordOf<StandInDescription>({
 const rowAlternatives: Readonly<Record<string, string>> = {
   calls: 'a row with call under pages',
   startTime: 'a row with wait under start',
+  missingPaths: 'a row with status: 404 under pages',
   readiness: "a row for the probe's path under pages",
 };
 

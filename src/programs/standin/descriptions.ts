@@ -53,7 +53,7 @@ function effectsOf({ machine }: Process, published: Published, description: Desc
   if (!isStandInDescription(description))
     return ['It applies when a container of a Pod next starts, or Docker next pulls the image.'];
   const effects = [
-    'Running stand-ins change now. startTime and ports apply from their next start.',
+    'Running stand-ins change now. startTime, ports and files apply from their next start.',
   ];
   const repository = repositoryOf(description);
   const image = familiarName(repository);

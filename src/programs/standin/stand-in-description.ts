@@ -5,11 +5,14 @@ import { parseBytes, parseDuration } from '../../images/described/rows.ts';
 import { writeYaml } from '../../lib/yaml/write.ts';
 
 function optionsOf(fields: StandInFields): StandInOptions {
-  const { calls, startTime, memory, requestCpu, readiness, sigterm, ports } = fields;
+  const { calls, startTime, memory, requestCpu, readiness, sigterm, ports, files, missingPaths } =
+    fields;
   return {
     ...(calls && { calls }),
     ...(startTime && { startDelayMs: parseDuration(startTime) ?? 0 }),
     ...(memory && { memoryBytes: parseBytes(memory) ?? 0 }),
+    ...(files && { files }),
+    ...(missingPaths && { missingPaths }),
     ...(requestCpu && { requestCpuMs: parseDuration(requestCpu) ?? 0 }),
     ...(readiness && { readiness }),
     ...(sigterm && { sigterm }),
@@ -17,11 +20,16 @@ function optionsOf(fields: StandInFields): StandInOptions {
   };
 }
 
-/** A tag adds to `calls`, and replaces the other fields. */
+/** A tag adds to `calls` and `files`, and replaces the other fields. */
 export function describedOptions(description: StandInDescription): DescribedOptions {
-  const { tags, missingTags, calls } = description;
+  const { tags, missingTags, calls, files } = description;
   const optionsOfTag = (own: StandInFields): StandInOptions =>
-    optionsOf({ ...description, ...own, calls: { ...calls, ...own.calls } });
+    optionsOf({
+      ...description,
+      ...own,
+      calls: { ...calls, ...own.calls },
+      files: { ...files, ...own.files },
+    });
   return {
     common: optionsOf(description),
     ...(tags && {

@@ -76,6 +76,10 @@ function merge(id: string, group: readonly Diagnosis[], examination: Examination
     .map((diagnosis) => ({
       ...diagnosis,
       command: withTarget(diagnosis.command, world, observer.clusterName),
+      ...(diagnosis.guess &&
+        diagnosis.workaround && {
+          workaround: withTarget(diagnosis.workaround, world, observer.clusterName),
+        }),
       cluster: observer.clusterName,
     }));
   const ageOf = ({ chain }: Diagnosis): number =>

@@ -1,4 +1,5 @@
 /** The result of a diagnosis, as the page receives it. */
+import type { Guess } from '../../lib/guesses/guess.ts';
 import type { AutoscalerCauses } from './autoscaler/causes.ts';
 import type { ClusterCauses } from './cluster/causes.ts';
 import type { NetworkCauses } from './network/causes.ts';
@@ -59,6 +60,8 @@ export interface RuleFinding {
   readonly mayBeIntended?: boolean;
   /** A command that gets past a limit of the simulation, such as `standin`. For the sandbox. */
   readonly workaround?: string | undefined;
+  /** What a stand-in assumed or skipped, if the cause rests on that. */
+  readonly guess?: Guess | undefined;
 }
 
 export interface Diagnosis extends RuleFinding {

@@ -8,6 +8,7 @@ import type { Examination } from '../diagnosis/examination.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { RequestExplanation, RequestFinding, RequestStop } from './explanation.ts';
 import type { FailedCall } from './failed-call.ts';
+import { guessesOf } from './guesses.ts';
 import { checkNode, explainAtPod } from './pod-causes.ts';
 import {
   checkRulesUpdated,
@@ -41,7 +42,8 @@ export async function explainRequest(
     .map((call) => describeCall(call, request, examination))
     // ingress-nginx gets its 404 page from itself.
     .filter(({ isProxied, pod, caller }) => !isProxied || pod !== caller);
-  return { stops: stopsOf(chain, stream), ...(await findCause(chain, stream, examination)) };
+  const finding = await findCause(chain, stream, examination);
+  return { stops: stopsOf(chain, stream), ...finding, guesses: guessesOf(chain, finding.cause) };
 }
 
 function describeCall(

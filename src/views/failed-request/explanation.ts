@@ -1,4 +1,5 @@
 /** The path and the cause of a visitor's failed request, as the page receives them. */
+import type { Guess } from '../../lib/guesses/guess.ts';
 import type { VisitorProblem } from '../../lib/traffic/visitors.ts';
 import type { Cause, Diagnosis } from '../diagnosis/diagnosis.ts';
 
@@ -22,4 +23,6 @@ export interface RequestFinding {
 export interface RequestExplanation extends RequestFinding {
   /** From the visitor's target to the place where the request failed. */
   readonly stops: readonly RequestStop[];
+  /** What stand-ins on this path assumed. The diagnosis may have one more guess. */
+  readonly guesses: readonly Guess[];
 }

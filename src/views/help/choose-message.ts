@@ -13,6 +13,7 @@ import {
   withheldCause,
 } from './action-messages.ts';
 import { diagnosedGoal } from './diagnosis-messages.ts';
+import { guessBehindWait } from './guess-messages.ts';
 import type { HelpMessage } from './message.ts';
 import {
   lostGoal,
@@ -53,6 +54,7 @@ const causesOfAction: readonly Source[] = [
   noteOnAction,
   onceSettled(wrongPlace),
   standInOffer,
+  guessBehindWait,
   explainedCommand,
   answerAsCommand,
   unappliedFile,

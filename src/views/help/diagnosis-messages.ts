@@ -23,12 +23,14 @@ export function diagnosisMessage({
   command,
   cluster,
   mayBeIntended = false,
+  guess,
+  workaround,
 }: RootCause): HelpMessage {
   return {
     is: 'diagnosis',
     id,
-    diagnosis: { cause, chain, command, cluster, mayBeIntended },
-    action: { do: 'look', command },
+    diagnosis: { cause, chain, command, cluster, mayBeIntended, ...(guess && { guess }) },
+    action: guess && workaround ? { do: 'run', command: workaround } : { do: 'look', command },
   };
 }
 

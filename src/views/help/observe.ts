@@ -16,6 +16,7 @@ import { activityOf } from './activity.ts';
 import { isAttempt } from './attempts.ts';
 import { objectsOfGoal } from './goal-objects.ts';
 import { findLackingImages, needsStandInBuild } from './lacking-images.ts';
+import { hasWaitedInVain } from './guess-messages.ts';
 import type { CommandPlace, HelpRequest } from './message.ts';
 import { laptop } from './placed-commands.ts';
 import type { LastLine, Situation, UnmetGoal } from './situation.ts';
@@ -60,7 +61,7 @@ export async function observeSituation(
     advancedAt: step?.advancedAt ?? 0,
     notes: step && goals.length > 0 ? step.automaticHints.states : [],
     exception: world.observer.exceptions.latestSince(step?.begunAt ?? Infinity),
-    causes: needsCauses ? await diagnose(world) : [],
+    causes: needsCauses || (!lesson && hasWaitedInVain(command)) ? await diagnose(world) : [],
     view: lesson?.view ?? { names: {} },
   };
 }

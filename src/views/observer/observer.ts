@@ -250,6 +250,7 @@ export class Observer {
     const record = fields as ObservedRecord;
     switch (record.type) {
       case 'write':
+        this.terminals.note(entry, this.cluster);
         return this.write(entry.at, fields, cluster, attribution);
       case 'daemon':
         return this.machineObserver.daemon(record);

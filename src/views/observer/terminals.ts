@@ -1,5 +1,6 @@
 /** Tracks the text of each terminal, and the part that is new since the last update. */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
 import { ConsoleNotes } from '../../trace/console-notes.ts';
 import type { InputRecord, PromptRecord } from '../../trace/records.ts';
 import type { ScreenRecord } from '../../host/screen-report.ts';
@@ -52,8 +53,8 @@ export class Terminals {
   }
 
   /** Keeps a background program's note for the next line of output, unless no command was typed yet. */
-  note(entry: TraceEntry): void {
-    if (this.lastUsed !== undefined) this.notes.take(entry);
+  note(entry: TraceEntry, cluster?: ClusterState): void {
+    if (this.lastUsed !== undefined) this.notes.take(entry, cluster);
   }
 
   private showNotes(terminal: string, nextOutput: string, at: Ms): void {

@@ -10,6 +10,7 @@
   import Command from '../lesson/actions/Command.svelte';
   import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from '../../locales/describe-cause.ts';
+  import GuessButton from './GuessButton.svelte';
   import { diagnosisMessages } from './messages.ts';
 
   interface Props {
@@ -23,7 +24,7 @@
   let { diagnosis, isDoubtful = false, children }: Props = $props();
 
   const words = $derived(diagnosisMessages.current);
-  const { chain, cluster, command, workaround } = $derived(diagnosis);
+  const { chain, cluster, command, workaround, guess } = $derived(diagnosis);
 
   function run({ text }: Action): void {
     panes.showOutput();
@@ -37,6 +38,11 @@
     {#if cluster}[{cluster}]{/if}
     <CodeText text={describeCause(diagnosis)} />
   </p>
+  {#if guess && workaround !== undefined}
+    <p>{words.placeholder}</p>
+    {#key workaround}<Command command={workaround} look="ready" onact={run} />{/key}
+  {/if}
+  {#if guess}<div><GuessButton {guess} /></div>{/if}
   {@render children?.()}
   {#if chain.length > 1}
     <ol aria-label={words.chain}>
@@ -47,7 +53,7 @@
   {/if}
   <p class="label">{words.onRealCluster}</p>
   {#key command}<Command {command} look="earlier" onact={run} />{/key}
-  {#if workaround !== undefined && world.lessonId === undefined}
+  {#if workaround !== undefined && !guess && world.lessonId === undefined}
     <p>{workaround.startsWith('standin') ? words.standIn : words.workaround}</p>
     {#key workaround}<Command command={workaround} look="ready" onact={run} />{/key}
   {/if}

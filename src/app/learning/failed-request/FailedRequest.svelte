@@ -1,7 +1,8 @@
 <script lang="ts">
   /** A failed request's path and cause. It covers the console, where a command would change the past. */
   import CodeText from '../../ui/CodeText.svelte';
-  import { describeCause } from '../../locales/describe-cause.ts';
+  import { describeCause, guessText } from '../../locales/describe-cause.ts';
+  import GuessButton from '../diagnosis/GuessButton.svelte';
   import { help } from '../diagnosis/help.svelte.ts';
   import { diagnosisMessages } from '../diagnosis/messages.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -36,9 +37,15 @@
       .filter(({ kind }) => kind === 'Service' || kind === 'address')
       .slice(-2);
     const upstream = caller && called && words.upstream(caller.name, called.name);
-    const deeper = diagnosis ? describeCause(diagnosis) : !own && words.unknown;
+    const deeper = diagnosis
+      ? describeCause({ ...diagnosis, guess: undefined })
+      : !own && words.unknown;
     return [upstream, own, deeper].filter(Boolean).join(words.sentenceGap);
   });
+
+  const guesses = $derived(
+    [...(explanation?.guesses ?? []), explanation?.diagnosis?.guess ?? []].flat(),
+  );
 
   $effect(() => card?.focus({ preventScroll: true }));
 
@@ -99,6 +106,12 @@
           <b>{words.why}</b>
           <CodeText text={cause} />
         </p>
+        {#each guesses as guess, index (index)}
+          <div class="guess">
+            <p><CodeText text={guessText(guess)} /></p>
+            <GuessButton {guess} />
+          </div>
+        {/each}
       {:else if help.level !== 'none'}
         <p>{words.withheld}</p>
         <!-- An incident offers its diagnosis only after its hints. -->
@@ -165,6 +178,16 @@
   }
   .failed-request :global(.outlined) {
     margin-top: var(--s1);
+  }
+  .guess {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s2);
+    margin-top: var(--s1);
+  }
+  .guess p {
+    flex: 1 1 40ch;
   }
   /* On a phone, the cause comes before the long path. */
   .narrow :global(ol),

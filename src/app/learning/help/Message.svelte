@@ -11,6 +11,7 @@
   import ConsoleNote from '../../workspace/console/ConsoleNote.svelte';
   import { editorState } from '../../workspace/editor/editor-state.svelte.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
+  import GuessButton from '../diagnosis/GuessButton.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import Blocks from '../lesson/text/Blocks.svelte';
   import { currentMessage } from './current-message.svelte.ts';
@@ -33,6 +34,11 @@
   const blocks = $derived(describeMessage(message, words, lesson.step));
   /** A screen reader must not announce numbers that change each second. */
   const isCounting = $derived(message.is === 'goal' && message.finding?.is === 'visitors');
+
+  const guess = $derived.by(() => {
+    const facts = message.is === 'command' ? message.explanation.problems : [message];
+    return facts.flatMap((fact) => (fact.is === 'diagnosis' && fact.diagnosis.guess) || [])[0];
+  });
 
   const offer = $derived.by((): Offer | undefined => {
     const { action } = message;
@@ -118,6 +124,7 @@
 <div class="help-message" data-message={message.is} {@attach isCounting ? readOnce : readChanges}>
   <ConsoleNote isNeutral={message.isNeutral} closeLabel={words.command.close} onclose={dismiss}>
     <Blocks {blocks} {onact} />
+    {#if guess}<GuessButton {guess} />{/if}
     {#if offer}
       <!-- A double click must not also take the next level of help. -->
       <button

@@ -19,5 +19,15 @@ export const messages = {
   standIn:
     'If the name is right, a stand-in can take the place of the image. It runs shell commands and serves a test page, but does not run the application.',
   workaround: 'To continue, you can run:',
+  placeholder: 'To continue, create a placeholder with the keys that the Pods need:',
+  openCard: {
+    calls: 'Correct the calls…',
+    startTime: 'Change the start time…',
+    memory: 'Set the memory…',
+    readiness: 'Change the readiness…',
+    sigterm: 'Change what SIGTERM does…',
+    requestCpu: 'Change the CPU time…',
+    skipped: 'Show what was skipped…',
+  },
   hintsUsed: (count: number): string => `You used ${count} ${count === 1 ? 'hint' : 'hints'}.`,
 };

@@ -6,6 +6,7 @@ import { messages as requests } from './causes-requests.ts';
 import { messages as workloads } from './causes-workloads.ts';
 import { messages as command } from './command-note.ts';
 import { messages as diagnosis } from './diagnosis.ts';
+import { messages as guesses } from './guesses.ts';
 import { messages as own } from './help-message.ts';
 import { messages as yaml } from './yaml-problems.ts';
 
@@ -14,5 +15,6 @@ export const messages = {
   command,
   yaml,
   diagnosis,
+  guesses,
   causes: { ...autoscaler, ...cluster, ...network, ...requests, ...workloads },
 };

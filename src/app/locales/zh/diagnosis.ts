@@ -19,5 +19,15 @@ export const messages: typeof english = {
   standIn:
     '如果镜像名没有写错，可以改用替身镜像。它能运行 shell 命令并提供一个测试页面，但不会运行真正的应用。',
   workaround: '可以运行这条命令来继续：',
+  placeholder: '要继续，可以创建一个占位对象，它包含 Pod 需要的键：',
+  openCard: {
+    calls: '更正调用…',
+    startTime: '修改启动时间…',
+    memory: '设置内存用量…',
+    readiness: '修改就绪条件…',
+    sigterm: '修改 SIGTERM 的处理方式…',
+    requestCpu: '修改 CPU 耗时…',
+    skipped: '查看跳过的程序…',
+  },
   hintsUsed: (count) => `你用了 ${count} 次提示。`,
 };

@@ -156,15 +156,37 @@ export const messages: typeof english = {
       '{image} 的替身镜像用测试页面代替了 "{command}"，无法检查真实镜像能否运行这条命令。',
     standInCompletes: '{image} 的替身镜像不做实际工作就会结束。真实的程序可能会失败。',
     standInHandler: '{image} 的替身镜像无法检查探针或回调中的 "{command}"，因此直接视为成功。',
-    standInHandlerFailed:
-      '探针或回调 "{command}" 在 {image} 的替身镜像中失败了。如果它需要真实镜像自带或写入的文件，请用 kubectl exec 创建。',
-    standInProbePasses: '{image} 的替身镜像通过了 HTTP 探针，但无法确认真实的程序是否提供该路径。',
-    standInProbeFails:
-      '{image} 的替身镜像对探测 {path} 的请求返回 404，因为该路径的名称表明它不存在。',
+    standInProbePasses:
+      '{image} 的替身镜像通过了 HTTP 探针，但无法确认真实的程序是否提供该路径。如果这个探针应该得到 404，请把路径写进镜像描述（standin -f）的 "missingPaths"。',
+    standInNoOutput:
+      '{image} 的替身镜像没有运行 "{command}"，所以脚本读不到它的输出。换成真实镜像，脚本的行为可能不同。',
+    standInFailedAfterSkip:
+      '{image} 的替身镜像跳过 "{command}" 之后，脚本失败了，可能是缺少文件。换成真实镜像，它也许能成功。可以在镜像描述（standin -f）的 "files" 中补上这些文件。',
+    standInFailedWithoutOutput:
+      '{image} 的替身镜像跳过了 "{command}"，它的输出是空的，随后脚本失败了。换成真实镜像，它也许能成功。可以在镜像描述（standin -f）的 "files" 中添加同名脚本。',
+    standInSkippedWriter:
+      '有 Pod 在等待 {kind} {name}。它很可能本该由 {writer} 写入，但 {image} 的替身镜像跳过了相应的程序。要创建占位对象，请运行：{remedy}',
+    standInProbeFailed:
+      '探针 "{command}" 在 {image} 的替身镜像中失败了。它需要的文件可能是由真实的程序写入的。要让它通过，请在镜像描述（standin -f）中写上 "readiness: always"。',
+    standInHookFailed:
+      '回调 "{command}" 在 {image} 的替身镜像中失败了，那里没有真实的文件和程序。可以在镜像描述（standin -f）的 "files" 中补上文件。',
+    standInProbeSkipped:
+      '探针能通过，只是因为 {image} 的替身镜像跳过了 "{command}"。如果真实的程序要完成初始化才会就绪，请在镜像描述（standin -f）中写上 "readiness: never"。',
     standInMemory:
-      '{image} 的替身镜像只占用 1 MB 内存。内存限制这么低，真实的程序可能会被 OOMKilled。要观察这种情况，请运行：standin {image} --memory 100Mi',
+      '{image} 的替身镜像只占用 1 MB 内存。在 {limit} 的限制下，真实的 Java、Node.js 或 Python 程序很可能被 OOMKilled。要检验这个限制，请在镜像描述（standin -f）中写明 "memory"。',
+    standInJavaMemory:
+      '{image} 的替身镜像只占用 1 MB 内存。从配置看这是 Java 程序，在 {limit} 的限制下很可能被 OOMKilled。要检验这个限制，请在镜像描述（standin -f）中写明 "memory"。',
+    standInHeap:
+      '{image} 的替身镜像只占用 1 MB 内存。设置了 {option}，真实程序光是堆就可能占满 {limit} 的限制。要检验这个限制，请在镜像描述（standin -f）中写明 "memory"。',
+    standInOutOfMemory:
+      '{image} 的替身镜像被 OOMKilled，因为它被设为占用 {memory}（镜像描述中的 "memory"，或 --memory）。真实的程序可能用得更多或更少。',
+    standInStartTime:
+      '探针使 {image} 的替身镜像被停止，因为它被设为需要 {time} 才能启动（镜像描述中的 "startTime"，或 --start-delay）。真实的程序可能更快或更慢。',
+    standInTag:
+      '{image} 的替身镜像假定标签 {tag} 存在。如果这次拉取应该失败，请把它写进镜像描述（standin -f）的 "missingTags"。',
     standInCallFailed:
-      '{image} 的替身镜像调用 Service {service} 失败，因此返回 503。这个调用是根据 {source} 假设的。如果真实的程序没有它也能工作，请把它标为可选：“standin --show {image}”会输出一份可供修改的镜像描述。',
+      '{image} 的替身镜像调用 Service {service} 失败，因此返回 503。这个调用是根据 {source} 假设的。如果真实的程序没有它也能工作，请在 "calls" 中把它标为可选：“standin --show {image}”会输出一份可供修改的镜像描述。',
+    standInFileRefused: '{image} 的替身镜像无法创建镜像描述中的文件 {path}：该位置是目录或只读卷。',
     standInNoProbe:
       '“readiness: {readiness}”对 {image} 的一个容器不起作用：它没有就绪探针，所以一运行就算就绪。',
     standInPath: '{image} 的替身镜像假定真实镜像中有 {path}，并把它当作空的继续运行。',

@@ -1,4 +1,6 @@
 /** Chooses the links of a console note, and writes them as terminal hyperlinks (OSC 8). */
+import { guessFields } from '../../../lib/guesses/guess.ts';
+import { fieldOfNote } from '../../../lib/guesses/guess-notes.ts';
 import { parseNote } from '../../../lib/notes/format.ts';
 import type { ManualTarget, ManualTopic } from '../../route/manual.ts';
 import type { CardPart } from '../image-card/image-card.svelte.ts';
@@ -15,14 +17,6 @@ const topics: readonly (readonly [RegExp, ManualTopic])[] = [
   [/^addon|^calico/, 'addOns'],
   [/^gate|Version$/, 'versions'],
   [/Visitors$/, 'visitors'],
-];
-
-/** The part of an image's card that a note is about, by the words in its id. */
-const cardParts: readonly (readonly [RegExp, CardPart])[] = [
-  [/Call/, 'calls'],
-  [/Skipped|^built/, 'skipped'],
-  [/Memory/, 'memory'],
-  [/Handler|Probe/, 'readiness'],
 ];
 
 /** Returns the target for a note's English text, or undefined if the text is no note. */
@@ -50,7 +44,7 @@ export function cardAddressOf(line: string): string | undefined {
   const note = parseNote(line);
   if (note === undefined || !/standIn/i.test(note.id)) return undefined;
   const { command = '', image = /--all-tags (\S+)/.exec(command)?.[1] } = note.values;
-  const part = cardParts.find(([words]) => words.test(note.id))?.[1] ?? '';
+  const part = fieldOfNote(note.id) ?? '';
   return image !== undefined && /^[\w./:@-]+$/.test(image)
     ? `${cardScheme}${image}#${part}`
     : undefined;
@@ -62,7 +56,7 @@ export function parseCardAddress(
 ): readonly [image: string, part: CardPart | undefined] | undefined {
   if (!address.startsWith(cardScheme)) return undefined;
   const [image = '', name] = address.slice(cardScheme.length).split('#');
-  return [image, cardParts.find(([, part]) => part === name)?.[1]];
+  return [image, Object.values(guessFields).find((field) => field === name)];
 }
 
 export interface LinkedLine {

@@ -1,11 +1,13 @@
 /** Decides which commands run in a stand-in's container, and which the stand-in program replaces. */
 import { isCompiledProgram } from '../../executable.ts';
+import type { Skip } from '../../../lib/guesses/guess-behind.ts';
 import { normalizePath, parentOf } from '../../files.ts';
 import { defaultPath } from '../../login.ts';
 import { type Program, sleep } from '../../program.ts';
 import { type Executable, findExecutable } from '../executables.ts';
 import { standInPath } from '../stand-ins.ts';
-import { assumeDirectory, mayBeInImage, mayBeProgram } from './image-files.ts';
+import { noteAbout } from './guesses.ts';
+import { assumeDirectory, mayBeInImage, mayBeProgram, mayBeWritten } from './image-files.ts';
 import { type StandInRun, summarize } from './run.ts';
 import type { Origin } from './scope.ts';
 
@@ -109,12 +111,16 @@ function replaceInterpreter(
   return name.endsWith('\r') ? undefined : standIn(lookup, name, args);
 }
 
-/** Returns the files that a command copies or changes. */
+/** Returns the files that a command copies, unpacks or changes. */
 function changedFiles([name = '', ...rest]: readonly string[]): readonly string[] {
   const operands = rest.filter((word) => !isOption(word));
   const base = baseName(name);
   if (base === 'cp' || base === 'mv') return operands.slice(0, -1);
   if (/^ch(mod|own|grp)$/.test(base)) return operands.slice(1);
+  if (/^(unzip|gunzip)$/.test(base)) return operands.slice(0, 1);
+  if (base === 'tar' && /^-?[a-z]*x[a-z]*f$/.test(rest[0] ?? ''))
+    return rest.slice(1, 2).filter((word) => !isOption(word));
+  if (base === 'rm') return rest.some((word) => /^-\w*f|^--force/.test(word)) ? [] : operands;
   return base === 'sed' && rest.some((word) => word.startsWith('-i')) ? operands.slice(-1) : [];
 }
 
@@ -134,24 +140,33 @@ const skipped: Program = {
   },
 };
 
-/** Skips a command that only copies or changes files of the real image. */
+/** Skips a command that only handles files of the real image, or those of a skipped program. */
 function replaceFileCommand(lookup: Lookup, words: readonly string[]): Executable | undefined {
   const paths = changedFiles(words).map((path) => normalizePath(path, lookup.cwd));
-  if (paths.length === 0 || !paths.every((path) => mayBeInImage(lookup.run, path)))
-    return undefined;
-  reportSkipped(lookup, [words[0], ...paths].join(' '));
+  const { run, origin } = lookup;
+  // The failure of a probe's command is its result.
+  const isAssumed = (path: string): boolean =>
+    mayBeInImage(run, path) || (origin.kind !== 'probe' && mayBeWritten(run, path));
+  if (paths.length === 0 || !paths.every(isAssumed)) return undefined;
+  reportSkipped(lookup, [words[0], ...paths].join(' '), 'files');
   return { program: skipped, args: words };
 }
 
 /** Reports that a command counts as successful, although it did not run. */
-export function reportSkipped({ run, origin }: Pick<Lookup, 'run' | 'origin'>, name: string): void {
+export function reportSkipped(
+  { run, origin }: Pick<Lookup, 'run' | 'origin'>,
+  name: string,
+  kind: Skip['kind'] = 'program',
+): void {
   const command = summarize([name]);
-  const isMain = origin.kind === 'command';
-  run.report(
-    `Skipping ${command}${isMain ? '' : ` in a ${origin.kind}`}, as if it had succeeded`,
-    isMain ? 'standInSkipped' : 'standInHandler',
-    { image: run.shortName, command },
-  );
+  const place = origin.kind === 'probe' || origin.kind === 'hook' ? origin.kind : 'script';
+  const line = `Skipping ${command}${place === 'script' ? '' : ` in a ${place}`}, as if it had succeeded`;
+  run.addSkip({ command, place, kind });
+  const values = { image: run.shortName, command };
+  if (place === 'probe')
+    run.report(line, ...(noteAbout(run, { is: 'probePassed' }) ?? ['standInHandler', values]));
+  else if (place === 'hook') run.report(line, 'standInHandler', values);
+  else run.report(line, kind === 'read' ? 'standInNoOutput' : 'standInSkipped', values);
 }
 
 /** Returns what runs in place of a command, or undefined if it runs or fails as usual. */

@@ -1,7 +1,7 @@
 /** Judges the exec probes and hooks that fail in a stand-in. */
-import { showNote } from '../../not-simulated.ts';
 import type { Process } from '../../process.ts';
 import { reportSkipped } from './commands.ts';
+import { noteGuess } from './guesses.ts';
 import { summarize } from './run.ts';
 import { standInScopeOf } from './scope.ts';
 
@@ -18,10 +18,11 @@ export function excuseStandInFailure(process: Process, words: readonly string[])
   if (scope === undefined || process.endedBy !== undefined) return false;
   const { run, origin } = scope;
   if (origin.lacksOutput) return true;
-  if (!run.application?.isRunning) return false;
   const command = summarize(words);
-  const isExcused = inspectsApplication.test(words.join(' '));
+  const isExcused =
+    run.application?.isRunning === true && inspectsApplication.test(words.join(' '));
   if (isExcused) reportSkipped({ run, origin }, command);
-  else showNote(run.machine, 'standInHandlerFailed', { image: run.shortName, command });
+  else if (origin.kind === 'hook') noteGuess(run, { is: 'hookFailed', command });
+  else noteGuess(run, { is: 'probeFailed', isReadiness: false, isStarting: false, command });
   return isExcused;
 }

@@ -1,6 +1,10 @@
 /** The files and directories that the real image may have, and its stand-in lacks. */
 import { formatNote } from '../../../lib/notes/format.ts';
+import { type Files, normalizePath, parentOf } from '../../files.ts';
+import type { Machine } from '../../machine.ts';
+import { showNote } from '../../not-simulated.ts';
 import type { Process } from '../../process.ts';
+import { containerOptionsOf } from '../stand-ins.ts';
 import { type StandInRun, summarize } from './run.ts';
 import { type StandInScope, standInScopeOf } from './scope.ts';
 
@@ -19,6 +23,12 @@ export const mayBeInImage = (run: StandInRun, path: string): boolean =>
  */
 export const mayBeProgram = (run: StandInRun, path: string): boolean =>
   run.files.stat(path) === undefined && mountsAbove(run, path).at(-1)?.isReadOnly !== true;
+
+/** Whether a path is missing here, and a program that was skipped could have written it. */
+export const mayBeWritten = (run: StandInRun, path: string): boolean =>
+  run.skips.some(({ place, kind }) => place !== 'probe' && kind !== 'files') &&
+  !/^\/(dev|sys|proc)\//.test(path) &&
+  mayBeProgram(run, path);
 
 type Caller = Pick<StandInScope, 'run' | 'origin'> | undefined;
 
@@ -51,4 +61,19 @@ export function standInLacksNote(
   if (name.startsWith('/') ? !mayBeInImage(scope.run, name) : scope.origin.kind !== 'user')
     return undefined;
   return `kubarium: ${formatNote('standInLacks', { image: scope.run.shortName, name })}`;
+}
+
+/**
+ * Writes the `files` of a stand-in's description. A volume keeps the files that it has.
+ * @param names as for `containerOptionsOf`.
+ */
+export function addDescribedFiles(machine: Machine, names: readonly string[], files: Files): void {
+  for (const [name, text] of Object.entries(containerOptionsOf(machine, names)?.files ?? {})) {
+    const path = normalizePath(name);
+    const isMounted = files.mountPoints().some(({ at }) => `${path}/`.startsWith(`${at}/`));
+    if (isMounted && files.stat(path) !== undefined) continue;
+    files.makeDirectory(parentOf(path));
+    if (files.write(path, text, text.startsWith('#!') ? 0o755 : 0o644) !== undefined)
+      showNote(machine, 'standInFileRefused', { image: names[0] ?? '', path: summarize([path]) });
+  }
 }

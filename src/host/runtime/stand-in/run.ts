@@ -1,6 +1,7 @@
 /** One run of a stand-in's container. It applies the options of `standin`, whatever the command. */
 import type { TimerHandle } from '../../../kernel/index.ts';
-import type { AssumedField, AssumptionsReport } from '../../../lib/assumptions.ts';
+import type { AssumedField, Assumptions, AssumptionsReport } from '../../../lib/assumptions.ts';
+import type { Skip } from '../../../lib/guesses/guess-behind.ts';
 import type { Note } from '../../../lib/notes/format.ts';
 import type { Files } from '../../files.ts';
 import type { Machine } from '../../machine.ts';
@@ -53,12 +54,13 @@ export class StandInRun {
   readonly startsAt: number;
   /** The port of the first connection that it accepted. */
   firstPort: number | undefined;
+  /** The programs that it has not run. The latest is last. */
+  skips: readonly Skip[] = [];
   private readonly config: StandInContainer['config'];
   /** The names under which it looks for its options. */
   private readonly names: readonly string[];
   private callPlan: CallPlan | undefined;
   private ownCaller: Caller | undefined;
-  private readonly skipped: string[] = [];
   private lastReport = '';
   private readonly output: OutputSink;
   private readonly reported = new Set<string>();
@@ -157,10 +159,16 @@ export class StandInRun {
     this.reported.add(line);
     this.log(line);
     showNote(this.machine, ...note);
-    if (note[0] === 'standInSkipped' || note[0] === 'standInHandler') {
-      this.skipped.push(note[1].command);
-      this.updateAssumptions();
-    }
+  }
+
+  addSkip(skip: Skip): void {
+    const others = this.skips.filter(
+      ({ command, place }) => command !== skip.command || place !== skip.place,
+    );
+    const isNew = others.length === this.skips.length;
+    if (isNew && others.length >= maxReports) return;
+    this.skips = [...others, skip];
+    if (isNew) this.updateAssumptions();
   }
 
   /** Shows a kind of note once in the console, and leaves the container's log alone. */
@@ -178,11 +186,9 @@ export class StandInRun {
     return isFlag ? ` (${flag})` : ' (as described)';
   }
 
-  /** Decides its calls again, and reports its assumptions if they have changed. */
-  private updateAssumptions(): void {
-    const { options, config, callPlan } = this;
-    if (this.plan.pod === undefined) return;
-    callPlan?.update(options.calls);
+  get assumptions(): Assumptions {
+    const { options, config, callPlan, plan } = this;
+    const skipped = this.skips.filter(({ place }) => place !== 'application' || plan.completes);
     const given: Record<AssumedField, unknown> = {
       startTime: options.startDelayMs,
       memory: options.memoryBytes,
@@ -190,22 +196,29 @@ export class StandInRun {
       sigterm: options.sigterm,
       requestCpu: options.requestCpuMs,
     };
+    return {
+      container: config.name,
+      image: config.image,
+      calls: callPlan?.calls.map(({ hosts: _hosts, ...call }) => call) ?? [],
+      startMs: options.startDelayMs ?? 0,
+      memoryBytes: options.memoryBytes ?? idleMemoryBytes,
+      requestCpuMs: options.requestCpuMs ?? defaultCpuCosts.requestMs,
+      readiness: this.readiness,
+      sigterm: options.sigterm ?? 'exit',
+      described: (Object.keys(given) as AssumedField[]).filter((one) => given[one] !== undefined),
+      skipped: [...new Set(skipped.flatMap(({ command }) => command || []))],
+      ...(this.build && { skippedBuildSteps: this.build.skippedSteps }),
+    };
+  }
+
+  /** Decides its calls again, and reports its assumptions if they have changed. */
+  private updateAssumptions(): void {
+    if (this.plan.pod === undefined) return;
+    this.callPlan?.update(this.options.calls);
     const report: AssumptionsReport = {
       type: 'assumptions',
       uid: this.plan.pod.uid,
-      assumptions: {
-        container: config.name,
-        image: config.image,
-        calls: callPlan?.calls.map(({ hosts: _hosts, ...call }) => call) ?? [],
-        startMs: options.startDelayMs ?? 0,
-        memoryBytes: options.memoryBytes ?? idleMemoryBytes,
-        requestCpuMs: options.requestCpuMs ?? defaultCpuCosts.requestMs,
-        readiness: this.readiness,
-        sigterm: options.sigterm ?? 'exit',
-        described: (Object.keys(given) as AssumedField[]).filter((one) => given[one] !== undefined),
-        skipped: [...new Set(this.skipped)],
-        ...(this.build && { skippedBuildSteps: this.build.skippedSteps }),
-      },
+      assumptions: this.assumptions,
     };
     const text = JSON.stringify(report);
     if (text !== this.lastReport) this.machine.site.report(report);

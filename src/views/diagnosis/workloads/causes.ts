@@ -32,6 +32,8 @@ export interface WorkloadCauses {
   dataOutsideVolume: Texts<'container' | 'dataPath' | 'mountPath'>;
 
   executableNotFound: OfContainer<'executable'>;
+  /** The finding's guess says why. */
+  worksAsStandIn: Texts<'container'>;
   programEnds: Texts<'container'>;
   programThrows: Texts<'container' | 'error' | 'file' | 'line'>;
   programFails: Texts<'container' | 'code' | 'line'>;

@@ -12,6 +12,7 @@ import { checkCapabilities } from './capabilities.ts';
 import { checkDataPath, checkSettings } from './configuration.ts';
 import { checkContainer, referenceError } from './containers.ts';
 import { checkAttachments } from './disks.ts';
+import { checkUntested, withGuesses } from './guesses.ts';
 import {
   asFacts,
   dependentsOf,
@@ -90,7 +91,13 @@ async function checkContainers(pod: Pod, examination: Examination): Promise<Find
       container.status.restartCount > 0 ||
       container.spec.livenessProbe
     )
-      findings.push(...(await checkContainer(container, examination)));
+      findings.push(
+        ...(await withGuesses(
+          await checkContainer(container, examination),
+          container,
+          examination,
+        )),
+      );
   return findings;
 }
 
@@ -110,6 +117,8 @@ async function checkActivePod(pod: Pod, examination: Examination): Promise<Findi
       ...(await checkSettings(container, examination)),
       ...(await checkDataPath(container, examination)),
     );
+  for (const container of findings.length === 0 ? containersOf(pod) : [])
+    facts.push(...(await checkUntested(container, examination)));
   // A failing probe says little, and a wrong setting is then unlikely to be on purpose.
   if (findings.some(({ cause }) => cause.is === 'probeFails')) return [...facts, ...findings];
   if (findings.length > 0 || isPodReady(pod)) return [...findings, ...asFacts(facts)];

@@ -2,6 +2,7 @@
 import type { ApiObject } from '../../../api/object.ts';
 import type { ConfigMap } from '../../../api/types.gen.ts';
 import { nearMiss } from '../../../lib/near-miss.ts';
+import { guessOfPlaceholder, placeholderFor } from '../../../trace/placeholders.ts';
 import type { Requirement } from '../../views.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, linkTo, namespaceFlag } from '../examination.ts';
@@ -27,6 +28,16 @@ export function missingObject(
   };
 }
 
+/** Names the stand-in that did not write an object, if there is one, and offers a placeholder. */
+function offerPlaceholder(
+  user: ApiObject,
+  requirement: Requirement,
+  { cluster }: Examination,
+): Partial<RuleFinding> | undefined {
+  const placeholder = placeholderFor(user, requirement, cluster);
+  return placeholder && { guess: guessOfPlaceholder(placeholder), workaround: placeholder.command };
+}
+
 export function checkReferences(
   user: ApiObject,
   requirements: readonly Requirement[],
@@ -39,6 +50,7 @@ export function checkReferences(
     if (target === undefined) {
       findings.set(`${kind}/${name}`, {
         ...missingObject(user, kind, name, examination),
+        ...offerPlaceholder(user, { kind, name }, examination),
         reference: { type: 'missing', to: { kind, name, namespace }, wanted: name, found: '' },
       });
       continue;
@@ -49,6 +61,7 @@ export function checkReferences(
     findings.set(`${kind}/${name}/${key}`, {
       cause: { is: 'requiredKeyMissing', kind, name, key, found },
       command: describeCommand(target),
+      ...offerPlaceholder(user, { kind, name }, examination),
       reference: { type: 'key', to: linkTo(target), wanted: key, found },
     });
   }

@@ -2,13 +2,16 @@
 import type { Machine } from '../../../host/index.ts';
 import { classifyImage, type ImageClass } from '../../../host/runtime/classify-image.ts';
 import { findPublicImage, userRepositoryAt } from '../../../host/runtime/distribution/hub.ts';
-import { type ImageReference, runtimeOf } from '../../../host/runtime/index.ts';
+import { type Container, type ImageReference, runtimeOf } from '../../../host/runtime/index.ts';
 import { officialImages } from '../../../host/runtime/known-images.ts';
 import { publishedOf } from '../../../host/runtime/published.ts';
 import { familiarName, fullNameOf } from '../../../host/runtime/reference.ts';
 import type { MissingImage } from '../../../host/runtime/registry.ts';
 import { memoryVolumeBytes } from '../../../host/runtime/resources/oom-killer.ts';
+import { factsOf, lastErrorIn, settingsOf } from '../../../host/runtime/stand-in/guesses.ts';
+import { standInScopeOf } from '../../../host/runtime/stand-in/scope.ts';
 import { standInNamed, standInOptionsOf } from '../../../host/runtime/stand-ins.ts';
+import type { StandInFacts } from '../../../lib/guesses/guess-behind.ts';
 import { nearMiss } from '../../../lib/near-miss.ts';
 import { findEngine } from '../../../programs/docker/engine/engine.ts';
 import type { EngineName } from '../../diagrams/image-store-reader.ts';
@@ -99,6 +102,16 @@ export interface ContainerRun {
   readonly limit?: { readonly message: string; readonly at: number } | undefined;
   /** The message of the last limit that its probes and hooks have named. */
   readonly handlerLimit?: string | undefined;
+  readonly standIn?:
+    | (StandInFacts & { readonly error: string; readonly settings: readonly string[] })
+    | undefined;
+}
+
+function readStandIn({ process, log }: Container): ContainerRun['standIn'] {
+  const run = process && standInScopeOf(process)?.run;
+  return (
+    run && { ...factsOf(run), error: lastErrorIn(log.lines), settings: settingsOf(run, process) }
+  );
 }
 
 /** @param containerId the id as a Pod's status has it. */
@@ -109,6 +122,7 @@ export function readContainerRun(machine: Machine, containerId: string): Contain
     container && {
       limit: limit && { message: limit.message, at: limit.at },
       handlerLimit: lastLimitIn(container, 'handler')?.message,
+      standIn: readStandIn(container),
       lines: container.log.lines.slice(-maxLogLines).map(({ text }) => text),
       image: container.config.image,
       ports: container.image.ports,
