@@ -184,15 +184,25 @@ function describePremise(premise: Premise, words: ReportWords): PremiseText {
   }
 }
 
-function describeRemedy({ weakness, remedy, noRemedy }: Finding, words: ReportWords): string {
+function describeRemedy(finding: Finding, all: readonly Finding[], words: ReportWords): string {
+  const { id, weakness, remedy, noRemedy } = finding;
   if (!remedy) return noRemedy ? words.noRemedy[noRemedy] : words.remedyPending;
-  const change = words.weaknesses[weakness].remedy;
-  return sentences([change, words.remedyPassed(remedy.passed.sent)], words);
+  const isShared = all.some(
+    (other) => other.id !== id && other.remedy?.commands.join('\n') === remedy.commands.join('\n'),
+  );
+  return sentences(
+    [
+      words.weaknesses[weakness].remedy,
+      isShared && words.sharedRemedy,
+      words.remedyPassed(remedy.passed.sent),
+    ],
+    words,
+  );
 }
 
 export function describeTestFinding(
   finding: Finding,
-  report: Pick<TestReport, 'workloads'>,
+  report: Pick<TestReport, 'workloads' | 'findings'>,
   words: ReportWords,
 ): FindingText {
   const { title, why } = words.weaknesses[finding.weakness];
@@ -204,7 +214,7 @@ export function describeTestFinding(
     why,
     detail: finding.detail && words.detail(code(finding.detail)),
     premises: finding.premises.map((each) => describePremise(each, words)),
-    remedy: describeRemedy(finding, words),
+    remedy: describeRemedy(finding, report.findings, words),
     lesson: weaknessLessons[finding.weakness],
   };
 }

@@ -38,7 +38,8 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
     name: 'Only one replica',
     title: (workload) => `${workload} has only one replica`,
     why: 'A Service sends requests only to ready Pods. When the only Pod stops, nothing answers until a new Pod has been created and its program has started.',
-    remedy: 'Run a second replica, which answers while the first is replaced.',
+    remedy:
+      'Run a second replica, which answers while the first is replaced. That also takes a readiness probe and a preStop hook, for drains a disruption budget, and for lost nodes a rule that spreads the Pods.',
   },
   'no-readiness-probe': {
     name: 'New Pods get requests too early',
@@ -75,7 +76,7 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
   'no-budget': {
     name: 'A drain evicts all replicas at once',
     title: (workload) => `A drain evicts all Pods of ${workload} at once`,
-    why: 'A drain empties a node for maintenance. It evicts all Pods there at the same time, and does not wait for new ones. Only a PodDisruptionBudget makes it wait.',
+    why: 'A drain empties a node for maintenance. It evicts all Pods there at the same time, and does not wait for new ones. An upgrade may drain several nodes together. Only a PodDisruptionBudget makes it wait.',
     remedy: 'Add a PodDisruptionBudget that allows one eviction at a time.',
   },
   'blocking-budget': {
@@ -100,7 +101,7 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
     name: 'Pods that can run in only one place',
     title: (workload) => `${workload} cannot move to another node`,
     why: 'The manifest allows the Pods only on certain nodes. When those nodes are gone, new Pods cannot start, although other nodes have room.',
-    remedy: 'Remove the restriction, or let it allow other nodes too.',
+    remedy: 'Remove the restriction, and keep a replica on another node.',
   },
   'no-claim': {
     name: 'Data that is lost with its Pod',
@@ -118,7 +119,7 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
     name: 'A CPU limit leaves no room for more visitors',
     title: (workload) => `${workload} reaches its CPU limit`,
     why: 'A container that has used up its CPU limit must wait, even on an idle node. Requests then queue until they fail.',
-    remedy: 'Give the workload more CPU, with a higher limit or with more Pods.',
+    remedy: 'Raise the CPU limit.',
   },
   overloaded: {
     name: 'Too few Pods for more visitors',
@@ -130,7 +131,7 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
     name: 'An autoscaler that cannot add Pods',
     title: (workload) => `The autoscaler of ${workload} cannot add Pods`,
     why: 'A HorizontalPodAutoscaler compares what the Pods use with a target, usually a share of their CPU request. If it cannot calculate that, or may not go higher, it adds no Pods.',
-    remedy: 'Fix what the autoscaler’s message names, such as a missing CPU request.',
+    remedy: 'Give each container a CPU request.',
   },
   unexplained: {
     name: 'Failures without a known cause',
@@ -259,6 +260,7 @@ export const messages = {
     sent > 0
       ? `With this change, the same experiment passed, with ${counted(sent, 'request')}.`
       : 'With this change, the same experiment passed.',
+  sharedRemedy: 'The change also fixes another finding of this workload.',
   remedyPending: 'No remedy has been tested yet.',
   noRemedy: {
     'none-known': 'Kubarium knows no usual change for this case.',

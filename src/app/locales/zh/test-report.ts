@@ -30,7 +30,8 @@ export const messages: typeof english = {
       name: '只有一个副本',
       title: (workload) => `${workload} 只有一个副本`,
       why: 'Service 只把请求发给就绪的 Pod。唯一的 Pod 停止后，要等新 Pod 创建出来、程序启动完毕，请求才能再得到响应。',
-      remedy: '再运行一个副本。一个 Pod 被替换时，另一个可以继续响应。',
+      remedy:
+        '再运行一个副本。一个 Pod 被替换时，另一个可以继续响应。这还需要就绪探针和 preStop 回调；应对腾空需要干扰预算，应对节点故障需要把 Pod 分散开。',
     },
     'no-readiness-probe': {
       name: '新 Pod 过早收到请求',
@@ -65,7 +66,7 @@ export const messages: typeof english = {
     'no-budget': {
       name: '腾空节点时所有副本同时被驱逐',
       title: (workload) => `腾空节点会同时驱逐 ${workload} 的所有 Pod`,
-      why: '维护节点之前要先腾空它。腾空会同时驱逐节点上的所有 Pod，不等新 Pod 就绪。只有 PodDisruptionBudget（干扰预算）能让它等待。',
+      why: '维护节点之前要先腾空它。腾空会同时驱逐节点上的所有 Pod，不等新 Pod 就绪；升级集群时还可能同时腾空多个节点。只有 PodDisruptionBudget（干扰预算）能让它等待。',
       remedy: '添加 PodDisruptionBudget，每次只允许驱逐一个 Pod。',
     },
     'blocking-budget': {
@@ -90,7 +91,7 @@ export const messages: typeof english = {
       name: 'Pod 只能在固定的位置运行',
       title: (workload) => `${workload} 无法转移到其他节点`,
       why: '清单只允许这些 Pod 在特定的节点上运行。这些节点不可用时，即使别的节点有空余，新 Pod 也无法启动。',
-      remedy: '去掉这项限制，或者放宽到其他节点。',
+      remedy: '去掉这项限制，并在其他节点上保留一个副本。',
     },
     'no-claim': {
       name: '数据随 Pod 一起丢失',
@@ -108,7 +109,7 @@ export const messages: typeof english = {
       name: 'CPU 限制没有给更多访客留出余量',
       title: (workload) => `${workload} 达到了 CPU 限制`,
       why: '容器用完 CPU 限制的额度后只能等待，哪怕节点很空闲。请求于是不断排队，直到失败。',
-      remedy: '给工作负载更多 CPU：提高限制，或者增加 Pod。',
+      remedy: '提高 CPU 限制。',
     },
     overloaded: {
       name: 'Pod 太少，应付不了更多访客',
@@ -120,7 +121,7 @@ export const messages: typeof english = {
       name: '自动扩缩器无法增加 Pod',
       title: (workload) => `${workload} 的自动扩缩器无法增加 Pod`,
       why: 'HorizontalPodAutoscaler 会比较 Pod 的用量和目标值，目标值通常是 CPU 请求量的某个比例。如果算不出这个比例，或者副本数已到上限，它就不会增加 Pod。',
-      remedy: '按自动扩缩器的消息修复问题，例如补上缺少的 CPU 请求量。',
+      remedy: '为每个容器设置 CPU 请求量。',
     },
     unexplained: {
       name: '原因不明的失败',
@@ -220,6 +221,7 @@ export const messages: typeof english = {
     sent > 0
       ? `这样修改后，同一个实验通过了，其间共发送 ${sent} 个请求。`
       : '这样修改后，同一个实验通过了。',
+  sharedRemedy: '这项修改同时解决了这个工作负载的其他问题。',
   remedyPending: '还没有验证过修复办法。',
   noRemedy: {
     'none-known': '对于这种情况，Kubarium 没有常规的修复办法。',
