@@ -9,7 +9,8 @@ try {
   ensureBuilt(isLight ? 'src/cli' : 'src');
 } catch (problem) {
   process.stderr.write(`kubarium: ${problem.message}\n`);
-  process.exit(1);
+  // For `try`, 1 means that it has findings.
+  process.exit(process.argv[2] === 'try' ? 2 : 1);
 }
 // If `run` can start from a snapshot of the booted cluster, this process exits with that one.
 if (process.argv[2] === 'run') {

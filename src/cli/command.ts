@@ -17,6 +17,8 @@ export interface Usage {
 export interface CliCommand {
   /** @returns the exit code. */
   run(args: ParsedArguments): Promise<number>;
+  /** Called instead of `run` if the flags cannot be parsed. The error is printed afterwards. */
+  reportBadFlags?(error: UsageError, argv: readonly string[]): void;
 }
 
 /** A parsed command line. */

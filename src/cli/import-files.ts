@@ -1,4 +1,4 @@
-/** Reads the folder or the zip that `kubarium run --files` names. */
+/** Reads the folder or the zip that `kubarium run --files` or `kubarium try` names. */
 import { statSync } from 'node:fs';
 import {
   checkImport,
@@ -18,15 +18,22 @@ import { ListingBudget, readHomeFile, type SizedFile, topFolderOf } from '../lib
 import { type Chapter, type Selection, selectFiles } from '../lib/import/select-files.ts';
 import { UsageError } from './command.ts';
 import { describeSystemError } from './files.ts';
-import { listFolder, listZipFile, runReading } from './list-files.ts';
+import { isZipFile, listFolder, listPlainFile, listZipFile, runReading } from './list-files.ts';
+import { printable } from './terminal-text.ts';
 
 const maxShownChapters = 300;
 
-/** A file's name may have control characters, which a terminal would obey. */
-const printable = (text: string): string => text.replaceAll(/(?!\n)\p{Cc}/gu, '?');
 const report = (text: string): void => void process.stderr.write(`kubarium: ${printable(text)}\n`);
 const refusal = (at: string, cause: string): UsageError =>
   new UsageError(printable(`cannot copy ${at}: ${cause}`), 1);
+
+interface ImportOptions {
+  readonly isWanted?: (path: string) => boolean;
+  /** Whether a file that is no zip is copied itself. Otherwise it is refused. */
+  readonly takesPlainFile?: boolean;
+  /** Mentions only the missing files that a deployment could need. */
+  readonly isBrief?: boolean;
+}
 
 /**
  * Returns the files to copy. Says on standard error what it leaves out, and which scripts will fail.
@@ -38,11 +45,14 @@ export function importFiles(
   root: string,
   chosen: readonly string[],
   home: readonly HomeFile[],
+  { isWanted = () => true, takesPlainFile = false, isBrief = false }: ImportOptions = {},
 ): HomeFile[] {
   const budget = new ListingBudget();
   try {
-    const isZip = statSync(root).isFile();
-    const listed = (isZip ? listZipFile : listFolder)(root, budget);
+    const isFile = statSync(root).isFile();
+    const isZip = isFile && (!takesPlainFile || isZipFile(root));
+    const list = isZip ? listZipFile : isFile ? listPlainFile : listFolder;
+    const listed = list(root, budget).filter(({ path }) => isWanted(path));
     const { files: selected, leftOut, chapters } = selectOrListChapters(root, listed, chosen);
     if (selected === undefined) {
       const cause = `the manifests, scripts and sources exceed the limit of ${importLimitText}`;
@@ -50,14 +60,17 @@ export function importFiles(
     }
     const files = selected.map((file) => runReading(readHomeFile(file)));
     checkImport(files, home);
-    if (isZip || leftOut.length > 0)
+    if (!isBrief && (isZip || leftOut.length > 0))
       report(`copied ${files.length} of ${listed.length} files to ~/${topFolderOf(listed)}`);
-    for (const group of leftOut) report(`not copied: ${describeLeftOut(group)}`);
+    for (const group of leftOut)
+      if (!isBrief || /^(large|linked)$/.test(group.kind))
+        report(`not copied: ${describeLeftOut(group)}`);
     if (budget.skippedLinks > 0) report(`not copied: ${describeSkippedLinks(budget.skippedLinks)}`);
-    if (budget.skipped.size > 0) report(`not copied: ${[...budget.skipped].join(', ')}`);
+    if (!isBrief && budget.skipped.size > 0)
+      report(`not copied: ${[...budget.skipped].join(', ')}`);
     if (budget.hasDoubtfulNames) report(doubtfulNamesAdvice);
     const scripts = windowsScriptsOf(files);
-    if (scripts.length > 0) report(describeWindowsScripts(scripts.join(', ')));
+    if (!isBrief && scripts.length > 0) report(describeWindowsScripts(scripts.join(', ')));
     return files;
   } catch (problem) {
     if (problem instanceof UsageError) throw problem;

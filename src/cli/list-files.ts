@@ -25,6 +25,13 @@ export function runReading<Result>(reading: Reading<string, Result>): Result {
   return step.value;
 }
 
+export const isZipFile = (source: string): boolean =>
+  /\.zip$/i.test(source) && statSync(source).isFile();
+
+export const listPlainFile = (source: string): ListedFile<string>[] => [
+  plainFile(path.basename(source), statSync(source).size, source),
+];
+
 export function listZipFile(source: string, budget: ListingBudget): ListedFile<string>[] {
   const zip = { name: path.basename(source), size: statSync(source).size, source };
   return runReading(listZipAsFolder(zip, budget));

@@ -5,6 +5,7 @@ import { type CommandName, runAndExit } from './run-and-exit.ts';
 /** Commands load lazily, so that help and `exec` do not wait for the simulation's code. */
 const commands: Readonly<Record<CommandName, () => Promise<CliCommand>>> = {
   run: () => import('./commands/run.ts'),
+  try: () => import('./commands/try.ts'),
   replay: () => import('./commands/replay.ts'),
   serve: () => import('./commands/serve.ts'),
   exec: () => import('./commands/exec.ts'),

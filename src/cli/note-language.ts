@@ -7,13 +7,15 @@ import { UsageError } from './command.ts';
 
 const translations: Partial<Record<Language, NoteTranslation>> = { zh };
 
-/** Returns the notes in the language of `--lang`, or else in that of the locale. */
-export function noteTranslationFor(
-  flag: string | undefined,
-  env: NodeJS.ProcessEnv,
-): NoteTranslation {
+/** Returns the language of `--lang`, or else that of the locale. */
+export function languageFor(flag: string | undefined, env: NodeJS.ProcessEnv): Language {
   const language =
     flag ?? preferredLanguage([env['LC_ALL'] || env['LC_MESSAGES'] || env['LANG'] || '']);
   if (!isLanguage(language)) throw new UsageError(`--lang must be ${languageCodes.join(' or ')}`);
-  return translations[language] ?? en;
+  return language;
 }
+
+export const noteTranslationFor = (
+  flag: string | undefined,
+  env: NodeJS.ProcessEnv,
+): NoteTranslation => translations[languageFor(flag, env)] ?? en;

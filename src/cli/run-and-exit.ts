@@ -1,6 +1,12 @@
 /** Runs the command that the process's arguments name, or prints help or a usage error. */
 import { currentRelease } from '../lib/release.ts';
-import { type CliCommand, UsageError, parseArguments, type Usage } from './command.ts';
+import {
+  type CliCommand,
+  UsageError,
+  parseArguments,
+  type ParsedArguments,
+  type Usage,
+} from './command.ts';
 import { usages } from './usages.ts';
 
 export type CommandName = keyof typeof usages;
@@ -31,13 +37,21 @@ async function main(argv: readonly string[], load: CommandLoader): Promise<numbe
       process.stdout.write(helpOf(usages[name]));
       return 0;
     }
-    const args = parseArguments(usages[name], rest);
     const command = await load(name);
-    return await command.run(args);
+    return await command.run(parseFlags(usages[name], rest, command));
   } catch (problem) {
     if (!(problem instanceof UsageError)) throw problem;
     process.stderr.write(`kubarium: ${problem.message.trimEnd()}\n`);
     return problem.code;
+  }
+}
+
+function parseFlags(usage: Usage, argv: readonly string[], command: CliCommand): ParsedArguments {
+  try {
+    return parseArguments(usage, argv);
+  } catch (problem) {
+    if (problem instanceof UsageError) command.reportBadFlags?.(problem, argv);
+    throw problem;
   }
 }
 

@@ -1,5 +1,6 @@
 /** The names, usage texts and flags of the commands. It does not import their code. */
 import type { Usage } from './command.ts';
+import { experimentKinds } from '../lib/experiments/report.ts';
 import { languageCodes } from '../lib/languages.ts';
 import { baseRelease, minorOf, minors } from '../lib/kubernetes/releases.ts';
 
@@ -24,6 +25,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   reading *     the browser's CPU while a lesson is read, and while it is paused; needs the same
   visitors      20 requests a second: visitors-speed, visitors-memory (for --minutes), visitors-frames
   node          ten Pods that run Node.js, with 20 requests a second: speed and memory, for --minutes
+  try           kubarium try with twelve services: until the first finding, and until the end
   load-loop     a wget loop without a pause, as in the usual autoscaling exercise
   accidents     a fork loop, floods of log and other runaway workloads: the speed in the worst ten seconds
   live-figures  five figures in an article: frames, CPU out of view and memory; needs Chromium
@@ -56,6 +58,24 @@ docs/lesson-recipes.md has examples, and explains the usual findings of check.
 lessons/FORMAT.md describes every option.
 `;
 
+const tryDetails = `It deploys the chart, kustomization or manifests that it ranks first, with stand-ins for the images
+that Kubarium lacks. Then it runs experiments on copies of the cluster, while visitors send requests.
+  --deploy PATH      deploy this chart, kustomization, folder or file of the input instead
+  --values FILE      add a values file to the chart; --set KEY=VALUE sets one value
+  --script FILE      deploy with this bash script, which starts in the input's folder
+  --images FILE      correct what is assumed about images; kubarium-images.yaml in the input is always read
+  --visit TARGET     send visitors to SERVICE[.NAMESPACE][:PORT][/PATH] or ingress/NAME[.NAMESPACE][/PATH]
+  --only NAME,...    run only these of ${experimentKinds.join(', ')}
+  --json             print the report as one JSON document
+  --sessions DIR     save each finding's session here, not in kubarium-findings/NAME; --no-sessions saves none
+  --chapter FOLDER   copy only these folders of a large repository
+  --world W          use another world than cloud@latest
+Progress goes to stderr, and the report to stdout, in the language of --lang or else of your locale.
+
+Exit code: 0 without findings, 1 with findings, and 2 if the application or a part of it could not be tested.
+docs/experiments.md explains the findings and the JSON document.
+`;
+
 const bugAddressHelp = 'an https:// address, an e-mail address, or none';
 
 export const usages = {
@@ -75,6 +95,30 @@ export const usages = {
       world: 'a world name',
       seed: 'a whole number',
       save: 'a file',
+    },
+  },
+  try: {
+    usage:
+      'try DIR|ZIP|FILE [--deploy PATH | --script FILE] [--values FILE]... [--set KEY=VALUE]... [--images FILE]... [--visit TARGET]... ' +
+      '[--only NAME,...] [--json] [--sessions DIR | --no-sessions] [--chapter FOLDER]... [--world W] [--seed N] [--lang L]',
+    about:
+      'Deploy your application in a simulated cluster, and report what would break it: a deleted Pod, a rollout, a drain, a lost node or zone, or more load.',
+    details: tryDetails,
+    flags: {
+      deploy: 'a path in the input',
+      script: 'a bash script',
+      values: "a file with a chart's values",
+      set: 'KEY=VALUE',
+      images: 'a file with image descriptions',
+      visit: 'a Service, or ingress/NAME',
+      only: `some of ${experimentKinds.join(', ')}`,
+      json: true,
+      sessions: 'a folder',
+      'no-sessions': true,
+      chapter: 'a folder of the repository',
+      world: 'a world name',
+      seed: 'a whole number',
+      lang: languageCodes.join(' or '),
     },
   },
   replay: {

@@ -51,7 +51,18 @@ beforeAll(async () => {
 }, 180_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const names = ['run', 'replay', 'serve', 'exec', 'lesson', 'site', 'charts', 'chaos', 'bench'];
+const names = [
+  'run',
+  'try',
+  'replay',
+  'serve',
+  'exec',
+  'lesson',
+  'site',
+  'charts',
+  'chaos',
+  'bench',
+];
 test.each(names)('%s --help prints its usage', { timeout: 180_000 }, async (name) => {
   const { code, stdout } = await kubarium([name, '--help']);
   expect({ code, stdout }).toEqual({

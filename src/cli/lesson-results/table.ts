@@ -11,6 +11,7 @@ import {
   statusOfRow,
 } from '../../lesson/results/result-row.ts';
 import type { SetGroups } from '../../lesson/results/set-groups.ts';
+import { widthOf } from '../terminal-text.ts';
 
 export const tableHeader = ['NAME', 'LESSON', 'REACHED', 'WHEN (UTC)', 'FILE', 'NOTE'];
 
@@ -63,11 +64,3 @@ export function rowFormatter(
     text + ' '.repeat(Math.max(0, (widths[column] ?? 0) - widthOf(text)) + 3);
   return (row) => `${row.map(padded).join('').trimEnd()}\n`;
 }
-
-/** Returns the width of a text in columns. Chinese characters take two. */
-const widthOf = (text: string): number =>
-  [...text].reduce(
-    (sum, sign) =>
-      sum + (/[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\uffe6]/.test(sign) ? 2 : 1),
-    0,
-  );

@@ -1,0 +1,28 @@
+/** What `kubarium try` prints besides the report. Text in backticks is code. */
+export const messages = {
+  kinds: {
+    chart: (path: string) => `the chart ${path}`,
+    kustomization: (path: string) => `the kustomization ${path}`,
+    manifests: (path: string) => `the manifests in ${path}`,
+    dockerfile: (path: string) => `the image of the Dockerfile in ${path}`,
+    script: (path: string) => `with the script ${path}`,
+  },
+  deploying: (what: string, world: string, seed: number) =>
+    `Deploying ${what} in the world ${world}, with seed ${seed}.`,
+  others: 'To deploy something else, use `--script FILE`, or one of these:',
+  ownScript: 'To deploy it with your own commands, use `--script FILE`.',
+  moreOthers: (count: number) => `and ${count} more`,
+  chartValues: 'To change the chart’s values, use `--values FILE` or `--set KEY=VALUE`.',
+  descriptions: (file: string) => `Using the image descriptions in ${file}.`,
+  waiting: 'Waiting for the workloads…',
+  placeholder: (object: string, writer: string) =>
+    `Creating a placeholder for ${object}, because ${writer} runs as a stand-in and did not create it.`,
+  found: (title: string) => `Found: ${title}`,
+  label: (label: string, text: string) => `${label}: ${text}`.trimEnd(),
+  session: 'Session',
+  openSession:
+    'To see a failure, drop its session on the page, or run `kubarium replay FILE --then "kubectl get pods -A"`.',
+  openLesson: 'The lessons’ addresses work while `kubarium serve` runs.',
+  correct: (file: string) =>
+    `To correct an assumption, describe the image in ${file}, as docs/experiments.md shows.`,
+};

@@ -1,0 +1,27 @@
+import type { messages as english } from '../en/try-command.ts';
+
+export const messages: typeof english = {
+  kinds: {
+    chart: (path) => `chart ${path}`,
+    kustomization: (path) => `kustomization ${path}`,
+    manifests: (path) => `${path} 中的清单`,
+    dockerfile: (path) => `由 ${path} 中的 Dockerfile 构建的镜像`,
+    script: (path) => `脚本 ${path}`,
+  },
+  deploying: (what, world, seed) => `正在部署：${what}（集群环境 ${world}，随机种子 ${seed}）。`,
+  others: '想部署别的内容，可以用 `--script FILE`，或者从下面选一个：',
+  ownScript: '想用自己的命令来部署，请用 `--script FILE`。',
+  moreOthers: (count) => `以及另外 ${count} 个`,
+  chartValues: '要修改 chart 的配置值，请用 `--values FILE` 或 `--set KEY=VALUE`。',
+  descriptions: (file) => `使用 ${file} 中的镜像描述。`,
+  waiting: '正在等待工作负载就绪…',
+  placeholder: (object, writer) =>
+    `${writer} 以替身运行，没有创建 ${object}，因此改为创建一个占位对象。`,
+  found: (title) => `发现问题：${title}`,
+  label: (label, text) => `${label}：${text}`,
+  session: '会话',
+  openSession:
+    '想查看故障现场，可以把会话文件拖到页面上，或者运行 `kubarium replay FILE --then "kubectl get pods -A"`。',
+  openLesson: '运行 `kubarium serve` 之后，就能打开课程的地址。',
+  correct: (file) => `要纠正某个假设，请在 ${file} 中描述该镜像，写法见 docs/experiments.md。`,
+};

@@ -1,0 +1,77 @@
+/** Carries out a plan of `kubarium try`, and says what it does. */
+import { translateNotes } from '../../lib/notes/format.ts';
+import { noteTranslationFor } from '../note-language.ts';
+import type { ScriptWorld } from '../script-world.ts';
+import { Deployer, maxWaitMinutes } from './deployer.ts';
+import type { DeployPlan } from './plan.ts';
+import type { ProgressLog } from './progress.ts';
+import { TryError } from './try-error.ts';
+import type { TryWords } from './words.ts';
+
+const maxOthers = 6;
+const maxOutputLines = 20;
+
+const code = (text: string): string => `\`${text}\``;
+
+interface DeployContext {
+  readonly log: ProgressLog;
+  readonly words: TryWords;
+  /** Receives the command of each placeholder. */
+  readonly placeholders: string[];
+}
+
+function describePlan(plan: DeployPlan, played: ScriptWorld, { command }: TryWords): string[] {
+  const { kind, path, others, descriptions } = plan;
+  const { world, seed } = played.session();
+  const shown = others.slice(0, maxOthers);
+  if (others.length > maxOthers) shown.push(command.moreOthers(others.length - maxOthers));
+  return [
+    command.deploying(
+      command.kinds[kind](code(path === '.' ? (plan.chosen?.path ?? path) : path)),
+      world,
+      seed,
+    ),
+    ...(kind === 'chart' ? [command.chartValues] : []),
+    ...(kind === 'script' ? [] : [shown.length > 0 ? command.others : command.ownScript]),
+    ...shown.map((each) => `  ${each}`),
+    ...descriptions.map(({ name }) => command.descriptions(code(name))),
+  ];
+}
+
+/** Returns when the application is ready or stuck. Throws a TryError if a command fails. */
+export function deploy(
+  plan: DeployPlan,
+  played: ScriptWorld,
+  { log, words, placeholders }: DeployContext,
+): void {
+  const deployer = new Deployer(played);
+  const translation = noteTranslationFor(words.language, {});
+  const run = (command: string): void => {
+    log.print(`$ ${command}`);
+    const { code: status, output } = deployer.run(command);
+    if (status === 0) return;
+    const ending =
+      status === undefined
+        ? `did not end within ${maxWaitMinutes} simulated minutes`
+        : `failed with exit code ${status}`;
+    const lines = translateNotes(`${output}\n`, translation).split('\n').filter(Boolean);
+    throw new TryError(
+      'deployment-failed',
+      [`${code(command)} ${ending}:`, ...lines.slice(-maxOutputLines)].join('\n  '),
+    );
+  };
+
+  log.print(...describePlan(plan, played, words));
+  played.apply({ type: 'files', files: plan.files });
+  played.apply({ type: 'stand-ins' });
+  for (const { command } of plan.descriptions) run(command);
+  plan.commands.forEach(run);
+  log.print(words.command.waiting);
+  for (const { kind, name, writer, command } of deployer.waitForWorkloads()) {
+    log.print(words.command.placeholder(`${kind} ${code(name)}`, code(writer.name)));
+    run(command);
+    placeholders.push(command);
+  }
+  const notes = translateNotes(deployer.notes.drain(), translation);
+  if (notes !== '') log.print(notes.trimEnd());
+}

@@ -1,0 +1,129 @@
+/** Types an application's commands on the console, so that a saved session shows them, and waits for its Pods. */
+import {
+  allContainersOf,
+  isPodActive,
+  isPodReady,
+  isPodScheduled,
+} from '../../api/kinds/pod/queries.ts';
+import type { Deployment, Pod } from '../../api/types.gen.ts';
+import { minute, type Ms, second, type TraceEntry } from '../../kernel/index.ts';
+import { terminalName } from '../../lib/terminal/terminal-name.ts';
+import { assumptionsOf } from '../../trace/assumptions.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
+import { ConsoleNotes } from '../../trace/console-notes.ts';
+import { findPlaceholders, type Placeholder } from '../../trace/placeholders.ts';
+import { recordOf } from '../../trace/records.ts';
+import type { ScriptWorld } from '../script-world.ts';
+
+export const maxWaitMinutes = 15;
+/** Without progress for this long, beyond the Pods' own delays, an application is stuck. */
+const patienceMs: Ms = 90 * second;
+const sliceMs: Ms = 100;
+const terminal = terminalName(1);
+
+export interface CommandResult {
+  /** Undefined if the command did not end in time. */
+  readonly code: number | undefined;
+  readonly output: string;
+}
+
+export class Deployer {
+  /** The notes of the cluster's programs, such as those on settings that are not simulated. */
+  readonly notes = new ConsoleNotes();
+  private readonly played: ScriptWorld;
+  private output = '';
+  private code: number | undefined;
+
+  constructor(played: ScriptWorld) {
+    this.played = played;
+    played.engine.onEntry = (entry) => this.handleEntry(entry);
+  }
+
+  get cluster(): ClusterState {
+    return this.played.engine.observer.cluster;
+  }
+
+  private handleEntry(entry: TraceEntry): void {
+    const { record: fields } = entry;
+    const record = recordOf(entry);
+    // The report says what stand-ins are, and names each assumption that matters.
+    if (!/stand-?in/i.test(String(fields['id']))) this.notes.take(entry);
+    if (fields['terminal'] !== terminal) return;
+    if (fields.type === 'terminal') this.output += String(fields['text']);
+    if (record?.type === 'prompt' && record.isAtPrompt) this.code = record.last.status;
+  }
+
+  run(command: string): CommandResult {
+    const { played } = this;
+    [this.output, this.code] = ['', undefined];
+    played.enter({ type: 'line', terminal, text: command });
+    const end = played.world.now + maxWaitMinutes * minute;
+    while (this.code === undefined && played.world.now < end) played.advance(sliceMs);
+    // The first line is the command's echo, and the last one is the next prompt.
+    return { code: this.code, output: this.output.split('\n').slice(1, -1).join('\n') };
+  }
+
+  /** Runs until the application is ready or stuck. Yields each placeholder that its Pods wait for, once. */
+  *waitForWorkloads(): Generator<Placeholder, void> {
+    const { played, cluster } = this;
+    const end = played.world.now + maxWaitMinutes * minute;
+    const offered = new Set<string>();
+    let [best, bestAt] = [0, played.world.now];
+    while (played.world.now < end) {
+      played.advance(second);
+      const pods = [...cluster.of<Pod>('Pod').values()].filter(isPodActive);
+      const waiting = pods.filter((pod) => !isPodReady(pod) || isTask(pod));
+      if (waiting.length === 0 && hasAllPods(cluster)) return;
+      for (const placeholder of findPlaceholders(cluster)) {
+        if (offered.has(placeholder.command)) continue;
+        offered.add(placeholder.command);
+        yield placeholder;
+        bestAt = played.world.now;
+      }
+      const reached = pods.reduce((sum, pod) => sum + progressOf(pod), 0);
+      if (reached > best) [best, bestAt] = [reached, played.world.now];
+      const delay = Math.max(0, ...waiting.map((pod) => ownDelayOf(pod, cluster)));
+      if (played.world.now > bestAt + patienceMs + delay) return;
+    }
+  }
+}
+
+/** Whether a Pod belongs to a Job, whose work the other Pods may need. */
+const isTask = ({ metadata }: Pod): boolean =>
+  metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
+
+/** Whether the controllers have created every Pod that is wanted, and count it as available. */
+const hasAllPods = (cluster: ClusterState): boolean =>
+  ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController']
+    .flatMap((kind) => [...cluster.of<Deployment>(kind).values()])
+    .every(
+      ({ spec, status }) =>
+        (status?.availableReplicas ?? 0) === (spec?.replicas ?? 1) &&
+        (status?.replicas ?? 0) === (spec?.replicas ?? 1),
+    );
+
+/** Counts the steps of its start that a Pod has passed. */
+function progressOf(pod: Pod): number {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+  return [
+    true,
+    isPodScheduled(pod),
+    ...[...initContainerStatuses, ...containerStatuses].flatMap(({ containerID, ready }) => [
+      containerID !== undefined,
+      ready,
+    ]),
+  ].filter(Boolean).length;
+}
+
+/** Returns how long a Pod's probes and its assumed start can keep it from being ready. */
+function ownDelayOf(pod: Pod, cluster: ClusterState): Ms {
+  const probes = (pod.spec ? allContainersOf(pod.spec) : []).flatMap((container) => [
+    container.startupProbe,
+    container.readinessProbe,
+  ]);
+  const delays = probes.map(
+    (probe) => ((probe?.initialDelaySeconds ?? 0) + (probe?.periodSeconds ?? 0)) * second,
+  );
+  const starts = assumptionsOf(cluster, pod).map(({ startMs }) => startMs);
+  return Math.max(0, ...delays) + Math.max(0, ...starts);
+}

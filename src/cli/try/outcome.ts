@@ -1,0 +1,25 @@
+/** What a run of `kubarium try` has done and found, and its exit code. */
+import type { TestReport } from '../../lib/experiments/report.ts';
+import type { DeployPlan } from './plan.ts';
+import type { TryProblem } from './try-error.ts';
+
+/** Each field is set once the run has got that far. */
+export interface TryOutcome {
+  world?: { readonly name: string; readonly seed: number };
+  plan?: DeployPlan;
+  /** The commands that created placeholders. */
+  readonly placeholders: string[];
+  report?: TestReport;
+  /** The file of each finding's session, by the finding's id. */
+  sessions?: ReadonlyMap<string, string>;
+  problem?: TryProblem;
+}
+
+export const exitCodes = { passed: 0, findings: 1, untested: 2 } as const;
+
+/** An application passes only if all of it was tested. */
+export function resultOf({ report, problem }: TryOutcome): keyof typeof exitCodes {
+  if (problem || !report || report.obstacle) return 'untested';
+  if (report.findings.length > 0) return 'findings';
+  return report.leftOut.length > 0 || report.results.length === 0 ? 'untested' : 'passed';
+}
