@@ -18,6 +18,10 @@ export interface NodeJob {
   readonly env?: Readonly<Record<string, string>>;
   /** The output that shows that the work was done. */
   readonly expected: RegExp;
+  /** Defaults to 0. */
+  readonly exitCode?: number;
+  /** Receives all of standard error so far, whenever there is more. */
+  readonly onStderr?: (soFar: string) => void;
 }
 
 export interface JobResult {
@@ -39,7 +43,8 @@ function pinToOneCore(): readonly string[] {
 }
 
 /** Runs a job, on one core if possible. Throws if it fails or its output is not the expected one. */
-export async function runJob({ args, stdin, env, expected }: NodeJob): Promise<JobResult> {
+export async function runJob(job: NodeJob): Promise<JobResult> {
+  const { args, stdin, env, expected, exitCode = 0, onStderr } = job;
   // Node does not report a child's CPU time. The shell's `times` does, in its last line.
   const script = '"$@" 3>&-; code=$?; times >&3; exit $code';
   const child = spawn('sh', ['-c', script, 'sh', ...pinToOneCore(), process.execPath, ...args], {
@@ -51,14 +56,18 @@ export async function runJob({ args, stdin, env, expected }: NodeJob): Promise<J
     child.once('error', () => reject(new UsageError('this benchmark needs a POSIX shell, sh', 1)));
   });
   child.stdin.on('error', () => undefined).end(stdin);
-  const [code, stdout, stderr, times] = await Promise.all([
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (more: string) => {
+    stderr += more;
+    onStderr?.(stderr);
+  });
+  const [code, stdout, times] = await Promise.all([
     ended,
     text(child.stdout),
-    text(child.stderr),
     text(child.stdio[3] as Readable),
   ]);
-  if (code !== 0 || !expected.test(stdout)) {
-    const problem = code === 0 ? `did not print ${expected}` : `exited with ${code}`;
+  if (code !== exitCode || !expected.test(stdout)) {
+    const problem = code === exitCode ? `did not print ${expected}` : `exited with ${code}`;
     const output = `${stdout.slice(-500)}${stderr.slice(-1_500)}`;
     throw new UsageError(`node ${args.join(' ')} ${problem}:\n${output}`, 1);
   }

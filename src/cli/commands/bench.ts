@@ -32,6 +32,7 @@ import { measureReload } from '../bench/reload.ts';
 import { measureReopening } from '../bench/reopen.ts';
 import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
+import { measureTry } from '../bench/try.ts';
 import {
   measureLoadLoop,
   measureNodePods,
@@ -65,6 +66,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'fan-out inside': (bareMs, { watchers = 5_000 }) => fanOutInside(bareMs, watchers),
   'fan-out over HTTP': (bareMs, { watchers = 1_000 }) => fanOutThroughBridge(bareMs, watchers),
   accidents: (_, options) => measureAccidents(options),
+  try: (_, options) => measureTry(options),
   'load-loop': (_, options) => measureLoadLoop(options),
   'visitors-speed': (_, options) => measureVisitorSpeed(options),
   'visitors-memory': (_, options) => measureVisitorMemory(options),
