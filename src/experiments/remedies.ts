@@ -204,16 +204,18 @@ class RemedyBuilder {
         const { terminationMessagePath: _, terminationMessagePolicy: __, ...own } = container;
         const port = servers.find((each) => each.container.name === own.name)?.port;
         return {
-          ...(port && {
-            readinessProbe: { tcpSocket: { port } },
-            lifecycle: { preStop: { sleep: { seconds: stopDelaySeconds } } },
-          }),
           ...own,
+          ...(port && {
+            readinessProbe: own.readinessProbe ?? { tcpSocket: { port } },
+            lifecycle: { preStop: { sleep: { seconds: stopDelaySeconds } }, ...own.lifecycle },
+          }),
           volumeMounts: own.volumeMounts?.filter((each) => !isToken(each)),
         };
       });
     const { serviceAccountName, securityContext, nodeSelector, affinity, imagePullSecrets } = spec;
-    const matchLabels = Object.keys(labels).length > 0 ? labels : { app: name.name };
+    // The cluster copies these labels from a Pod's node.
+    const own = Object.entries(labels).filter(([key]) => !key.startsWith('topology.kubernetes.io/'));
+    const matchLabels = own.length > 0 ? Object.fromEntries(own) : { app: name.name };
     const template = {
       metadata: { labels: matchLabels },
       spec: {
