@@ -1,13 +1,15 @@
 /** Decides which workload, and which of its weaknesses, made a request fail during an experiment. */
-import { isPodTerminating } from '../api/kinds/pod/queries.ts';
+import { amountOf, isPodTerminating } from '../api/kinds/pod/queries.ts';
 import type { Deployment, Pod, Service } from '../api/types.gen.ts';
+import { runtimeOf } from '../host/runtime/index.ts';
 import { matchesRequiredAffinity } from '../k8s/client/placement.ts';
 import { type Ms, second } from '../kernel/index.ts';
 import type { ExperimentKind, UnavoidableLoss, Weakness } from '../lib/experiments/report.ts';
 import { failedCallsOf } from '../lib/traffic/failed-calls.ts';
 import type { VisitorCall, VisitorRequest } from '../lib/traffic/visitors.ts';
 import type { Application } from './application.ts';
-import { assumedCallOf, type Entry } from './entries.ts';
+import type { ClusterCopy } from './cluster-copy.ts';
+import type { Entry } from './entries.ts';
 import { eventsOf, isNodeOff, type Workload } from './workloads.ts';
 
 export type Blame =
@@ -27,6 +29,8 @@ export interface Disturbance {
 const aftermathMs: Ms = 5 * second;
 /** By then the cluster has noticed a lost node, and its DNS answers have expired. */
 const nodeNoticedMs: Ms = 100 * second;
+/** A container that uses this share of the CPU time that it can get is overloaded. */
+const busyShare = 0.7;
 export const zoneLabel = 'topology.kubernetes.io/zone';
 
 /** Returns the field that keeps a workload's Pods on these nodes, if there is one. */
@@ -59,10 +63,10 @@ export class Blamer {
     this.oldPods = new Map(application.copy.cluster.of<Pod>('Pod'));
   }
 
-  /** Notes the workloads that are down now. Call it often, since no request may show a short outage. */
-  watch(): void {
+  /** Notes the workloads that are down now, or only the owner of a Pod that has changed. */
+  watch(changed?: Pod): void {
     for (const workload of this.disturbance.workloads)
-      if (workload.isDown) this.downAt.set(workload, this.application.copy.cluster.now);
+      if ((changed === undefined || workload.owns(changed)) && workload.isDown) this.downAt.set(workload, this.application.copy.cluster.now);
   }
 
   blame(request: VisitorRequest, entry: Entry): Blame[] {
@@ -73,7 +77,10 @@ export class Blamer {
     const outages = [...entry.reached.values()]
       .filter(({ isRequired, backends }) => isRequired && backends.every(isDown))
       .flatMap(({ backends }) => backends);
-    const call = this.lastCallOf(request);
+    const chain = this.failedCallsOf(request);
+    const overload = this.disturbance.kind === 'load' && this.blameOverload(chain);
+    if (overload) return [overload];
+    const call = chain.at(-1);
     const pod = this.application.copy.knownPods.get(call?.pod?.uid ?? '');
     const backends = this.backendsOf(call, pod);
     if (backends.length > 0 && backends.every((each) => this.downAt.has(each)))
@@ -101,16 +108,25 @@ export class Blamer {
     return undefined;
   }
 
-  private lastCallOf(request: VisitorRequest): VisitorCall | undefined {
-    const { copy } = this.application;
-    const calls = request.calls.map((call) =>
-      assumedCallOf(copy, request, call)?.call.need === 'optional'
-        ? { ...call, status: 200 }
-        : call,
-    );
-    const chain = failedCallsOf({ ...request, calls });
-    const lost = chain.find(({ status, machine }) => !status && isNodeOff(copy.cluster, machine));
-    return lost ?? chain.at(-1);
+  /** A Pod on a lost node could not have passed on any answer, so the calls end there. */
+  private failedCallsOf(request: VisitorRequest): VisitorCall[] {
+    const { cluster } = this.application.copy;
+    const chain = failedCallsOf(request);
+    const lost = chain.findIndex(({ status, machine }) => !status && isNodeOff(cluster, machine));
+    return lost < 0 ? chain : chain.slice(0, lost + 1);
+  }
+
+  /** Blames the busiest container of the calls. The call that runs out of time may be one behind it. */
+  private blameOverload(chain: readonly VisitorCall[]): Blame | undefined {
+    const { copy, workloads } = this.application;
+    const [busiest] = chain
+      .flatMap((call) => copy.knownPods.get(call.pod?.uid ?? '') ?? [])
+      .flatMap((pod) => cpuUseOf(copy, pod))
+      .toSorted((a, b) => b.share - a.share);
+    const workload = busiest && workloads.find((each) => each.owns(busiest.pod));
+    if (!workload || busiest.share < busyShare) return undefined;
+    const { limit } = busiest;
+    return { workload, weakness: limit ? 'cpu-limit' : 'overloaded', detail: limit ?? '' };
   }
 
   private backendsOf(call: VisitorCall | undefined, pod: Pod | undefined): Workload[] {
@@ -126,12 +142,6 @@ export class Blamer {
     const { kind, workloads } = this.disturbance;
     const probe = this.restartingProbe(workload);
     if (probe !== undefined) return { workload, weakness: 'liveness-probe', detail: probe };
-    if (kind === 'load') {
-      const limit = workload.spec.containers
-        .map((each) => each.resources?.limits?.['cpu'])
-        .find(Boolean);
-      return { workload, weakness: limit ? 'cpu-limit' : 'overloaded', detail: limit ?? '' };
-    }
     if (
       !pod ||
       call.status !== undefined ||
@@ -139,12 +149,17 @@ export class Blamer {
       !workloads.includes(workload)
     )
       return undefined;
+    if (this.hasOneCopyOfData(workload)) return { workload, reason: 'one-copy-of-data' };
     if (isPodTerminating(pod)) return { workload, weakness: 'no-stop-delay', detail: '' };
     const hasProbe = pod.spec.containers.every((each) => each.readinessProbe ?? !each.ports);
     const isProbed = hasProbe && pod.spec.containers.some((each) => each.readinessProbe);
     return this.oldPods.has(pod.metadata.uid) || isProbed
       ? undefined
       : { workload, weakness: 'no-readiness-probe', detail: '' };
+  }
+
+  private hasOneCopyOfData(workload: Workload): boolean {
+    return workload.replicas === 1 && this.application.stateful.has(workload);
   }
 
   /** Explains why a workload had no Pod that could answer. */
@@ -154,7 +169,7 @@ export class Blamer {
     const { replicas, name, object } = workload;
     const found = (weakness: Weakness, detail = ''): Blame => ({ workload, weakness, detail });
     if (name.kind === 'Pod') return found('no-controller');
-    if (replicas === 1 && application.stateful.has(workload))
+    if (this.hasOneCopyOfData(workload))
       return { workload, reason: 'one-copy-of-data' };
     if (kind === 'rollout' && (name.kind === 'Deployment' || replicas > 1)) {
       const { strategy } = (object as Deployment).spec;
@@ -198,3 +213,18 @@ const restartsOf = (pod: Pod | undefined): number =>
     (sum, { restartCount, started }) => sum + restartCount + Number(started === false),
     0,
   );
+
+/** Returns each container's share of the CPU time that one thread can get, and its limit if that is lower than one CPU. */
+function cpuUseOf({ world }: ClusterCopy, pod: Pod) {
+  const machine = world.machines.get(pod.spec.nodeName ?? '');
+  const running = [...((machine && runtimeOf(machine))?.containers.values() ?? [])].filter(
+    ({ sandbox, state }) => sandbox.config.uid === pod.metadata.uid && state === 'running',
+  );
+  return running.map(({ config, cpu: { rates } }) => {
+    const { resources } = pod.spec.containers.find(({ name }) => name === config.name) ?? {};
+    const limit = resources?.limits?.['cpu'];
+    const millis = Math.min(1_000, limit === undefined ? Infinity : amountOf('cpu', limit));
+    const share = (rates.used + rates.waiting) / millis;
+    return { pod, share, limit: millis < 1_000 ? limit : undefined };
+  });
+}

@@ -99,7 +99,7 @@ export class Change {
       }));
       return {
         object: nameOf(object),
-        lines: diffLines(from, to).filter((line) => !/^-.*: (\{\}|\[\])$/.test(line)),
+        lines: diffLines(from, to).filter((line) => !/^[-+].*: (\{\}|\[\])$/.test(line)),
       };
     });
     return [

@@ -39,6 +39,7 @@ export class ClusterCopy {
   /** The last version of every Pod, also of a deleted one, by uid. */
   readonly knownPods = new Map<string, Pod>();
   onRequest: ((request: VisitorRequest) => void) | undefined;
+  onPodChange: ((pod: Pod) => void) | undefined;
   private readonly engine: HeadlessEngine;
   private readonly entries: TimelineEntry[];
   private readonly book: History['book'];
@@ -143,8 +144,10 @@ export class ClusterCopy {
     const request = this.visitors.take(entry);
     if (request !== undefined) this.onRequest?.(request);
     const record = recordOf(entry);
-    if (record?.type === 'write' && record.object.kind === 'Pod')
-      this.knownPods.set(record.object.metadata.uid, record.object as Pod);
+    if (record?.type === 'write' && record.object.kind === 'Pod') {
+ this.knownPods.set(record.object.metadata.uid, record.object as Pod);
+ this.onPodChange?.(record.object as Pod);
+}
     if (record?.type !== 'prompt') return;
     this.busyTerminals[record.isAtPrompt ? 'delete' : 'add'](record.terminal);
     this.exitCodes.set(record.terminal, record.last.status);

@@ -16,6 +16,7 @@ import {
 import { assumptionsOf } from '../trace/assumptions.ts';
 import { isIngressController, isTraefik } from '../trace/ingress-controller.ts';
 import type { ClusterCopy, Visits, Work } from './cluster-copy.ts';
+import { isDatabasePort } from './stored-data.ts';
 import type { Workload } from './workloads.ts';
 
 /** A Service that an entry's requests reach. */
@@ -46,7 +47,7 @@ const trialRate = 2;
 const maxCandidates = maxVisitorRate / trialRate;
 
 /** Returns the assumption behind a call that a stand-in has made. */
-export function assumedCallOf(
+function assumedCallOf(
   { cluster, knownPods }: ClusterCopy,
   { calls }: VisitorRequest,
   { parent, service, address }: VisitorCall,
@@ -77,7 +78,7 @@ export function* findEntries(
   const running = copy.visits;
   const services = [...copy.cluster.of<Service>('Service').values()].filter(
     (service) =>
-      service.spec.ports?.some(({ protocol }) => protocol === 'TCP') &&
+      service.spec.ports?.some(({ protocol, port }) => protocol === 'TCP' && !isDatabasePort(port)) &&
       workloads.some((each) => each.isSelectedBy(service)),
   );
   const isCovered = (service: Service): boolean =>
@@ -240,7 +241,7 @@ function reachOf(
       const name = call.parent === undefined ? target.name : (call.service?.name ?? call.address);
       const premise = assumed && {
         is: 'call' as const,
-        caller: before.path.at(-1) ?? '',
+        caller: workloads.find((each) => caller && each.owns(caller))?.name.name ?? '',
         ...assumed,
       };
       const way = {

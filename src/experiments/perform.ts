@@ -5,9 +5,9 @@ import { type Ms, minute, second } from '../kernel/index.ts';
 import { isHealthy } from '../lesson/review/objects.ts';
 import type { ExperimentKind } from '../lib/experiments/report.ts';
 import { shellLine } from '../lib/terminal/shell-line.ts';
-import { defaultVisitorRate } from '../lib/traffic/visitors.ts';
+import { defaultVisitorRate, visitorTimeoutMs } from '../lib/traffic/visitors.ts';
 import { type Application, startMarginOf, waitWhileChanging } from './application.ts';
-import { type Disturbance, pinningField } from './blame.ts';
+import { type Blame, type Disturbance, pinningField } from './blame.ts';
 import type { Visits, Work } from './cluster-copy.ts';
 import { kubectl, resourceOf } from './commands.ts';
 import { reaches, shareRate } from './entries.ts';
@@ -20,6 +20,19 @@ const loadMs: Ms = 30 * second;
 /** An autoscaler needs its Pods' metrics, and then new Pods. */
 const scalingMs: Ms = 2 * minute;
 
+/** A script number that no script of the session has. */
+const backgroundRun = -3;
+/**
+ * On an idle cluster, kube-proxy applies a change within milliseconds. Where Services keep changing, as on
+ * a shared cluster, it does so once a second. A rollout is tested in the second case.
+ */
+const changeOtherService = `kubectl -n kube-system create service clusterip other-traffic --tcp=80
+while true; do for port in 81 80; do
+  kubectl -n kube-system patch service other-traffic --type=json \\
+    -p '[{"op":"replace","path":"/spec/ports/0/port","value":'$port'}]'
+  sleep 0.4
+done; done > /dev/null`;
+
 type Performer = (trial: Trial, disturbance: Disturbance) => Work;
 
 /** Returns the visitors that can show a loss of these workloads. */
@@ -31,7 +44,7 @@ function visitsFor({ entries }: Application, workloads: readonly Workload[]): Vi
 }
 
 /** Waits until a workload has replaced Pods, and reports a replacement that does not end. */
-function* awaitReplacement(trial: Trial, workload: Workload, kind: ExperimentKind): Work {
+function* awaitReplacement(trial: Trial, workload: Workload, kind: ExperimentKind): Work<boolean> {
   const isSettled = yield* trial.waitFor(() => workload.isSettled);
   const probe = trial.blamer.restartingProbe(workload);
   if (probe !== undefined && !isSettled)
@@ -40,7 +53,7 @@ function* awaitReplacement(trial: Trial, workload: Workload, kind: ExperimentKin
     const weakness = kind === 'rollout' ? 'stalled-rollout' : 'unexplained';
     trial.addBlocked({ workload, weakness, detail: workload.problem });
   }
-  yield* trial.stopVisitors();
+  return isSettled;
 }
 
 function* deletePod(trial: Trial, { workloads }: Disturbance): Work {
@@ -60,25 +73,34 @@ function* deletePod(trial: Trial, { workloads }: Disturbance): Work {
     return;
   }
   yield* awaitReplacement(trial, workload, 'delete-pod');
+  yield* trial.stopVisitors();
   yield* trial.checkData();
 }
 
 function* rollOut(trial: Trial, { workloads }: Disturbance): Work {
   const [workload] = workloads;
   if (workload === undefined) return;
-  const { name } = workload;
+  const { copy } = trial.application;
+  const { name, spec } = workload;
+  // Without a hook, it depends on the moment whether a request meets a Pod that has just stopped.
+  const rounds = spec.containers.some(({ lifecycle }) => lifecycle?.preStop) ? 1 : 3;
+  copy.enter({ type: 'script', run: backgroundRun, script: changeOtherService });
   yield* trial.sendVisitors(visitsFor(trial.application, workloads));
-  yield* trial.application.copy.run(
-    kubectl(name.namespace, 'rollout', 'restart', resourceOf(name)),
-  );
-  yield* awaitReplacement(trial, workload, 'rollout');
+  for (let round = 1; round <= rounds; round++) {
+    yield* copy.run(kubectl(name.namespace, 'rollout', 'restart', resourceOf(name)));
+    if (!(yield* awaitReplacement(trial, workload, 'rollout'))) break;
+    yield* copy.wait(visitorTimeoutMs + second);
+    if (trial.failed > 0 || trial.sent === 0) break;
+  }
+  yield* trial.stopVisitors();
+  copy.enter({ type: 'interrupt-script', run: backgroundRun });
 }
 
 /** Whether a Pod cannot be scheduled because its claim is bound to a directory of one node. */
 function waitsForNodeVolume({ copy }: Application, pod: Pod): boolean {
   const claims = (pod.spec.volumes ?? []).map((each) => each.persistentVolumeClaim?.claimName);
   return (
-    podCondition(pod, 'PodScheduled')?.status === 'False' &&
+    isUnschedulable(pod) &&
     [...copy.cluster.of<PersistentVolume>('PersistentVolume').values()].some(
       ({ spec: { claimRef, hostPath, local } }) =>
         claimRef?.namespace === pod.metadata.namespace &&
@@ -86,6 +108,23 @@ function waitsForNodeVolume({ copy }: Application, pod: Pod): boolean {
         (hostPath ?? local) !== undefined,
     )
   );
+}
+
+/** A budget that waits for a Pod that fits nowhere else only does its job. */
+function blameBlockedDrain(
+  application: Application,
+  workload: Workload,
+  nodes: readonly string[],
+): Blame {
+  if (!workload.pods.some(isUnschedulable)) {
+    const detail = workload.budgets.map(({ metadata }) => metadata.name).join(', ');
+    return { workload, weakness: 'blocking-budget', detail };
+  }
+  const field = pinningField(application, workload, nodes);
+  if (field !== undefined) return { workload, weakness: 'pinned', detail: field };
+  return workload.spec.affinity?.podAffinity
+    ? { workload, weakness: 'same-node', detail: '' }
+    : { workload, weakness: 'unexplained', detail: workload.problem };
 }
 
 function* drain(trial: Trial, { workloads, nodes }: Disturbance): Work {
@@ -121,16 +160,10 @@ function* drain(trial: Trial, { workloads, nodes }: Disturbance): Work {
     ),
   );
   for (const workload of nodes.length > 1 ? [] : workloads) {
-    const field = pinningField(application, workload, nodes);
-    const budgets = workload.budgets.map(({ metadata }) => metadata.name).join(', ');
     if (workload.pods.some((pod) => waitsForNodeVolume(application, pod)))
       trial.addBlocked({ workload, weakness: 'node-storage', detail: 'PersistentVolume' });
-    else if (stays(workload) && budgets !== '')
-      trial.addBlocked({
-        workload,
-        weakness: field ? 'pinned' : 'blocking-budget',
-        detail: field ?? budgets,
-      });
+    else if (stays(workload) && workload.budgets.length > 0)
+      trial.addBlocked(blameBlockedDrain(application, workload, nodes));
   }
   yield* trial.stopVisitors();
   yield* copy.interrupt();

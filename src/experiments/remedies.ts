@@ -67,6 +67,7 @@ class RemedyBuilder {
 
   scale(replicas: number): void {
     const { object, autoscaler } = this.workload;
+    if (this.application.stateful.has(this.workload)) return;
     if (autoscaler === undefined) return this.change.patch(object, { spec: { replicas } });
     const maxReplicas = Math.max(replicas, autoscaler.spec.maxReplicas);
     this.change.patch(autoscaler, { spec: { minReplicas: replicas, maxReplicas } });
@@ -214,7 +215,9 @@ class RemedyBuilder {
       });
     const { serviceAccountName, securityContext, nodeSelector, affinity, imagePullSecrets } = spec;
     // The cluster copies these labels from a Pod's node.
-    const own = Object.entries(labels).filter(([key]) => !key.startsWith('topology.kubernetes.io/'));
+    const own = Object.entries(labels).filter(
+      ([key]) => !key.startsWith('topology.kubernetes.io/'),
+    );
     const matchLabels = own.length > 0 ? Object.fromEntries(own) : { app: name.name };
     const template = {
       metadata: { labels: matchLabels },

@@ -29,6 +29,8 @@ const directoryByPort: Readonly<Record<number, string>> = {
   9200: '/usr/share/elasticsearch/data',
   27017: '/data/db',
 };
+export const isDatabasePort = (port: number): boolean => port in directoryByPort;
+
 const dataPath = /\/(data|db|uploads|storage)$/;
 const disposableName = /cache|te?mp|scratch/;
 

@@ -25,10 +25,14 @@ interface Failures {
   readonly first: VisitorRequest;
   readonly last: VisitorRequest;
   readonly count: number;
+  readonly durationMs: Ms;
 }
 
 /** Without a failed request for this long, visitors are served again. */
 const quietMs: Ms = visitorTimeoutMs + second;
+
+const isUnexplained = (blame: Blame): boolean =>
+  'weakness' in blame && blame.weakness === 'unexplained';
 
 export class Trial {
   readonly application: Application;
@@ -59,14 +63,14 @@ export class Trial {
   }
 
   get losses(): TrialLoss[] {
-    const requests = [...this.failures.values()].map(({ blame, entry, first, last, count }) => {
+    const requests = [...this.failures.values()].map(({ blame, entry, first, last, count, durationMs }) => {
       const way = [...entry.reached.values()].find(({ backends }) =>
         backends.some((each) => each === blame.workload),
       );
       const { status, problem } = first;
       const loss: FailedVisits = {
         ...{ is: 'requests', failed: count, sent: this.sent },
-        durationMs: Math.round(last.sentAt - first.sentAt),
+        durationMs: Math.round(durationMs),
         isLasting: this.endedAt - last.endedAt < second,
         ...(status !== undefined && { status }),
         ...(problem !== undefined && { problem }),
@@ -74,7 +78,13 @@ export class Trial {
       };
       return { blame, loss, at: first.endedAt, way };
     });
-    return [...this.others, ...requests];
+    const all = [...this.others, ...requests];
+    // The first requests of a loss may fail before its cause can be seen.
+    return all.filter(
+      ({ blame }) =>
+        !isUnexplained(blame) ||
+        !all.some((other) => other.blame.workload === blame.workload && !isUnexplained(other.blame)),
+    );
   }
 
   get isQuiet(): boolean {
@@ -95,6 +105,8 @@ export class Trial {
       const entry = entries.find(({ target }) => visitorStreamId(target) === request.stream);
       if (entry !== undefined && request.sentAt > this.startedAt) this.count(request, entry);
     };
+    // kube-proxy may apply a short outage only after it has ended.
+    copy.onPodChange = (pod) => this.blamer.watch(pod);
     yield* copy.setVisits(visits);
     // The chart shows served requests before the first failure.
     yield* copy.wait(2 * second);
@@ -102,11 +114,7 @@ export class Trial {
 
   /** Waits for a condition while the disturbed Pods change. Returns whether it was met. */
   *waitFor(condition: () => boolean): Work<boolean> {
-    const { copy } = this.application;
-    return yield* waitWhileChanging(copy, this.disturbance.workloads, () => {
-      this.blamer.watch();
-      return condition();
-    });
+    return yield* waitWhileChanging(this.application.copy, this.workloads, condition);
   }
 
   /** Lets the visitors go on until they are served again, or for at most this time. */
@@ -115,7 +123,7 @@ export class Trial {
     yield* copy.wait(Math.min(limitMs, quietMs));
     yield* copy.waitUntil(() => this.isQuiet, limitMs);
     this.endedAt = copy.now;
-    copy.onRequest = undefined;
+    copy.onRequest = copy.onPodChange = undefined;
     yield* copy.setVisits([]);
   }
 
@@ -166,9 +174,16 @@ export class Trial {
         entry,
         first: request,
         last: request,
-        count: 0,
+        count: 0, durationMs: 0,
       };
-      this.failures.set(key, { ...known, last: request, count: known.count + 1 });
+      // Requests that time out end later than those that are refused.
+      const gapMs = Math.max(0, request.sentAt - known.last.sentAt);
+      this.failures.set(key, {
+        ...known,
+        last: gapMs > 0 ? request : known.last,
+        count: known.count + 1,
+        durationMs: known.durationMs + (gapMs < quietMs ? gapMs : 0),
+      });
     }
   }
 }

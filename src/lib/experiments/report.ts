@@ -72,7 +72,7 @@ export interface FailedVisits {
   readonly is: 'requests';
   readonly failed: number;
   readonly sent: number;
-  /** The time from the first to the last failed request. */
+  /** The time for which requests kept failing, without longer pauses. */
   readonly durationMs: number;
   /** Whether requests still failed when the experiment ended. */
   readonly isLasting: boolean;
