@@ -66,7 +66,8 @@ export class Blamer {
   /** Notes the workloads that are down now, or only the owner of a Pod that has changed. */
   watch(changed?: Pod): void {
     for (const workload of this.disturbance.workloads)
-      if ((changed === undefined || workload.owns(changed)) && workload.isDown) this.downAt.set(workload, this.application.copy.cluster.now);
+      if ((changed === undefined || workload.owns(changed)) && workload.isDown)
+        this.downAt.set(workload, this.application.copy.cluster.now);
   }
 
   blame(request: VisitorRequest, entry: Entry): Blame[] {
@@ -169,8 +170,7 @@ export class Blamer {
     const { replicas, name, object } = workload;
     const found = (weakness: Weakness, detail = ''): Blame => ({ workload, weakness, detail });
     if (name.kind === 'Pod') return found('no-controller');
-    if (this.hasOneCopyOfData(workload))
-      return { workload, reason: 'one-copy-of-data' };
+    if (this.hasOneCopyOfData(workload)) return { workload, reason: 'one-copy-of-data' };
     if (kind === 'rollout' && (name.kind === 'Deployment' || replicas > 1)) {
       const { strategy } = (object as Deployment).spec;
       const unavailable = strategy?.rollingUpdate?.maxUnavailable;

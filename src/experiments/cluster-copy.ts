@@ -145,9 +145,9 @@ export class ClusterCopy {
     if (request !== undefined) this.onRequest?.(request);
     const record = recordOf(entry);
     if (record?.type === 'write' && record.object.kind === 'Pod') {
- this.knownPods.set(record.object.metadata.uid, record.object as Pod);
- this.onPodChange?.(record.object as Pod);
-}
+      this.knownPods.set(record.object.metadata.uid, record.object as Pod);
+      this.onPodChange?.(record.object as Pod);
+    }
     if (record?.type !== 'prompt') return;
     this.busyTerminals[record.isAtPrompt ? 'delete' : 'add'](record.terminal);
     this.exitCodes.set(record.terminal, record.last.status);

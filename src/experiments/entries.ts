@@ -78,8 +78,9 @@ export function* findEntries(
   const running = copy.visits;
   const services = [...copy.cluster.of<Service>('Service').values()].filter(
     (service) =>
-      service.spec.ports?.some(({ protocol, port }) => protocol === 'TCP' && !isDatabasePort(port)) &&
-      workloads.some((each) => each.isSelectedBy(service)),
+      service.spec.ports?.some(
+        ({ protocol, port }) => protocol === 'TCP' && !isDatabasePort(port),
+      ) && workloads.some((each) => each.isSelectedBy(service)),
   );
   const isCovered = (service: Service): boolean =>
     workloads.every(

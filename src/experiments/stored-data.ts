@@ -4,6 +4,7 @@ import type { Container, PersistentVolumeClaim, Pod, Volume } from '../api/types
 import { normalizePath } from '../host/file-paths.ts';
 import type { Image } from '../host/runtime/image.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
+import { shellLine } from '../lib/terminal/shell-line.ts';
 import type { ClusterCopy, Work } from './cluster-copy.ts';
 import { execIn } from './commands.ts';
 import type { Workload } from './workloads.ts';
@@ -18,7 +19,7 @@ export interface DataDirectory {
   readonly isDisposable: boolean;
 }
 
-const testFile = '.kubarium-test';
+const testFileIn = ({ directory }: DataDirectory): string => `${directory}/.kubarium-test`;
 
 /** The usual data directory of a server that listens on a database's port. */
 const directoryByPort: Readonly<Record<number, string>> = {
@@ -139,8 +140,20 @@ export function* writeTestFiles(
   directories: readonly DataDirectory[],
 ): Work<DataDirectory[]> {
   const written: DataDirectory[] = [];
-  for (const each of directories.filter(({ isDisposable }) => !isDisposable))
-    if (yield* succeedsInAllPods(copy, workload, each, 'touch')) written.push(each);
+  for (const each of directories.filter(({ isDisposable }) => !isDisposable)) {
+    const [directory, file] = [shellLine([each.directory]), shellLine([testFileIn(each)])];
+    // A stand-in lacks its real image's directories. Root without capabilities can write only to its own.
+    const scripts = [
+      `mkdir -p ${directory} && touch ${file}`,
+      `owner=$(stat -c %u ${directory}); chown 0 ${directory} && touch ${file} && chown $owner ${directory}`,
+    ];
+    for (const script of scripts)
+      if (
+        !written.includes(each) &&
+        (yield* runInAllPods(copy, workload, each, 'sh', '-c', script))
+      )
+        written.push(each);
+  }
   return written;
 }
 
@@ -151,22 +164,18 @@ export function* findLostFile(
   directories: readonly DataDirectory[],
 ): Work<DataDirectory | undefined> {
   for (const each of directories)
-    if (!(yield* succeedsInAllPods(copy, workload, each, 'ls'))) return each;
+    if (!(yield* runInAllPods(copy, workload, each, 'ls', testFileIn(each)))) return each;
   return undefined;
 }
 
-function* succeedsInAllPods(
+/** Returns whether the command has succeeded in all of them. */
+function* runInAllPods(
   copy: ClusterCopy,
   workload: Workload,
-  { container, directory }: DataDirectory,
-  command: 'touch' | 'ls',
+  { container }: DataDirectory,
+  ...command: string[]
 ): Work<boolean> {
-  const words = [command, `${directory}/${testFile}`];
-  for (const pod of workload.pods.filter(isPodActive)) {
-    // A stand-in does not have its real image's directories.
-    const create =
-      command === 'touch' ? `${execIn(pod, container, 'mkdir', '-p', directory)} && ` : '';
-    if (!(yield* copy.run(create + execIn(pod, container, ...words)))) return false;
-  }
+  for (const pod of workload.pods.filter(isPodActive))
+    if (!(yield* copy.run(execIn(pod, container, ...command)))) return false;
   return true;
 }

@@ -63,27 +63,31 @@ export class Trial {
   }
 
   get losses(): TrialLoss[] {
-    const requests = [...this.failures.values()].map(({ blame, entry, first, last, count, durationMs }) => {
-      const way = [...entry.reached.values()].find(({ backends }) =>
-        backends.some((each) => each === blame.workload),
-      );
-      const { status, problem } = first;
-      const loss: FailedVisits = {
-        ...{ is: 'requests', failed: count, sent: this.sent },
-        durationMs: Math.round(durationMs),
-        isLasting: this.endedAt - last.endedAt < second,
-        ...(status !== undefined && { status }),
-        ...(problem !== undefined && { problem }),
-        path: way?.path ?? [entry.target.name],
-      };
-      return { blame, loss, at: first.endedAt, way };
-    });
+    const requests = [...this.failures.values()].map(
+      ({ blame, entry, first, last, count, durationMs }) => {
+        const way = [...entry.reached.values()].find(({ backends }) =>
+          backends.some((each) => each === blame.workload),
+        );
+        const { status, problem } = first;
+        const loss: FailedVisits = {
+          ...{ is: 'requests', failed: count, sent: this.sent },
+          durationMs: Math.round(durationMs),
+          isLasting: this.endedAt - last.endedAt < second,
+          ...(status !== undefined && { status }),
+          ...(problem !== undefined && { problem }),
+          path: way?.path ?? [entry.target.name],
+        };
+        return { blame, loss, at: first.endedAt, way };
+      },
+    );
     const all = [...this.others, ...requests];
     // The first requests of a loss may fail before its cause can be seen.
     return all.filter(
       ({ blame }) =>
         !isUnexplained(blame) ||
-        !all.some((other) => other.blame.workload === blame.workload && !isUnexplained(other.blame)),
+        !all.some(
+          (other) => other.blame.workload === blame.workload && !isUnexplained(other.blame),
+        ),
     );
   }
 
@@ -174,7 +178,8 @@ export class Trial {
         entry,
         first: request,
         last: request,
-        count: 0, durationMs: 0,
+        count: 0,
+        durationMs: 0,
       };
       // Requests that time out end later than those that are refused.
       const gapMs = Math.max(0, request.sentAt - known.last.sentAt);

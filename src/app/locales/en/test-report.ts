@@ -50,7 +50,7 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
   'no-stop-delay': {
     name: 'Stopping Pods drop requests',
     title: (workload) => `${workload} stops while it still gets requests`,
-    why: 'When a Pod is deleted, its program gets the signal `SIGTERM` at once. The nodes need a moment longer to stop sending it requests, and those requests fail.',
+    why: 'When a Pod is deleted, its program gets the signal `SIGTERM` at once. On a busy cluster, the nodes send it requests for up to a second longer, and those fail.',
     remedy:
       'Let a preStop hook wait a few seconds, within the grace period. The program then answers until the requests go elsewhere.',
   },

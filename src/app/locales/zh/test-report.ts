@@ -42,7 +42,7 @@ export const messages: typeof english = {
     'no-stop-delay': {
       name: 'Pod 停止时丢请求',
       title: (workload) => `${workload} 停止时仍有请求发来`,
-      why: 'Pod 被删除时，程序会立即收到 `SIGTERM` 信号。各节点却要稍后才停止向它转发，这期间的请求就会失败。',
+      why: 'Pod 被删除时，程序会立即收到 `SIGTERM` 信号。在繁忙的集群上，各节点最多还会向它转发一秒钟，这期间的请求就会失败。',
       remedy: '用 preStop 回调等待几秒，并留足宽限期。这样程序能一直响应到流量转走为止。',
     },
     'rollout-strategy': {

@@ -1,0 +1,108 @@
+import { expect, it } from 'vitest';
+import { experimentKinds } from '../../src/lib/experiments/report.ts';
+import { HeadlessEngine } from '../../src/session/headless-engine.ts';
+import { VisitorLog } from '../../src/trace/visitor-log.ts';
+import { scriptOf, soundApplication } from './applications.ts';
+import { historyOf, testToEnd } from './harness.ts';
+
+const reportOf = (script, kinds, world = 'three-nodes@1.37') =>
+  testToEnd(historyOf(script, { world }), { kinds }).report;
+const web = `kubectl create deployment web --image=example/web:1 --port=8080
+kubectl expose deployment web
+`;
+
+it('has no finding for a sound application, and explains its unavoidable losses', () => {
+  const { report } = testToEnd(historyOf(scriptOf(soundApplication())));
+  expect(report).toMatchObject({ isFinished: true, findings: [], skipped: [], leftOut: [] });
+  const tested = report.results.filter(({ sent }) => sent > 0).map((each) => each.experiment.kind);
+  expect(new Set(tested)).toEqual(new Set(experimentKinds));
+  expect(report.unavoidable.map(({ reason }) => reason).sort()).toEqual([
+    'one-copy-of-data',
+    'undetected-node',
+  ]);
+});
+
+it('gives runs that replay a finding and its remedy, and leaves the history unchanged', () => {
+  const start = historyOf(web, { world: 'three-nodes@1.37' });
+  const inputs = structuredClone(start.history.inputs);
+  const { report, runs } = testToEnd(start, { kinds: ['delete-pod'] });
+  expect(start.history.inputs).toEqual(inputs);
+  const requestsOf = ({ run }) => {
+    const engine = new HeadlessEngine({
+      ...start.history,
+      inputs: [...inputs, ...runs[run].inputs],
+    });
+    const log = new VisitorLog(engine.observer.cluster);
+    const requests = [];
+    engine.onEntry = (entry) => requests.push(...[log.take(entry)].filter(Boolean));
+    engine.advance(runs[run].until);
+    return requests;
+  };
+  const [{ moment, loss, remedy, premises }] = report.findings;
+  const failed = requestsOf(moment).filter(({ isServed }) => !isServed);
+  expect([failed.length, failed[0].endedAt]).toEqual([loss.failed, moment.at]);
+  const repeated = requestsOf(remedy.passed).filter(({ sentAt }) => sentAt > remedy.passed.at);
+  expect(repeated.length).toBeGreaterThan(50);
+  expect(repeated.filter(({ isServed }) => !isServed)).toEqual([]);
+  expect(premises).toEqual([
+    { is: 'field', image: 'example/web:1', field: 'startTime', value: '5s', isDescribed: false },
+  ]);
+});
+
+it('offers no remedy with which the experiment fails too', () => {
+  const quota = 'kubectl create quota one --hard=count/replicasets.apps=1\nsleep 5\n';
+  expect(reportOf(quota + web, ['delete-pod']).findings).toMatchObject([
+    { weakness: 'single-replica', noRemedy: 'failed' },
+  ]);
+});
+
+it('blames nothing on a Service whose call is optional', () => {
+  const script = `${web}kubectl create deployment ads --image=example/ads:1 --port=80
+kubectl expose deployment ads
+printf 'image: example/web\\nbase: stand-in\\ncalls: {ads: optional}\\n' | standin -f -`;
+  const { findings, results } = reportOf(script, ['delete-pod']);
+  expect(findings.map(({ id }) => id)).toEqual(['single-replica-default-web']);
+  expect(results.at(-1)).toMatchObject({ experiment: { target: 'ads' }, failed: 0 });
+});
+
+it.each([
+  [
+    'a database that root cannot write to',
+    'redis:7',
+    { securityContext: { capabilities: { drop: ['all'], add: ['CHOWN', 'SETUID', 'SETGID'] } } },
+    ['/data'],
+  ],
+  [
+    "a stand-in on a database's port",
+    'example/db:1',
+    { ports: [{ containerPort: 3306 }] },
+    ['/var/lib/mysql'],
+  ],
+  ['a Redis that saves nothing', 'redis:7', { args: ['--save', ''] }, []],
+])('tests the data of %s', (_, image, fields, lost) => {
+  const { db } = soundApplication();
+  db.spec.template.spec = { containers: [{ name: 'db', image, ...fields }] };
+  const { findings, results } = reportOf(scriptOf({ db }), ['delete-pod']);
+  expect(results).toHaveLength(1);
+  expect(findings.map(({ loss }) => loss.directory)).toEqual(lost);
+});
+
+it.each([
+  ['no-workloads', 'kubectl create job once --image=busybox -- true'],
+  ['not-ready', 'kubectl create deployment web --image=busybox -- false'],
+  [
+    'requests-fail',
+    `${web}kubectl expose deployment web --name=shop --type=NodePort
+kubectl create service clusterip cart --tcp=80
+kubectl set env deployment/web CART_URL=http://cart`,
+  ],
+])('tests nothing after the obstacle %s', (reason, script) => {
+  expect(reportOf(script)).toMatchObject({ isFinished: true, obstacle: { reason }, results: [] });
+});
+
+it('skips the experiments on nodes in a cluster with one node', () => {
+  expect(reportOf(web, ['drain', 'lose-zone'], 'desktop@1.37').skipped).toEqual([
+    { kind: 'drain', reason: 'one-node' },
+    { kind: 'lose-zone', reason: 'one-node' },
+  ]);
+});
