@@ -115,6 +115,29 @@ test('a pipeline does not pass on a part of the application', () => {
   expect(status).toBe(2);
 });
 
+test('another cluster’s StorageClasses get substitutes, so that the data is tested', () => {
+  const claim = (name: string, mode: string): string =>
+    `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}, spec: {storageClassName: ${name}, accessModes: [${mode}], resources: {requests: {storage: 1Gi}}}}`;
+  const volumes = ['gp2', 'efs'].map(
+    (name) => `{name: ${name}, persistentVolumeClaim: {claimName: ${name}}}`,
+  );
+  const folder = folderWith('classes', {
+    'web.yaml': web(
+      1,
+      'web',
+      `volumeMounts: [{name: gp2, mountPath: /a}, {name: efs, mountPath: /b}]\n      volumes: [${volumes}]`,
+    ),
+    'disk.yaml': claim('gp2', 'ReadWriteOnce'),
+    'files.yaml': claim('efs', 'ReadWriteMany'),
+    'class.yaml':
+      '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: efs}, provisioner: efs.csi.aws.com}',
+  });
+  const { status, stderr } = kubarium(folder, 'try', '.', '--only', 'delete-pod');
+  expect(stderr).toMatch(/StorageClass `gp2`.* copy of `standard`/);
+  expect(stderr).toMatch(/StorageClass `efs`.* copy of `shared`/);
+  expect(status).toBe(0);
+});
+
 test('a failed deployment shows the error, without its control characters', () => {
   const folder = folderWith('failed', {
     'up.sh': "printf 'no \\033[2J luck\\n'\nfalse\necho later",

@@ -26,7 +26,7 @@ export interface PremiseText {
 export interface FindingText {
   readonly finding: Finding;
   readonly title: string;
-  /** What visitors saw or which data was lost, and in which experiment. */
+  /** The failed requests or the lost data, and their experiment. */
   readonly loss: string;
   /** The other experiments with a loss. Empty if there are none. */
   readonly alsoIn: string;
@@ -71,7 +71,7 @@ export interface ReportText {
   readonly groups: readonly GroupText[];
   readonly unavoidable: readonly UnavoidableText[];
   readonly leftOut?: ListText;
-  /** What was tested and what was not, and what the numbers mean. Empty with an obstacle. */
+  /** The tested and untested parts, and the meaning of the numbers. Empty with an obstacle. */
   readonly scope: readonly string[];
 }
 

@@ -24,7 +24,7 @@ import { writeOutput } from '../write-output.ts';
 
 const maxColumns = 120;
 
-/** It never returns to Node's event loop while it simulates, and handles no signal. So Ctrl-C ends it at once. */
+/** Installs no signal handler, so Ctrl-C ends the process at once, even while it simulates. */
 export async function run(args: ParsedArguments): Promise<number> {
   const log = new ProgressLog();
   const outcome: TryOutcome = { placeholders: [] };

@@ -34,6 +34,9 @@ function describePlan(plan: DeployPlan, played: ScriptWorld, { command }: TryWor
     ...(kind === 'chart' ? [command.chartValues] : []),
     ...(kind === 'script' ? [] : [shown.length > 0 ? command.others : command.ownScript]),
     ...shown.map((each) => `  ${each}`),
+    ...(plan.chosen?.caveats ?? []).flatMap((caveat) =>
+      caveat.type === 'left-out' ? command.leftOutFiles(caveat.names.map(code).join(', ')) : [],
+    ),
     ...descriptions.map(({ name }) => command.descriptions(code(name))),
   ];
 }
@@ -67,10 +70,17 @@ export function deploy(
   for (const { command } of plan.descriptions) run(command);
   plan.commands.forEach(run);
   log.print(words.command.waiting);
-  for (const { kind, name, writer, command } of deployer.waitForWorkloads()) {
-    log.print(words.command.placeholder(`${kind} ${code(name)}`, code(writer.name)));
-    run(command);
-    placeholders.push(command);
+  for (const missing of deployer.waitForWorkloads()) {
+    log.print(
+      'writer' in missing
+        ? words.command.placeholder(
+            `${missing.kind} ${code(missing.name)}`,
+            code(missing.writer.name),
+          )
+        : words.command.storageClass(code(missing.name), code(missing.model)),
+    );
+    run(missing.command);
+    placeholders.push(missing.command);
   }
   const notes = translateNotes(deployer.notes.drain(), translation);
   if (notes !== '') log.print(notes.trimEnd());

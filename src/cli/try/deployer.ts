@@ -5,7 +5,7 @@ import {
   isPodReady,
   isPodScheduled,
 } from '../../api/kinds/pod/queries.ts';
-import type { Deployment, Pod } from '../../api/types.gen.ts';
+import type { Deployment, Pod, StorageClass } from '../../api/types.gen.ts';
 import { minute, type Ms, second, type TraceEntry } from '../../kernel/index.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { assumptionsOf } from '../../trace/assumptions.ts';
@@ -14,10 +14,13 @@ import { ConsoleNotes } from '../../trace/console-notes.ts';
 import { findPlaceholders, type Placeholder } from '../../trace/placeholders.ts';
 import { recordOf } from '../../trace/records.ts';
 import type { ScriptWorld } from '../script-world.ts';
+import { type ClassSubstitute, findClassSubstitutes } from './storage-classes.ts';
 
 export const maxWaitMinutes = 15;
 /** Without progress for this long, beyond the Pods' own delays, an application is stuck. */
 const patienceMs: Ms = 90 * second;
+/** The time for a provisioner that the application has brought. */
+const provisioningMs: Ms = 30 * second;
 const sliceMs: Ms = 100;
 const terminal = terminalName(1);
 
@@ -31,11 +34,13 @@ export class Deployer {
   /** The notes of the cluster's programs, such as those on settings that are not simulated. */
   readonly notes = new ConsoleNotes();
   private readonly played: ScriptWorld;
+  private readonly ownClasses: readonly StorageClass[];
   private output = '';
   private code: number | undefined;
 
   constructor(played: ScriptWorld) {
     this.played = played;
+    this.ownClasses = [...this.cluster.of<StorageClass>('StorageClass').values()];
     played.engine.onEntry = (entry) => this.handleEntry(entry);
   }
 
@@ -63,8 +68,8 @@ export class Deployer {
     return { code: this.code, output: this.output.split('\n').slice(1, -1).join('\n') };
   }
 
-  /** Runs until the application is ready or stuck. Yields each placeholder that its Pods wait for, once. */
-  *waitForWorkloads(): Generator<Placeholder, void> {
+  /** Runs until the application is ready or stuck. Yields what its Pods wait for and Kubarium can supply, each once. */
+  *waitForWorkloads(): Generator<Placeholder | ClassSubstitute, void> {
     const { played, cluster } = this;
     const end = played.world.now + maxWaitMinutes * minute;
     const offered = new Set<string>();
@@ -74,7 +79,9 @@ export class Deployer {
       const pods = [...cluster.of<Pod>('Pod').values()].filter(isPodActive);
       const waiting = pods.filter((pod) => !isPodReady(pod) || isTask(pod));
       if (waiting.length === 0 && hasAllPods(cluster)) return;
-      for (const placeholder of findPlaceholders(cluster)) {
+      const isQuiet = played.world.now >= bestAt + provisioningMs;
+      const classes = isQuiet ? findClassSubstitutes(cluster, this.ownClasses) : [];
+      for (const placeholder of [...findPlaceholders(cluster), ...classes]) {
         if (offered.has(placeholder.command)) continue;
         offered.add(placeholder.command);
         yield placeholder;

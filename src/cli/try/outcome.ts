@@ -1,4 +1,4 @@
-/** What a run of `kubarium try` has done and found, and its exit code. */
+/** The results of a run of `kubarium try`, and its exit code. */
 import type { TestReport } from '../../lib/experiments/report.ts';
 import type { DeployPlan } from './plan.ts';
 import type { TryProblem } from './try-error.ts';
@@ -7,7 +7,7 @@ import type { TryProblem } from './try-error.ts';
 export interface TryOutcome {
   world?: { readonly name: string; readonly seed: number };
   plan?: DeployPlan;
-  /** The commands that created placeholders. */
+  /** The commands that created placeholders and substitute StorageClasses. */
   readonly placeholders: string[];
   report?: TestReport;
   /** The file of each finding's session, by the finding's id. */

@@ -36,7 +36,7 @@ const listLines = (list: ListText | undefined): Line[] =>
 
 /** The ordinary page of `kubarium serve`. */
 const lessonAddress = (lesson: string, { language }: TryWords): string =>
-  `http://localhost:8080/index.html${language === 'en' ? '' : `?lang=${language}`}#lesson=${lesson}`;
+  `http://localhost:8080/index.html?lang=${language}#lesson=${lesson}`;
 
 const diffLines = ({ diffs }: Remedy): Line[] =>
   diffs

@@ -1,4 +1,4 @@
-/** What `kubarium try` prints besides the report. Text in backticks is code. */
+/** The texts of `kubarium try`, besides those of the report. Text in backticks is code. */
 export const messages = {
   kinds: {
     chart: (path: string) => `the chart ${path}`,
@@ -13,15 +13,18 @@ export const messages = {
   ownScript: 'To deploy it with your own commands, use `--script FILE`.',
   moreOthers: (count: number) => `and ${count} more`,
   chartValues: 'To change the chart’s values, use `--values FILE` or `--set KEY=VALUE`.',
+  leftOutFiles: (files: string) => `Not applied, because the cluster lacks their kinds: ${files}`,
   descriptions: (file: string) => `Using the image descriptions in ${file}.`,
   waiting: 'Waiting for the workloads…',
   placeholder: (object: string, writer: string) =>
     `Creating a placeholder for ${object}, because ${writer} runs as a stand-in and did not create it.`,
+  storageClass: (name: string, model: string) =>
+    `Claims wait for the StorageClass ${name}, which this cluster cannot provide. Creating it as a copy of ${model}.`,
   found: (title: string) => `Found: ${title}`,
   label: (label: string, text: string) => `${label}: ${text}`.trimEnd(),
   session: 'Session',
   openSession:
-    'To see a failure, drop its session on the page, or run `kubarium replay FILE --then "kubectl get pods -A"`.',
+    'To see a failure, open its session with “Session → Import a file…” on the page, or run `kubarium replay FILE --then "kubectl get pods -A"`.',
   openLesson: 'The lessons’ addresses work while `kubarium serve` runs.',
   correct: (file: string) =>
     `To correct an assumption, describe the image in ${file}, as docs/experiments.md shows.`,

@@ -13,15 +13,18 @@ export const messages: typeof english = {
   ownScript: '想用自己的命令来部署，请用 `--script FILE`。',
   moreOthers: (count) => `以及另外 ${count} 个`,
   chartValues: '要修改 chart 的配置值，请用 `--values FILE` 或 `--set KEY=VALUE`。',
+  leftOutFiles: (files) => `集群不支持其中的资源类别，因此没有应用这些文件：${files}`,
   descriptions: (file) => `使用 ${file} 中的镜像描述。`,
   waiting: '正在等待工作负载就绪…',
   placeholder: (object, writer) =>
     `${writer} 以替身运行，没有创建 ${object}，因此改为创建一个占位对象。`,
+  storageClass: (name, model) =>
+    `有 PVC 在等待 StorageClass ${name}，但这个集群提供不了，因此按 ${model} 的配置创建它。`,
   found: (title) => `发现问题：${title}`,
   label: (label, text) => `${label}：${text}`,
   session: '会话',
   openSession:
-    '想查看故障现场，可以把会话文件拖到页面上，或者运行 `kubarium replay FILE --then "kubectl get pods -A"`。',
+    '想查看故障现场，可以在页面上用“会话 → 导入文件……”打开它的会话，或者运行 `kubarium replay FILE --then "kubectl get pods -A"`。',
   openLesson: '运行 `kubarium serve` 之后，就能打开课程的地址。',
   correct: (file) => `要纠正某个假设，请在 ${file} 中描述该镜像，写法见 docs/experiments.md。`,
 };
