@@ -34,7 +34,7 @@ const GROWTH = 48;
 /** Columns do not grow into this width, so that an unscheduled Pod does not move them. */
 const KEPT_FREE = 190;
 
-/** The kinds of objects that are hidden for lack of room, from the first to the last. Hiding a folded add-on loses nothing. */
+/** The kinds of objects that are hidden for lack of room, from the first to the last. Hiding what is folded loses nothing. */
 const LOSSES = ['nothing', 'add-ons', 'cards', 'workloads'] as const;
 export type Loss = (typeof LOSSES)[number];
 
@@ -118,13 +118,37 @@ function columnsOf(
   return columns.map((cells) => ({ cells, width: Math.max(...cells.map(widthOf)) }));
 }
 
+/** Returns what stays of a workload among many: its owners, and the ways to it from outside. */
+function briefStacksOf(
+  workload: Workload,
+  style: OwnerStyle,
+  isFolded: Workloads['isFolded'],
+): Stack[] {
+  const { top, services, cards } = workload;
+  const kept = services.filter(
+    ({ service, routes }) =>
+      !top || routes.length > 0 || /^(LoadBalancer|NodePort)$/.test(service.type),
+  );
+  const brief = { ...workload, services: kept, cards: [] };
+  const folded = [
+    ...services.flatMap((each) => (kept.includes(each) ? [] : each.service)),
+    ...cards.flat(),
+  ];
+  return [
+    ...stacksOf(brief, { ...style, folded: Math.max(1, style.folded) }, isFolded),
+    ...folded.map((tile): Stack => ({ cells: [tile], loss: 'nothing' })),
+  ];
+}
+
 /** Arranges the objects in columns, and hides the least important until the rest fit a width. */
 export function planOwnerArea(
-  { workloads, isFolded }: Workloads,
+  { workloads, isFolded, isBrief }: Workloads,
   style: OwnerStyle,
   room: number,
 ): OwnerTable {
-  const stacks = workloads.flatMap((workload) => stacksOf(workload, style, isFolded));
+  const stacks = workloads.flatMap((workload) =>
+    (isBrief ? briefStacksOf : stacksOf)(workload, style, isFolded),
+  );
   const widths = new Map(
     stacks.flatMap(({ cells }) =>
       cells.map((tile) => [tile, tile ? tileWidth(tile, style.isCompact) : 0] as const),
@@ -136,7 +160,7 @@ export function planOwnerArea(
     const shown = new Set(ranked.slice(0, count));
     const columns = columnsOf(
       stacks.filter((each) => shown.has(each)),
-      style,
+      isBrief ? { ...style, folded: 1 } : style,
       (tile) => widths.get(tile) ?? 0,
     );
     const hidden = ranked.slice(count).flatMap(({ cells }) => cells.filter(Boolean)).length;
@@ -160,7 +184,7 @@ export function planOwnerArea(
 export function planExpanded(items: Workloads, room: number): OwnerTable {
   for (let rows = 2; ; rows += Math.ceil(rows / 4)) {
     const table = planOwnerArea(
-      { ...items, isFolded: () => false },
+      { ...items, isFolded: () => false, isBrief: false },
       { rows, isCompact: true, folded: 0 },
       Infinity,
     );

@@ -24,7 +24,12 @@ export interface Workloads {
   /** The number of revisions that are scaled to zero, by their Deployment's uid. */
   readonly oldRevisions: ReadonlyMap<string, number>;
   readonly isFolded: FoldCheck;
+  /** Whether the workloads are so many that their inner Services and their cards are folded. */
+  readonly isBrief: boolean;
 }
+
+/** An application with this many workloads is large. Jobs do not count, since they come and go. */
+export const MANY_WORKLOADS = 7;
 
 type FoldCheck = (object: Pick<PodView, 'namespace' | 'name'>) => boolean;
 
@@ -83,7 +88,11 @@ export function workloadsOf(
     workloads.push({ children: [], services: [each], cards: [] });
   for (const chain of chains)
     if (left.has(chain)) workloads.push({ children: [], services: [], cards: [chain.cards] });
-  return { workloads, services, oldRevisions, isFolded: foldCheckOf(model) };
+  const own = workloads.filter(
+    ({ top }) => top && !top.kind.endsWith('Job') && !isAddOn(top.namespace),
+  );
+  const isBrief = own.length >= MANY_WORKLOADS;
+  return { workloads, services, oldRevisions, isFolded: foldCheckOf(model), isBrief };
 }
 
 /** Returns each ReplicaSet's version by uid, for Deployments that run several versions. */

@@ -106,6 +106,8 @@ export interface OwnerView extends InCluster {
   readonly image?: string;
   /** Why it creates no Pods: `Suspended`, or the reason of a failure. */
   readonly condition?: string;
+  /** For a workload: what the stand-ins in its Pods have reported last. It outlasts the Pods. */
+  readonly assumptions?: PodView['assumptions'];
   readonly isTerminating: boolean;
 }
 

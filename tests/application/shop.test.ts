@@ -109,7 +109,7 @@ it('keeps the entry first and every box in place, whichever calls fail', () => {
   const healthy = layoutOf(model);
   expect(rowsOf(healthy)).toEqual(NAMES);
   expect(healthy.fits).toBe(true);
-  expect(healthy.plan.style.pods).not.toBe('dot');
+  expect(healthy.details.plan.style.pods).not.toBe('dot');
   for (const chains of [[], ['web>payments']])
     expect(layoutOf(model, chains).glyphs).toEqual(healthy.glyphs);
   for (const [uid, service] of model.services)

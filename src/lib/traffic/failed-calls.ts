@@ -1,11 +1,13 @@
 /** Finds where a visitor's request failed. */
 import type { VisitorCall, VisitorRequest } from './visitors.ts';
 
-/** Whether a call can be the cause of its caller's failure. A stand-in gets no status from a real program. */
-const hasFailed = ({ status, problem, assumed }: VisitorCall): boolean =>
-  assumed === undefined
-    ? status === undefined || status >= 400
-    : assumed === 'required' && (problem !== undefined || (status ?? 0) >= 400);
+/** Whether a call did not work. A stand-in gets no status from a real program. */
+export const isUnsuccessful = ({ status, problem, assumed }: VisitorCall): boolean =>
+  (status ?? 0) >= 400 || (assumed === undefined ? status === undefined : problem !== undefined);
+
+/** Whether a call can be the cause of its caller's failure. */
+export const hasFailed = (call: VisitorCall): boolean =>
+  call.assumed !== 'optional' && isUnsuccessful(call);
 
 /** Whether a stand-in's call has reached a real program, which gives it no status. */
 export const isAccepted = ({ assumed, hasArrived, status, problem }: VisitorCall): boolean =>

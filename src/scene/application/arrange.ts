@@ -39,10 +39,10 @@ const transposed = <Item extends Size>(item: Item): Item => ({
   width: item.height,
   height: item.width,
 });
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+export const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 /** Returns the tops of boxes that keep their order, do not overlap, and are nearest to their wanted tops. */
-function separate(wanted: readonly number[], heights: readonly number[]): number[] {
+export function separate(wanted: readonly number[], heights: readonly number[]): number[] {
   const runs: { top: number; height: number; offsets: number[] }[] = [];
   wanted.forEach((top, index) => {
     let run = { top, height: heights[index] ?? 0, offsets: [0] };
@@ -128,7 +128,7 @@ function table(
 }
 
 /** Puts each block at the highest free corner within a width. */
-function pack(blocks: readonly Block[], width: number, gap: Point): Block {
+export function pack(blocks: readonly Block[], width: number, gap: Point): Block {
   const taken: Box[] = [];
   const boxes: KeyedBox[] = [];
   let corners: Point[] = [];

@@ -3,6 +3,7 @@ import type { VisitorStream } from '../../lib/traffic/visitors.ts';
 import { type CardView, type Diagnosis, isInfrastructureNamespace } from '../../worker/protocol.ts';
 import { isRevealed, type SceneModel } from '../model.ts';
 import { callOrderOf } from './call-order.ts';
+import { assumedCallsOf, observedCallsOf } from './calls.ts';
 import {
   type ApplicationGraph,
   byName,
@@ -46,15 +47,12 @@ export function buildGraph(
   model: SceneModel,
   { diagnoses, allowsExtras, opened, streams = [] }: GraphOptions,
 ): ApplicationGraph {
+  const isOpen = (namespace: string): boolean =>
+    opened.has(namespace) || !isInfrastructureNamespace(namespace);
   const shown = <View extends Scope & { readonly name: string }>(
     views: ReadonlyMap<string, View>,
   ): View[] =>
-    [...views.values()].filter(
-      (view) =>
-        opened.has(view.namespace) ||
-        !isInfrastructureNamespace(view.namespace) ||
-        isRevealed(model, view),
-    );
+    [...views.values()].filter((view) => isOpen(view.namespace) || isRevealed(model, view));
   const cards = groupBy(shown(model.cards), ({ kind }) => kind === 'Namespace');
   const nodes = [
     ...shown(model.services).map((service) =>
@@ -66,6 +64,8 @@ export function buildGraph(
     ),
   ].sort(byName);
   const { edges, missing } = new Links(nodes, diagnoses);
+  const assumed = assumedCallsOf([...nodes, ...missing], isOpen);
+  const calls = [...assumed.calls, ...(allowsExtras ? observedCallsOf(nodes, edges, streams) : [])];
 
   const sections = new Map<string, Section>();
   function addSection({ cluster, namespace }: Scope, uid?: string): void {
@@ -74,12 +74,14 @@ export function buildGraph(
   }
   for (const { cluster, name, uid } of cards.get(true) ?? [])
     addSection({ cluster, namespace: name }, uid);
-  const drawn = [...nodes, ...missing].filter(
-    (node) => !isApiService(node) || edges.some(({ from, to }) => to === node || from === node),
+  const drawn = [...nodes, ...missing, ...assumed.missing].filter(
+    (node) =>
+      !isApiService(node) ||
+      [...edges, ...calls].some(({ from, to }) => to === node || from === node),
   );
   for (const node of drawn) if (node.section === sectionKey(node)) addSection(node);
   for (const node of drawn.sort(byName)) sections.get(node.section)?.nodes.push(node);
-  const order = callOrderOf(drawn, edges, streams);
+  const order = callOrderOf(drawn, edges, streams, assumed.calls);
   const placeOf = (section: Section): number =>
     section.nodes.reduce(
       (least, node) =>
@@ -91,6 +93,7 @@ export function buildGraph(
     );
   return {
     edges,
+    calls,
     order,
     allowsExtras,
     sections: [...sections.values()].sort(

@@ -4,6 +4,7 @@ import {
   byName,
   type CallOrder,
   COLUMN,
+  type GraphCall,
   type GraphEdge,
   type GraphNode,
   groupBy,
@@ -31,6 +32,7 @@ export function callOrderOf(
   nodes: readonly GraphNode[],
   edges: readonly GraphEdge[],
   streams: readonly VisitorStream[],
+  assumed: readonly GraphCall[],
 ): CallOrder {
   const namesakes = namesakesOf(nodes, edges);
   const path = [...edges, ...namesakes].filter(({ from }) => from.service ?? isEntry(from));
@@ -50,15 +52,22 @@ export function callOrderOf(
     (services.get(id) ?? []).flatMap(workloadsBehind);
   const calls = streams
     .flatMap((stream) => Object.entries(stream.calls ?? {}))
-    .map(([from, to]) => ({ from: workloadsOf(from), to: to.flatMap(workloadsOf) }));
+    .map(([from, to]) => ({ from: workloadsOf(from), to: to.flatMap(workloadsOf) }))
+    .concat(assumed.map(({ from, to }) => ({ from: [from], to: workloadsBehind(to) })));
   const callers = new Set(calls.flatMap(({ from }) => from).sort(byName));
   const entries = nodes.filter(isEntry).sort((a, b) => a.column - b.column);
 
   const ranks = new Map(entries.map((entry) => [entry, -1]));
   const seen = new Set<GraphNode>();
   const leading = [...entries.flatMap(workloadsBehind), ...callers];
-  const callersOf = (node: GraphNode): GraphNode[] =>
-    calls.flatMap(({ from, to }) => (to.includes(node) ? from : [])).sort(byName);
+  const known = new Map<GraphNode, GraphNode[]>();
+  function callersOf(node: GraphNode): GraphNode[] {
+    const found =
+      known.get(node) ??
+      calls.flatMap(({ from, to }) => (to.includes(node) ? from : [])).sort(byName);
+    known.set(node, found);
+    return found;
+  }
   function isCalledBy(node: GraphNode, caller: GraphNode): boolean {
     const found = new Set(callersOf(node));
     for (const each of found) for (const next of callersOf(each)) found.add(next);

@@ -7,7 +7,8 @@ export interface EdgeGlyph {
   readonly key: string;
   readonly from: string;
   readonly to: string;
-  readonly type: 'traffic' | 'uses' | 'broken';
+  /** `required` and `optional` are assumed calls. */
+  readonly type: 'traffic' | 'uses' | 'broken' | 'required' | 'optional';
   /** The curve and its arrowhead, as SVG paths. */
   readonly path: string;
   readonly arrow: string;
@@ -16,9 +17,14 @@ export interface EdgeGlyph {
   readonly middle: Point;
   readonly tail: Point;
   readonly tip: Point;
+  /** The points from its tail to its tip, unless it is a single curve. */
+  readonly points?: readonly Point[];
 }
 
-const ARROW = 6;
+export const ARROW = 6;
+
+export const isAssumed = ({ type }: EdgeGlyph): boolean =>
+  type === 'required' || type === 'optional';
 
 export function drawEdge(
   { from, to, isBroken }: GraphEdge,

@@ -30,7 +30,11 @@ const ADDRESS_WIDTH = 138;
 const MAX_IMAGES = 3;
 const SUMMARY_WIDTH = 230;
 
-function statusSpan(pod: PodView, width: number, { messages }: DrawingContext): Span {
+export function statusSpan(
+  pod: PodView,
+  width: number,
+  { messages }: Pick<DrawingContext, 'messages'>,
+): Span {
   const status = statusOf(pod);
   const mark = pod.cpuSign ?? (hasStandIn(pod) && messages.standIn);
   const marked = mark ? [`${status} · ${mark}`] : [];

@@ -39,6 +39,8 @@ export interface Glyph extends Box {
   readonly spans: readonly PlacedSpan[];
   readonly look?: DisplayState | undefined;
   readonly isBroken?: boolean;
+  /** Set for a tile whose workload has no ready Pod. */
+  readonly isDown?: boolean;
   readonly hasCpuSign?: boolean;
   readonly versionColour?: string | undefined;
 }

@@ -1,4 +1,5 @@
 /** The application as a graph: objects, and the references between them. */
+import type { AssumedCall } from '../../lib/assumptions.ts';
 import type {
   BrokenReference,
   CardView,
@@ -63,6 +64,14 @@ export interface GraphEdge {
   readonly isBroken: boolean;
 }
 
+/** A workload's calls to one Service. */
+export interface GraphCall {
+  readonly from: GraphNode;
+  readonly to: GraphNode;
+  /** The assumptions of its stand-ins. Empty for a call that a simulated program has made. */
+  readonly assumed: readonly (AssumedCall & { readonly image: string })[];
+}
+
 /** One namespace of one cluster. */
 export interface Section extends Scope {
   readonly key: string;
@@ -74,7 +83,7 @@ export interface Section extends Scope {
 export interface CallOrder {
   /** The places of entries and workloads, in the namespaces that have an entry or a caller. */
   readonly ranks: ReadonlyMap<GraphNode, number>;
-  /** The workloads that have made a call for a visitor. */
+  /** The workloads that have made a call for a visitor, or are assumed to make one. */
   readonly callers: ReadonlySet<GraphNode>;
   /** Pairs that share a row without a line, so that a wrong selector moves nothing. */
   readonly namesakes: readonly GraphEdge[];
@@ -84,6 +93,7 @@ export interface ApplicationGraph {
   readonly order: CallOrder;
   readonly sections: readonly Section[];
   readonly edges: readonly GraphEdge[];
+  readonly calls: readonly GraphCall[];
   /** False where the extras could give away the cause that the learner has to find. */
   readonly allowsExtras: boolean;
 }

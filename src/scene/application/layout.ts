@@ -1,36 +1,27 @@
-/** Lays the application's graph out in a pane. */
+/** Lays the application's graph out in a pane: in the detailed form, or else as a map. */
+import { isInfrastructureNamespace } from '../../worker/protocol.ts';
 import type { Box } from '../geometry.ts';
-import { SECTION_PADDING, type SectionContent } from './arrange.ts';
-import { componentsOf } from './components.ts';
-import { DETAILS, type DrawingContext, type DrawingStyle } from './detail.ts';
-import { drawEdge, type EdgeGlyph } from './draw-edge.ts';
-import { drawNode } from './draw-node.ts';
-import {
-  type Drawing,
-  FONT_SIZE,
-  type Glyph,
-  moved,
-  setRows,
-  type Size,
-  span,
-  type TextBlock,
-} from './glyph.ts';
-import {
-  type ApplicationGraph,
-  type GraphEdge,
-  type GraphNode,
-  isSideEdge,
-  type Section,
-} from './graph.ts';
+import { MANY_WORKLOADS } from '../workloads.ts';
+import { standInImageOf } from './calls.ts';
+import { type DetailedDrawing, drawDetails } from './draw-details.ts';
+import type { EdgeGlyph } from './draw-edge.ts';
+import { FONT_SIZE, type Glyph, type Size } from './glyph.ts';
+import { type ApplicationGraph, type GraphNode, groupBy } from './graph.ts';
+import { drawMap, type MapDrawing } from './map/draw-map.ts';
 import type { ApplicationMessages } from './messages.ts';
-import { chooseDetachedPlan, choosePlan, type Plan } from './plan.ts';
-import { assignSlots } from './slots.ts';
+import type { Plan } from './plan.ts';
 
 export interface LayoutOptions extends Size {
   /** The least size of text on the screen. */
   readonly fontSize: number;
   readonly isDetailed: boolean;
   readonly messages: ApplicationMessages;
+}
+
+/** The mark on a workload that runs a stand-in. */
+export interface StandInMark extends Box {
+  readonly key: string;
+  readonly image: string;
 }
 
 /** The picture. Its size and its glyphs are multiplied by `scale` on the screen. */
@@ -42,129 +33,115 @@ export interface ApplicationLayout extends Size {
   readonly edges: readonly EdgeGlyph[];
   /** The objects, from back to front. */
   readonly glyphs: readonly Glyph[];
-  readonly plan: Plan;
-  /** The inputs that the plan was chosen for. */
-  readonly signature: string;
-  readonly slots: DrawingContext['slots'];
+  readonly standIns: readonly StandInMark[];
+  /** The form that is drawn. The other one is undefined. */
+  readonly details: DetailedDrawing | undefined;
+  readonly map: MapDrawing | undefined;
+  readonly room: Size;
 }
 
 /** The room around the picture. */
 const MARGIN = 4;
 /** A small application grows until its smallest text has this size. */
 const MAX_FONT_SIZE = 17;
-/** Above this number of Pods in all, every group of several is drawn as a summary. */
-const MAX_DRAWN_PODS = 300;
-/** Fewer lines to settings and policies are always drawn. */
-const MANY_SIDE_EDGES = 4;
+/** More assumed calls tangle in the detailed form. */
+const FEW_CALLS = 4;
+const MARK_SIZE = 16;
 
-function titleOf({ namespace, cluster }: Section, messages: ApplicationMessages): TextBlock {
-  const row = [
-    span('kind', namespace === '' ? messages.clusterWide : 'Namespace'),
-    span('pod-name', namespace),
-    span('kind', cluster === undefined ? '' : `· ${messages.inCluster(cluster)}`),
-  ];
-  return setRows([row], { x: SECTION_PADDING + 2, y: 4 });
+function isLarge({ sections }: ApplicationGraph): boolean {
+  const workloads = sections
+    .filter(({ namespace }) => !isInfrastructureNamespace(namespace))
+    .flatMap(({ nodes }) => nodes.filter(({ owner, kind }) => owner && !kind.endsWith('Job')));
+  return [...groupBy(workloads, ({ cluster }) => cluster).values()].some(
+    ({ length }) => length >= MANY_WORKLOADS,
+  );
 }
 
-/** Returns the picture. Pods keep the slots that they had in the `previous` one. */
+/** Leaves out the ServiceAccounts that nothing gives a permission. */
+function withoutPlainAccounts(graph: ApplicationGraph): ApplicationGraph {
+  const { sections, edges } = graph;
+  const bound = new Set(
+    edges.flatMap(({ from, to, isBroken }) => (from.card || isBroken ? [from, to] : [])),
+  );
+  const isKept = (node: GraphNode): boolean => node.kind !== 'ServiceAccount' || bound.has(node);
+  return {
+    ...graph,
+    sections: sections.map((section) => ({ ...section, nodes: section.nodes.filter(isKept) })),
+    edges: edges.filter(({ to }) => isKept(to)),
+  };
+}
+
+/** Marks each workload with a stand-in: inside a tile, or on the rim of a detailed box. */
+function standInsOf(
+  { sections }: ApplicationGraph,
+  glyphs: readonly Glyph[],
+  isMap: boolean,
+): StandInMark[] {
+  const boxes = new Map(glyphs.map((glyph) => [glyph.key, glyph]));
+  const [right, top] = isMap ? [MARK_SIZE + 2, 2] : [MARK_SIZE - 6, -5];
+  return sections.flatMap(({ nodes }) =>
+    nodes.flatMap((node) => {
+      const [image, box] = [standInImageOf(node), boxes.get(node.key)];
+      if (image === undefined || box === undefined) return [];
+      const corner = { x: box.x + box.width - right, y: box.y + top };
+      return { key: `stand-in/${node.key}`, image, ...corner, width: MARK_SIZE, height: MARK_SIZE };
+    }),
+  );
+}
+
+/** Returns the picture. It moves as little as possible from the `previous` one. */
 export function layOut(
   graph: ApplicationGraph,
   options: LayoutOptions,
   previous?: ApplicationLayout,
 ): ApplicationLayout {
-  const { allowsExtras, order } = graph;
   const { messages, isDetailed, fontSize } = options;
-  const nodes = graph.sections.flatMap((section) => section.nodes);
-  const slots = new Map(
-    nodes
-      .flatMap(({ groups }) => groups)
-      .map((group) => [group.key, assignSlots(group, previous?.slots.get(group.key))]),
-  );
-  const slotCount = [...slots.values()].reduce((count, each) => count + (each?.length ?? 0), 0);
-  if (slotCount > MAX_DRAWN_PODS && !isDetailed)
-    for (const [key, each] of slots) if (each && each.length > 3) slots.delete(key);
-  function measure(style: DrawingStyle): Map<GraphNode, Drawing> {
-    const context = { ...style, messages, slots };
-    return new Map(nodes.map((node) => [node, drawNode(node, context)]));
-  }
-
   const unit = fontSize / FONT_SIZE;
   const room = {
     width: options.width / unit - 2 * MARGIN,
     height: options.height / unit - 2 * MARGIN,
   };
-  const titled = graph.sections.map((section) => ({ section, title: titleOf(section, messages) }));
-  const sizesOf = (drawings: ReadonlyMap<GraphNode, Drawing>): string =>
-    [...drawings].map(([{ key }, { width, height }]) => `${key} ${width} ${height}`).join();
-  const inputs = [
-    [room.width, room.height, unit, isDetailed, allowsExtras],
-    titled.map(({ section, title }) => section.key + title.right),
-    graph.edges.map(({ from, to, isBroken }) => from.key + to.key + isBroken),
-    [...order.ranks.keys(), ...order.callers].map(({ key }) => key),
-    sizesOf(measure({ ...DETAILS[0], hasExtras: allowsExtras, podsPerRow: 1 })),
-  ].join();
-  let plan = previous?.plan;
-  let drawings = plan && measure(plan.style);
-  if (!plan || !drawings || inputs + sizesOf(drawings) !== previous?.signature) {
-    const sectionsWith = (edges: readonly GraphEdge[]): SectionContent[] =>
-      titled.map(({ section, title }) => ({
-        key: section.key,
-        titleWidth: title.right,
-        components: componentsOf(section, edges, order),
-      }));
-    const maxScale = Math.max(1.25, MAX_FONT_SIZE / fontSize);
-    const sections = sectionsWith(graph.edges);
-    const path = graph.edges.filter((edge) => !isSideEdge(edge));
-    const canDetach =
-      !isDetailed && order.ranks.size > 0 && graph.edges.length - path.length >= MANY_SIDE_EDGES;
-    const request = { sections, room, maxScale, isDetailed, allowsExtras, slotCount, measure };
-    // Policies stand between the Services, where several of them tangle the path.
-    const policies = graph.edges.filter(({ from }) => from.kind === 'NetworkPolicy');
-    plan = canDetach
-      ? chooseDetachedPlan(request, sectionsWith(path), policies.length > 1)
-      : choosePlan(request);
-    drawings = measure(plan.style);
-  }
+  const maxScale = Math.max(1.25, MAX_FONT_SIZE / fontSize);
+  const shared = { room, maxScale, messages, corner: { x: MARGIN, y: MARGIN } };
+  const fits = ({ width, height }: Size): boolean => width <= room.width && height <= room.height;
 
-  const { block, isVertical, isDetached } = plan;
-  const boxes = new Map(moved(block.boxes, { x: MARGIN, y: MARGIN }).map((box) => [box.key, box]));
-  const boxOf = ({ key }: GraphNode | Section): Box => boxes.get(key) as Box;
-  const glyphs = [...drawings].flatMap(([node, drawing]) => {
-    const box = boxOf(node);
-    return moved(drawing.glyphs, box).map((glyph, index) =>
-      index === 0 ? { ...glyph, width: box.width } : glyph,
-    );
-  });
+  const calls = graph.calls.filter(({ assumed }) => assumed.length > 0).length;
+  const hasMany = !isDetailed && isLarge(graph);
+  const mayBeMap = hasMany || (!isDetailed && calls > 0);
+  // A map stays one in the same pane, so that a rollout does not switch back and forth.
+  const wasMap =
+    previous?.map && previous.room.width === room.width && previous.room.height === room.height;
+  let details =
+    mayBeMap && (wasMap || calls > (hasMany ? 0 : FEW_CALLS))
+      ? undefined
+      : drawDetails(
+          hasMany ? withoutPlainAccounts(graph) : graph,
+          { ...shared, isDetailed },
+          previous?.details,
+        );
+  const isReadable = ({ block, style }: Plan): boolean =>
+    fits(block) && (hasMany ? style.labels !== 'none' : style.pods !== 'dot');
+  if (mayBeMap && details && !isReadable(details.plan)) details = undefined;
+  const map = details ? undefined : drawMap(graph, shared, previous?.map);
+
+  const { sections, edges, glyphs, plan } = details ?? (map as MapDrawing);
+  const [width, height] = [plan.block.width + 2 * MARGIN, plan.block.height + 2 * MARGIN];
+  const growth = Math.min(
+    details?.plan.scale ?? maxScale,
+    options.width / unit / width,
+    options.height / unit / height,
+  );
   return {
-    width: block.width + 2 * MARGIN,
-    height: block.height + 2 * MARGIN,
-    scale:
-      unit *
-      Math.max(
-        1,
-        Math.min(
-          plan.scale,
-          options.width / unit / (block.width + 2 * MARGIN),
-          options.height / unit / (block.height + 2 * MARGIN),
-        ),
-      ),
-    fits: block.width <= room.width && block.height <= room.height,
-    sections: titled.map(({ section, title }) => ({
-      ...boxOf(section),
-      key: section.uid ?? section.key,
-      shape: 'namespace',
-      spans: title.spans,
-    })),
-    edges: graph.edges.map((edge) =>
-      drawEdge(edge, boxOf(edge.from), boxOf(edge.to), isVertical, isDetached && isSideEdge(edge)),
-    ),
-    // Pods keep their order in the document, because moving an element would end its transition.
-    glyphs: [
-      ...glyphs.filter(({ shape }) => shape !== 'pod'),
-      ...glyphs.filter(({ shape }) => shape === 'pod').sort((a, b) => (a.key < b.key ? -1 : 1)),
-    ],
-    plan,
-    signature: inputs + sizesOf(drawings),
-    slots,
+    width,
+    height,
+    scale: unit * Math.max(1, growth),
+    fits: fits(plan.block),
+    sections,
+    edges,
+    glyphs,
+    standIns: standInsOf(graph, glyphs, map !== undefined),
+    details,
+    map,
+    room,
   };
 }

@@ -1,3 +1,4 @@
+import type { AssumedCall } from '../../lib/assumptions.ts';
 import type { BrokenReference } from '../../worker/protocol.ts';
 
 /** The texts that the application view's picture and text form need. */
@@ -17,6 +18,13 @@ export interface ApplicationMessages {
   readonly more: (count: number) => string;
   readonly refersTo: (objects: string) => string;
   readonly brokenTo: (objects: string) => string;
+  /** Counts the objects that the map leaves out. */
+  readonly notDrawn: (count: number) => string;
+  readonly assumedCall: (caller: string, service: string) => string;
+  readonly observedCall: (caller: string, service: string) => string;
+  readonly needs: Readonly<Record<'required' | 'optional', string>>;
+  /** Says where a call was found. */
+  readonly sources: Readonly<Record<AssumedCall['source']['in'], (name: string) => string>>;
   /** For each kind of problem: one line for each side of the reference. */
   readonly problems: Readonly<
     Record<BrokenReference['type'], (wanted: string, found: string) => readonly string[]>

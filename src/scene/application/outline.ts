@@ -2,6 +2,7 @@
 import type { OwnerView, PodView } from '../../worker/protocol.ts';
 import { hasStandIn, severityOf } from '../text.ts';
 import { componentsOf } from './components.ts';
+import { callKey } from './draw-call.ts';
 import {
   countOf,
   countStatuses,
@@ -16,6 +17,7 @@ import {
 import {
   type ApplicationGraph,
   byName,
+  type GraphCall,
   type GraphEdge,
   type GraphNode,
   groupBy,
@@ -30,6 +32,8 @@ export interface ApplicationRow {
   readonly title: string;
   readonly facts: string;
   readonly problem?: string;
+  /** For an assumed call: the image whose stand-in makes it. */
+  readonly image?: string | undefined;
 }
 
 /** A larger group lists only its Pods with the worst status. */
@@ -40,11 +44,32 @@ const CROWD = { groups: 30, listed: 3 };
 const join = (parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' · ');
 
+function callRow(call: GraphCall, messages: ApplicationMessages): ApplicationRow {
+  const { from, to, assumed } = call;
+  const service = `${to.section === from.section ? '' : `${to.namespace}/`}${to.name}`;
+  const ports = [...new Set(assumed.map(({ port }) => `:${port}`))].join(', ');
+  const facts = assumed.flatMap(({ need, source }) => [
+    messages.needs[need === 'optional' ? need : 'required'],
+    messages.sources[source.in](source.name),
+  ]);
+  return {
+    key: callKey(call),
+    depth: 2,
+    title: messages[assumed.length > 0 ? 'assumedCall' : 'observedCall'](
+      from.name,
+      service + ports,
+    ),
+    facts: join([...new Set(facts)]),
+    image: assumed[0]?.image,
+  };
+}
+
 export function outlineOf(
-  { sections, edges, order, allowsExtras }: ApplicationGraph,
+  { sections, edges, calls, order, allowsExtras }: ApplicationGraph,
   messages: ApplicationMessages,
 ): ApplicationRow[] {
   const outgoing = groupBy(edges, ({ from }) => from);
+  const callsOf = groupBy(calls, ({ from }) => from);
   const groups = sections.flatMap(({ nodes }) => nodes.flatMap((node) => node.groups));
   const most =
     groups.filter(({ pods }) => pods.length > CROWD.listed).length > CROWD.groups
@@ -128,7 +153,11 @@ export function outlineOf(
       facts,
       ...(problem && { problem }),
     };
-    return pod ? [row] : [row, ...node.groups.flatMap((group) => groupRows(node, group))];
+    return [
+      row,
+      ...(pod ? [] : node.groups.flatMap((group) => groupRows(node, group))),
+      ...(callsOf.get(node) ?? []).map((call) => callRow(call, messages)),
+    ];
   }
 
   return sections.flatMap((section) => {

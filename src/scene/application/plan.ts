@@ -31,7 +31,7 @@ const ALWAYS_NAMED = { attached: 6, detached: 16 };
 const MANY_NODES = 60;
 /** Nodes that cover more than this share of the pane leave no room for gaps. */
 const MAX_FILL = 0.75;
-const SCROLLBAR = 10;
+export const SCROLLBAR = 10;
 
 interface Candidate {
   readonly style: DrawingStyle;
@@ -98,6 +98,10 @@ const best = (
 /** Returns a factor that favours one table that reads from left to right. */
 const clarityOf = ({ arrangement: { isVertical, tables }, style }: Candidate): number =>
   (isVertical ? 0.7 : 1) * (tables > 1 ? 0.8 : 1) * (style.podsPerRow < 3 ? 0.85 : 1);
+
+/** Returns the cost of scrolling through a picture. Sideways is much worse than down. */
+export const scrollingOf = ({ width, height }: Size, room: Size): number =>
+  Math.max(1, height / room.height) * (width > room.width ? 3 * (width / room.width) ** 2 : 1);
 
 function detailsFor(
   { isDetailed, isDetached, allowsExtras, slotCount }: PlanRequest,
@@ -188,14 +192,11 @@ export function choosePlan(request: PlanRequest): Plan {
     const chosen = withExtras(best(fitting, (each) => scores.get(each) ?? 0));
     return finish(chosen, (block) => scaleOf(block) >= Math.max(1, 0.94 * scaleOf(chosen.block)));
   }
-  // Scrolling sideways is much worse than scrolling down.
-  const scrollingOf = ({ width, height }: Size): number =>
-    Math.max(1, height / room.height) * (width > room.width ? 3 * (width / room.width) ** 2 : 1);
   const worthOf = ({ pods, labels }: Detail): number =>
     pods === 'dot' ? 0.7 : labels === 'none' || isDetached ? 1 : 1.3;
   const chosen = best(
     tooLarge,
-    (each) => (clarityOf(each) * worthOf(each.style)) / scrollingOf(each.block),
+    (each) => (clarityOf(each) * worthOf(each.style)) / scrollingOf(each.block, room),
   );
   return finish(
     chosen,

@@ -123,18 +123,18 @@ const sharedArea = (a: Box, b: Box): number =>
   Math.max(0, Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y));
 
-type Surroundings = Pick<FlowPicture, 'boxes' | 'bounds'>;
+type Surroundings = Pick<FlowPicture, 'boxes' | 'bounds' | 'tileOf'>;
 
 function freePlaceOf(
   { key, box, isOptional }: Badge,
   taken: readonly Box[],
-  { boxes, bounds }: Surroundings,
+  { boxes, bounds, tileOf }: Surroundings,
 ): Box | undefined {
   const { width, height } = box;
   const isFree = (place: Box, obstacles: readonly Box[]): boolean =>
     !obstacles.some((other) => overlaps(place, other)) &&
     sharedArea(place, bounds) > width * height - 1;
-  const own = boxes.get(key) ?? box;
+  const own = boxes.get(tileOf?.(key) ?? key) ?? box;
   // On a neighbour, a badge would seem to be the neighbour's.
   const others = [...boxes.values()].filter((other) => !overlaps(other, own));
   if (isFree(box, taken) && isFree(box, others)) return box;

@@ -1,5 +1,10 @@
 /** Sums requests up by the lines and the boxes of a picture. */
-import { failedCallsOf, isAccepted } from '../../lib/traffic/failed-calls.ts';
+import {
+  failedCallsOf,
+  hasFailed,
+  isAccepted,
+  isUnsuccessful,
+} from '../../lib/traffic/failed-calls.ts';
 import type { VisitorCall, VisitorRequest } from '../../lib/traffic/visitors.ts';
 import type { SceneModel } from '../model.ts';
 import { matchesSelector } from '../text.ts';
@@ -21,7 +26,7 @@ export interface Hop {
   readonly depth: number;
   /** Whether it lies behind the first application Pod. */
   readonly isUpstream: boolean;
-  /** Whether it ends at the place where the request failed. */
+  /** Whether it ends at the place where the request failed, or is an assumed call that failed. */
   readonly isFailed: boolean;
 }
 
@@ -31,6 +36,8 @@ export interface RequestTrail {
   readonly reached: readonly string[];
   /** The key of the last drawn box on the way to its failure. */
   readonly failedAt: string | undefined;
+  /** The keys of the Services that failed an assumed call, although no call of their own had failed. */
+  readonly broken: readonly string[];
 }
 
 export function trailOf(
@@ -46,9 +53,10 @@ export function trailOf(
   const failed = failedCallsOf(request).filter(isShown);
   const hops: Hop[] = [];
   const reached: string[] = [];
+  const broken: string[] = [];
   const exits: { from: string | undefined; depth: number }[] = [];
   let failedAt = request.isServed ? undefined : target;
-  for (const call of request.calls) {
+  for (const [index, call] of request.calls.entries()) {
     let { from, depth } = exits[call.parent ?? -1] ?? { from: target, depth: 0 };
     // An Ingress stands for its controller.
     if ((call.parent === undefined && isIngress) || !isShown(call)) {
@@ -62,7 +70,10 @@ export function trailOf(
     const entry = pod && picture.entryOf(pod);
     for (const to of [service, entry]) {
       if (to === undefined || to === from) continue;
-      const isFailed = call === failed.at(-1) && to === (entry ?? service);
+      const isFailedCall = to === service && call.assumed !== undefined && isUnsuccessful(call);
+      if (isFailedCall && !request.calls.some((each) => each.parent === index && hasFailed(each)))
+        broken.push(to);
+      const isFailed = isFailedCall || (call === failed.at(-1) && to === (entry ?? service));
       if (from !== undefined)
         hops.push({ from, to, depth: depth++, isUpstream: isUpstream(call), isFailed });
       from = to;
@@ -72,7 +83,7 @@ export function trailOf(
     if (place !== undefined && call !== failed.at(-1)) reached.push(place);
     if (failed.includes(call)) failedAt = place ?? service ?? failedAt;
   }
-  return { hops, reached, failedAt };
+  return { hops, reached, failedAt, broken };
 }
 
 export interface BoxCounts {
@@ -85,6 +96,7 @@ export interface Flows {
   readonly hops: readonly Hop[];
   /** By key. A Pod that gets none of its Service's requests has zeros. */
   readonly counts: ReadonlyMap<string, BoxCounts>;
+  readonly broken: ReadonlySet<string>;
 }
 
 export function flowsOf(requests: Iterable<VisitorRequest>, context: FlowContext): Flows {
@@ -92,6 +104,7 @@ export function flowsOf(requests: Iterable<VisitorRequest>, context: FlowContext
   const lines = new Map<string, Hop>();
   const counts = new Map<string, BoxCounts>();
   const services = new Set<string>();
+  const broken = new Set<string>();
   function countsAt(key: string): BoxCounts {
     const found = counts.get(key) ?? { reached: 0, failures: [] };
     counts.set(key, found);
@@ -100,7 +113,8 @@ export function flowsOf(requests: Iterable<VisitorRequest>, context: FlowContext
   const entrances = new Set(targets.values());
   const arrivals: { key: string; isOwn: boolean }[] = [];
   for (const request of requests) {
-    const { hops, reached, failedAt } = trailOf(request, context);
+    const { hops, reached, failedAt, ...trail } = trailOf(request, context);
+    for (const key of trail.broken) broken.add(key);
     for (const hop of hops) {
       const key = `${hop.from}>${hop.to}`;
       if (hop.isFailed || !lines.has(key)) lines.set(key, hop);
@@ -127,7 +141,7 @@ export function flowsOf(requests: Iterable<VisitorRequest>, context: FlowContext
       const key = isSelected ? picture.placeOf(pod) : undefined;
       if (key !== undefined) countsAt(key);
     }
-  return { hops: [...lines.values()], counts };
+  return { hops: [...lines.values()], counts, broken };
 }
 
 /** The picture shows the shortest of these periods that has enough requests to reach every Pod. */

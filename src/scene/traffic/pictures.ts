@@ -1,9 +1,11 @@
 /** Describes both views in one form, so that the same code draws visitors on them. */
 import type { PodView } from '../../worker/protocol.ts';
+import { callLine } from '../application/draw-call.ts';
+import { type EdgeGlyph, isAssumed } from '../application/draw-edge.ts';
 import type { ApplicationLayout } from '../application/layout.ts';
-import { crosses, routeBetween } from '../cards/route.ts';
+import { routeBetween } from '../cards/route.ts';
 import type { Frame } from '../frame.ts';
-import { type Box, centreOf, type Point } from '../geometry.ts';
+import { type Box, inset, type Point } from '../geometry.ts';
 import type { SceneModel } from '../model.ts';
 
 export interface FlowPicture {
@@ -21,6 +23,14 @@ export interface FlowPicture {
   exitOf(pod: PodView): string | undefined;
   /** Returns the points of a line: the view's own if it has one, or else one through the gaps. */
   lineBetween(from: string, to: string): readonly Point[] | undefined;
+  /** Returns the type of the assumed call that the view draws between two boxes. */
+  readonly assumedCall?: (from: string, to: string) => EdgeGlyph['type'] | undefined;
+  /** Returns the key of the box around this one, if it is only a part of a tile. */
+  readonly tileOf?: (key: string) => string;
+  /** The small shapes that badges must not cover. */
+  readonly signs?: readonly Box[];
+  /** The only boxes that have a button for visitors while they have none. Undefined for all. */
+  readonly entrances?: ReadonlySet<string> | undefined;
 }
 
 /** A narrower Pod has no room for its counts. */
@@ -82,7 +92,7 @@ export function nodePicture(frame: Frame, model: SceneModel): FlowPicture {
 }
 
 export function applicationPicture(
-  { glyphs, edges, ...size }: ApplicationLayout,
+  { glyphs, edges, standIns, map, ...size }: ApplicationLayout,
   model: SceneModel,
 ): FlowPicture {
   const boxes = new Map(glyphs.map((glyph) => [glyph.key, glyph]));
@@ -95,56 +105,43 @@ export function applicationPicture(
   const route = router(boxes, [...obstacles, ...ports]);
   const workloadOf = (pod: PodView): string | undefined =>
     ancestryOf(pod, model).find((key) => boxes.has(key));
+  const tileOf = (key: string): string => map?.tileKeys.get(key) ?? key;
+  const arrows = new Map(
+    edges
+      .filter(({ isRemote }) => !isRemote)
+      .map((edge) => [`${tileOf(edge.from)}>${tileOf(edge.to)}`, edge]),
+  );
+  const arrowBetween = (from: string, to: string): EdgeGlyph | undefined =>
+    arrows.get(`${tileOf(from)}>${tileOf(to)}`);
+  const dots = map ? glyphs.filter(({ shape, spans }) => shape === 'pod' && !spans.length) : [];
   return {
     boxes,
+    tileOf,
+    signs: [...dots, ...standIns.map((mark) => inset(mark, 3))],
+    entrances: map?.entrances,
+    assumedCall(from, to) {
+      const edge = arrowBetween(from, to);
+      return edge && isAssumed(edge) ? edge.type : undefined;
+    },
     bounds: { x: 0, y: 0, width: size.width, height: size.height },
     placeOf: (pod) =>
       (boxes.get(pod.uid)?.width ?? 0) >= MIN_POD_WIDTH ? pod.uid : workloadOf(pod),
     hasRoomForUpstreams: true,
-    countsAt: (key, { x, y, width, height }) => ({
-      x: x + width,
-      y: y + height - (model.pods.has(key) && height > 30 ? 4 : 0),
-    }),
+    countsAt(key) {
+      const { x, y, width, height } = boxes.get(tileOf(key)) as Box;
+      if (map) return { x: x + width - 3, y: y + height - 9 };
+      return { x: x + width, y: y + height - (model.pods.has(key) && height > 30 ? 4 : 0) };
+    },
     entryOf: workloadOf,
     exitOf: workloadOf,
     lineBetween(from, to) {
-      const edge = edges.find(({ key, isRemote }) => key === `${from}>${to}` && !isRemote);
-      if (edge) return pointsOnCurve(edge.path, edge.tip);
+      if (tileOf(from) === tileOf(to)) return undefined;
+      const edge = arrowBetween(from, to);
+      if (edge) return edge.points ?? pointsOnCurve(edge.path, edge.tip);
       const [start, end] = [boxes.get(from), boxes.get(to)];
       return (start && end && callLine(start, end, obstacles)) ?? route(from, to);
     },
   };
-}
-
-/** Half of the least gap between rows and between columns, and a call's distances from the Services. */
-const CALL = { row: 2.5, column: 9, lanes: [11, 15, 19] };
-
-/**
- * Returns the line from a workload to a Service in a later row. Like a branch of a tree, it passes
- * below the caller's row and enters the Service from the left, as every other request does.
- */
-function callLine(from: Box, to: Box, obstacles: readonly Box[]): Point[] | undefined {
-  const bottom = from.y + from.height;
-  if (to.x + to.width > from.x || to.y < centreOf(from).y) return undefined;
-  const above = obstacles.filter(({ x, y }) => x === to.x && y < to.y);
-  const gaps = above
-    .map(({ y, height }) => y + height + CALL.row)
-    .filter((y) => y > centreOf(from).y)
-    .sort((a, b) => a - b);
-  const lane = to.x - (CALL.lanes.at(-1 - ((above.length - gaps.length) % CALL.lanes.length)) ?? 0);
-  const end = { x: to.x, y: centreOf(to).y };
-  const [exit, turn] = [bottom - 7, from.x - CALL.column];
-  return [exit, ...gaps]
-    .filter((y) => y >= (gaps[0] ?? 0))
-    .map((y) => [
-      { x: from.x, y: Math.min(y, exit) },
-      { x: turn, y: Math.min(y, exit) },
-      { x: turn, y },
-      { x: lane, y },
-      { x: lane, y: end.y },
-      end,
-    ])
-    .find((points) => !crosses(points, obstacles));
 }
 
 /** Returns points along an SVG path of one cubic curve, and the tip of its arrow. */

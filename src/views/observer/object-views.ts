@@ -2,6 +2,8 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
+import type { Assumptions } from '../../lib/assumptions.ts';
+import { assumptionsOf } from '../../trace/assumptions.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { CardView, OwnerView, PodView, ServiceView, ViewUpdate } from '../views.ts';
 import { cardView, isCard } from './card-view.ts';
@@ -45,6 +47,8 @@ export class ObjectViews {
   private readonly endpoints = new ServiceSlices();
   private readonly changed = new ChangedKeys();
   private readonly removed = new Set<string>();
+  /** By a workload's uid: the last assumptions of its Pods. */
+  private readonly assumptions = new Map<string, readonly Assumptions[]>();
 
   /** @param openedAt the calendar time at which the world opens. */
   constructor(state: ClusterState, openedAt: number, podViewOf: (pod: Pod) => PodView) {
@@ -63,8 +67,25 @@ export class ObjectViews {
     if (isGone) {
       this.removed.add(uid);
       this.changed.delete(uid);
+      this.assumptions.delete(uid);
     }
     this.endpoints.take(object, isGone, cluster, this.changed);
+  }
+
+  /** Notes that a Pod's assumptions have changed, and keeps them for its workload. */
+  assumed(uid: string): void {
+    const { objects } = this.state;
+    const controllerOf = (object: ApiObject | undefined): ApiObject | undefined =>
+      objects.get(
+        object?.metadata.ownerReferences?.find(({ controller }) => controller)?.uid ?? '',
+      );
+    const pod = objects.get(uid);
+    const owner = controllerOf(pod);
+    const workload = [controllerOf(owner), owner].find((each) => each && isOwner(each));
+    this.changed.add(uid);
+    if (workload === undefined) return;
+    this.assumptions.set(workload.metadata.uid, assumptionsOf(this.state, pod as Pod));
+    this.changed.add(workload.metadata.uid);
   }
 
   /** Marks objects whose views change without a write. */
@@ -111,7 +132,9 @@ export class ObjectViews {
     const cluster = this.state.clusterOf(object);
     const placed = <View>(view: View): View => (cluster ? { ...view, cluster } : view);
     if (object.kind === 'Pod') return { pod: placed(this.podViewOf(object as Pod)) };
-    if (isOwner(object)) return { owner: placed(ownerView(object)) };
+    const assumptions = this.assumptions.get(uid);
+    if (isOwner(object))
+      return { owner: placed({ ...ownerView(object), ...(assumptions && { assumptions }) }) };
     if (object.kind === 'Service')
       return {
         service: placed(serviceView(object as Service, this.endpoints.of(object, cluster))),

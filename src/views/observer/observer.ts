@@ -269,7 +269,7 @@ export class Observer {
           this.runtime.forgetIfRemoved(record.uid);
         return;
       case 'assumptions':
-        return this.objectViews.markChanged([record.uid]);
+        return this.objectViews.assumed(record.uid);
       case 'listening':
         return this.objectViews.markChanged(this.runtime.listen(record));
       case 'pull':

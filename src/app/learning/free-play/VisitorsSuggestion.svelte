@@ -1,5 +1,7 @@
 <script lang="ts">
   /** Offers visitors for the learner's web Service, until the session has had some. */
+  import { isAddOn } from '../../../scene/text.ts';
+  import { isInfrastructureNamespace } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from '../lesson/messages.ts';
   import Button from '../../ui/Button.svelte';
@@ -9,10 +11,13 @@
   const service = $derived.by(() => {
     void world.version;
     if (world.traffic.streams.length > 0) return undefined;
-    return [...world.model.services.values()].find(
+    const web = [...world.model.services.values()].filter(
       ({ namespace, mappings }) =>
-        namespace === 'default' && WEB_PORTS.has(mappings?.[0]?.port ?? 0),
+        !isInfrastructureNamespace(namespace) &&
+        !isAddOn(namespace) &&
+        WEB_PORTS.has(mappings?.[0]?.port ?? 0),
     );
+    return web.find(({ type }) => type !== 'ClusterIP') ?? web[0];
   });
 
   async function send(uid: string): Promise<void> {

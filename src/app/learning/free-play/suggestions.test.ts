@@ -40,6 +40,16 @@ describe('suggestions', () => {
     expect(suggestionFor(model, all, true)?.command).toMatch(/^kubectl scale /);
   });
 
+  it('do not call a cluster empty that runs something in another namespace', () => {
+    const model = modelOf(justOpened());
+    const textWith = (namespace: string) => {
+      model.pods.set('extra', { ...[...model.pods.values()][0]!, uid: 'extra', namespace });
+      return suggestionFor(model, all)?.text;
+    };
+    expect(textWith('ingress-nginx')).toBe(all.tryApply);
+    expect(textWith('shop')).toBe(all.tryFree);
+  });
+
   it('lead from bare machines to a cluster', () => {
     const model = modelOf(justOpened());
     const all3 = [...model.machines.values()];

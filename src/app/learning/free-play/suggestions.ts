@@ -3,10 +3,11 @@
  * what a cluster does by itself, and then what its user does with it.
  */
 import type { SceneModel } from '../../../scene/model.ts';
-import { isSystem, matchesSelector } from '../../../scene/text.ts';
+import { isAddOn, isSystem, matchesSelector } from '../../../scene/text.ts';
 import {
   type Fault,
   isForCluster,
+  isInfrastructureNamespace,
   nodeMonitorGracePeriodMs,
   type OwnerView,
   type PodView,
@@ -133,6 +134,11 @@ export function suggestionFor(
   if (deployment === undefined) {
     const building = buildCluster(model, words);
     if (building !== undefined) return building;
+    const running = [...model.pods.values(), ...model.owners.values()];
+    if (
+      running.some(({ namespace }) => !isInfrastructureNamespace(namespace) && !isAddOn(namespace))
+    )
+      return { text: words.tryFree };
     return { text: words.tryApply, command: `kubectl apply -f ${MANIFEST}` };
   }
   const done = model.ticks

@@ -17,6 +17,16 @@ const picture: ApplicationMessages = {
   more: (count) => `and ${count} more`,
   refersTo: (objects) => `refers to ${objects}`,
   brokenTo: (objects) => `Broken reference to ${objects}`,
+  notDrawn: (count) => `${count} more ${count === 1 ? 'object' : 'objects'} in the details`,
+  assumedCall: (caller, service) => `Assumed call from ${caller} to ${service}`,
+  observedCall: (caller, service) => `Call from ${caller} to ${service}`,
+  needs: { required: 'required', optional: 'optional' },
+  sources: {
+    env: (name) => `found in the variable ${name}`,
+    args: (name) => `found in the argument ${name}`,
+    file: (name) => `found in the file ${name}`,
+    description: () => 'added by you',
+  },
   problems: {
     selector: (wanted, found) => [
       `Selector needs ${wanted}`,
@@ -52,4 +62,7 @@ export const messages = {
   asText: 'Show as text',
   save: 'Save as SVG',
   scroll: 'More',
+  legend: { required: 'assumed call', optional: 'optional call' },
+  standInFor: (image: string): string => `A stand-in runs in place of ${image}`,
+  opensCard: 'Click to see and correct what is assumed.',
 };

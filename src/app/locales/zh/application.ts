@@ -16,6 +16,16 @@ export const messages: typeof english = {
   more: (count) => `还有 ${count} 个`,
   refersTo: (objects) => `引用 ${objects}`,
   brokenTo: (objects) => `对 ${objects} 的引用无效`,
+  notDrawn: (count) => `另有 ${count} 个对象，见全部细节`,
+  assumedCall: (caller, service) => `假设 ${caller} 调用 ${service}`,
+  observedCall: (caller, service) => `${caller} 调用了 ${service}`,
+  needs: { required: '必需', optional: '可选' },
+  sources: {
+    env: (name) => `依据环境变量 ${name}`,
+    args: (name) => `依据参数 ${name}`,
+    file: (name) => `依据文件 ${name}`,
+    description: () => '由你添加',
+  },
   problems: {
     selector: (wanted, found) => [
       `选择算符要求 ${wanted}`,
@@ -46,4 +56,7 @@ export const messages: typeof english = {
   asText: '显示为文字',
   save: '保存为 SVG',
   scroll: '更多',
+  legend: { required: '假设的调用', optional: '可选的调用' },
+  standInFor: (image) => `这里运行的是 ${image} 的替身`,
+  opensCard: '点击可查看并修正这些假设。',
 };

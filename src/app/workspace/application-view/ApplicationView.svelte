@@ -27,9 +27,11 @@
   import { versionColours } from '../cluster-view/version-colours.svelte.ts';
   import { isSlow } from '../../state/render-loop.ts';
   import { guide } from '../guide.ts';
+  import { imageCard, openImageCard } from '../image-card/image-card.svelte.ts';
   import VisitorOverlay from '../visitor-flows/VisitorOverlay.svelte';
   import ApplicationTree from './ApplicationTree.svelte';
   import { exportSvg } from './export-svg.ts';
+  import Legend from './Legend.svelte';
   import { messages } from './messages.ts';
   import Picture from './Picture.svelte';
   import Toolbar from './Toolbar.svelte';
@@ -49,6 +51,7 @@
   /** The pixels at the end of the picture that hold only its margin. */
   const END_MARGIN = 12;
 
+  let section: HTMLElement;
   let viewport: HTMLElement;
   let size = $state.raw({ width: 0, height: 0, fontSize: FONT_SIZE });
   const inner = $state({ width: 0, height: 0 });
@@ -200,8 +203,21 @@
     return key ?? row;
   }
 
+  /** Returns what the arrow of an assumed call or the mark of a stand-in says, and its image. */
+  function assumptionOf(
+    key: string | undefined,
+  ): { text: string; image: string; field?: 'calls' } | undefined {
+    const mark = layout?.standIns.find((each) => each.key === key);
+    if (mark) return { text: messages.current.standInFor(mark.image), image: mark.image };
+    const row = rows.find((each) => each.key === key);
+    if (row?.image === undefined) return undefined;
+    return { text: `${row.title} · ${row.facts}`, image: row.image, field: 'calls' };
+  }
+
   function select(key: string | undefined): void {
-    selection.select(objectOf(key) && key);
+    const assumption = assumptionOf(key);
+    if (assumption === undefined) selection.select(objectOf(key) && key);
+    else openImageCard(assumption.image, assumption.field);
   }
 
   /** Ignores a double click's second click: the first opens the inspector, which moves the picture. */
@@ -211,7 +227,15 @@
 
   /** The key under this view's pointer. */
   let pointed = $state<string>();
+  const pointedAssumption = $derived(assumptionOf(pointed));
   const tooltip = $derived.by(() => {
+    if (pointedAssumption)
+      return [
+        ...pointedAssumption.text.split(' · '),
+        imageCard.isAvailable ? messages.current.opensCard : '',
+      ]
+        .join('\n')
+        .trim();
     const row = layout && rows.find(({ key, depth }) => key === pointed && depth > 0);
     return row && [row.title, ...row.facts.split(' · ')].join('\n');
   });
@@ -226,6 +250,7 @@
     const label = (event.target as Element).getAttribute('data-label');
     const key = keyAt(event);
     point(label === null ? objectOf(key) && key : labelKey(label));
+    if (assumptionOf(key)) pointed = key;
   }
 
   function openMenu(key: string | undefined, at?: { x: number; y: number }): void {
@@ -242,13 +267,23 @@
     if (svg)
       download(
         'application.svg',
-        exportSvg(svg, messages.current.title, text.join('\n')),
+        exportSvg(
+          svg,
+          section.querySelector('.application-legend'),
+          messages.current.title,
+          text.join('\n'),
+        ),
         'image/svg+xml',
       );
   }
 </script>
 
-<section class="application" class:plain-text={choices.isText} aria-label={messages.current.title}>
+<section
+  bind:this={section}
+  class="application"
+  class:plain-text={choices.isText}
+  aria-label={messages.current.title}
+>
   <!-- The tree offers the same actions to the keyboard. -->
   <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events -->
   <div
@@ -269,7 +304,7 @@
     onpointerleave={() => point(undefined)}
   >
     {#if !isEmpty}
-      {#if layout}<Picture {layout} {isAnimated} />{/if}
+      {#if layout}<Picture {layout} {isAnimated} pointedArrow={pointedAssumption && pointed} />{/if}
       <ApplicationTree {rows} isVisible={choices.isText} onselect={select} onmenu={openMenu} />
       {#if layout}<VisitorOverlay drawn={layout} camera={cameraOf(layout)} />{/if}
     {:else}
@@ -290,7 +325,13 @@
             behavior: settings.isMotionReduced ? 'auto' : 'smooth',
           }))}
       onsave={save}
-    />
+    >
+      {#if layout && pointedAssumption?.field}
+        <span class="pointed">{pointedAssumption.text}</span>
+      {:else if layout}
+        <Legend {layout} />
+      {/if}
+    </Toolbar>
   {/if}
 </section>
 
@@ -316,6 +357,11 @@
   /* Moving Pods may be outside the picture, which must not make scrollbars appear. */
   .fits {
     overflow: hidden;
+  }
+  .pointed {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .empty {
     max-width: 30em;

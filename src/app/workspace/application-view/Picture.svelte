@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Draws a layout as SVG, with the highlights for pointing, selection and cues. */
+  import { isAssumed } from '../../../scene/application/draw-edge.ts';
   import { type Glyph, LABEL_PADDING, LINE } from '../../../scene/application/glyph.ts';
   import type { ApplicationLayout } from '../../../scene/application/layout.ts';
   import { highlightedPods } from '../../../scene/highlight.ts';
@@ -10,7 +11,16 @@
   import { cued } from '../cluster-view/cued.svelte.ts';
   import './picture.css';
 
-  let { layout, isAnimated }: { layout: ApplicationLayout; isAnimated: boolean } = $props();
+  let {
+    layout,
+    isAnimated,
+    pointedArrow,
+  }: {
+    layout: ApplicationLayout;
+    isAnimated: boolean;
+    /** The key of the arrow under the pointer. */
+    pointedArrow: string | undefined;
+  } = $props();
 
   const pointed = $derived(selection.hovered ?? selection.focused ?? selection.selected);
   const lit = $derived.by(() => {
@@ -33,6 +43,20 @@
       .map((glyph) => ({ glyph, isChosen: chosen.has(glyph.key) }));
   });
 
+  /** The arrow that is pointed at, or else those of the object that is. */
+  const litEdges = $derived.by(() => {
+    const { edges, map } = layout;
+    const arrow = edges.find(({ key }) => key === (pointedArrow ?? selection.focused));
+    const tileOf = (key = ''): string => map?.tileKeys.get(key) ?? key;
+    const tile = tileOf(pointed);
+    return arrow ? [arrow] : edges.filter(({ from, to }) => [from, to].map(tileOf).includes(tile));
+  });
+  /** Whether the other calls fade, so that the highlighted ones can be followed. */
+  const dimsCalls = $derived(
+    litEdges.some(isAssumed) &&
+      (pointedArrow ?? selection.hovered ?? selection.focused) !== undefined,
+  );
+
   const RADII: Partial<Record<Glyph['shape'], number>> = {
     pod: 13,
     slot: 13,
@@ -53,6 +77,7 @@
     data-shape={shape}
     data-look={look}
     data-broken={glyph.isBroken ? '' : undefined}
+    data-down={glyph.isDown ? '' : undefined}
     data-versioned={glyph.versionColour && ''}
     transform="translate({glyph.x},{glyph.y})"
   >
@@ -65,7 +90,7 @@
       <rect class="tint" {...tintOf(glyph, radiusOf(glyph))} style:color={glyph.versionColour} />
     {/if}
     {#if shape === 'pod' && width === height && (look === 'backoff' || look === 'failed')}
-      <path class="cross" d="M4 4l6 6m0-6l-6 6" />
+      <path class="cross" d="M{width / 2 - 3} {width / 2 - 3}l6 6m0-6l-6 6" />
     {/if}
     {#each glyph.spans as { x, y, width, text, style, hue, pair }}
       {#if pair}
@@ -87,14 +112,17 @@
 <svg
   class="application-picture"
   class:animated={isAnimated}
+  data-form={layout.map ? 'map' : 'details'}
   aria-hidden="true"
   width={Math.floor(layout.width * layout.scale)}
   height={Math.floor(layout.height * layout.scale)}
 >
   <g class="scaled" transform="scale({layout.scale})">
     {#each layout.sections as glyph (glyph.key)}{@render drawn(glyph)}{/each}
-    {#each layout.edges.filter(({ isRemote }) => !isRemote) as { key, type, path, arrow, middle } (key)}
-      <g class="reference" data-type={type}>
+    {#each layout.edges.filter(({ isRemote }) => !isRemote) as edge (edge.key)}
+      {@const { key, type, path, arrow, middle } = edge}
+      <g class="reference" class:faded={dimsCalls && !litEdges.includes(edge)} data-type={type}>
+        {#if isAssumed(edge)}<path class="target" data-key={key} d={path} />{/if}
         <path class="curve" d={path} />
         <path class="arrowhead" d={arrow} />
         {#if type === 'broken'}
@@ -107,9 +135,7 @@
     {/each}
     {#each layout.glyphs as glyph (glyph.key)}{@render drawn(glyph)}{/each}
     <g class="highlights">
-      {#each layout.edges as { key, path, from, to } (key)}
-        {#if from === pointed || to === pointed}<path d={path} />{/if}
-      {/each}
+      {#each litEdges as { key, path, type } (key)}<path d={path} data-type={type} />{/each}
       {#each rings as { glyph, isChosen } (glyph.key)}
         <rect
           class:chosen={isChosen}
@@ -123,6 +149,12 @@
         />
       {/each}
     </g>
+    {#each layout.standIns as { key, x, y, width, height } (key)}
+      <g class="stand-in-mark" data-key={key} transform="translate({x},{y})">
+        <rect class="target" {width} {height} />
+        <path class="diamond" d="M{width / 2 - 5} {height / 2}l5-5 5 5-5 5z" />
+      </g>
+    {/each}
     {#each layout.glyphs.filter(({ hasCpuSign }) => hasCpuSign) as { key, x, y, height } (key)}
       <g class="cpu-sign" transform="translate({x - 6},{y + (height - 13) / 2})">
         <rect width="13" height="13" rx="4" />

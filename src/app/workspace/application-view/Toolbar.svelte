@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The bar below the picture: the folded namespaces, and the view's options. */
+  import type { Snippet } from 'svelte';
   import type { SvelteSet } from 'svelte/reactivity';
   import type { FoldedNamespace } from '../../../scene/application/build-graph.ts';
   import Button from '../../ui/Button.svelte';
@@ -13,6 +14,7 @@
     isDetailed = $bindable(),
     onmore,
     onsave,
+    children,
   }: {
     folded: readonly FoldedNamespace[];
     opened: SvelteSet<string>;
@@ -22,6 +24,8 @@
     /** Scrolls on. Undefined while the end of the picture is in view. */
     onmore: (() => void) | undefined;
     onsave: () => void;
+    /** The legend. */
+    children: Snippet;
   } = $props();
 
   const words = $derived(messages.current);
@@ -42,6 +46,7 @@
       </Button>
     {/each}
   </div>
+  <div class="legend">{@render children()}</div>
   {#if onmore}<Button variant="strong" size="tiny" onclick={onmore}>{words.scroll}</Button>{/if}
   {#if !isEmpty}
     <Button
@@ -77,9 +82,23 @@
     padding: 0 var(--s1);
   }
   .folded {
-    flex: 1;
+    flex: 0 1 auto;
     overflow-x: auto;
     scrollbar-width: none;
+  }
+  .legend {
+    display: flex;
+    flex: 1 1 0;
+    align-items: center;
+    justify-content: safe center;
+    min-width: 0;
+    padding-left: var(--s2);
+    overflow-x: auto;
+    scrollbar-width: none;
+    white-space: nowrap;
+  }
+  .legend > :global(*) {
+    flex: none;
   }
   .toolbar :global(.button) {
     gap: 3px;

@@ -9,13 +9,14 @@ const PAINT = [
   'stroke-dasharray',
 ];
 const TEXT = ['fill', 'font-size', 'font-weight'];
+const LEGEND_INDENT = 12;
 const FONTS = {
   mono: "'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', monospace",
   sans: 'Inter, Arial, Helvetica, sans-serif',
 };
 
-/** Returns a standalone SVG document in the current theme, without the highlights. */
-export function exportSvg(svg: SVGSVGElement, title: string, description: string): string {
+/** Returns a copy that has its styles as attributes, and lacks what only serves the pointer. */
+function standaloneCopy(svg: SVGSVGElement): SVGSVGElement {
   for (const animation of svg.getAnimations({ subtree: true })) animation.finish();
   const copy = svg.cloneNode(true) as SVGSVGElement;
   const copies = copy.querySelectorAll('rect, path, circle, text');
@@ -31,11 +32,29 @@ export function exportSvg(svg: SVGSVGElement, title: string, description: string
         style.fontFamily.includes('monospace') ? FONTS.mono : FONTS.sans,
       );
   });
-  copy.querySelector('.highlights')?.remove();
+  for (const element of copy.querySelectorAll('.highlights, .target')) element.remove();
   for (const element of [copy, ...copy.querySelectorAll('*')])
     for (const name of element.getAttributeNames())
       if (/^(class|style|data-|aria-)/.test(name)) element.removeAttribute(name);
+  return copy;
+}
 
+/** Returns a standalone SVG document in the current theme, with the legend below the picture. */
+export function exportSvg(
+  svg: SVGSVGElement,
+  legend: SVGSVGElement | null,
+  title: string,
+  description: string,
+): string {
+  const copy = standaloneCopy(svg);
+  if (legend) {
+    const [width, height] = [svg.width.baseVal.value, svg.height.baseVal.value];
+    const below = copy.appendChild(standaloneCopy(legend));
+    below.setAttribute('x', `${LEGEND_INDENT}`);
+    below.setAttribute('y', `${height}`);
+    copy.setAttribute('width', `${Math.max(width, LEGEND_INDENT + legend.width.baseVal.value)}`);
+    copy.setAttribute('height', `${height + legend.height.baseVal.value}`);
+  }
   const create = (tag: string, textContent = ''): Element =>
     Object.assign(document.createElementNS(svg.namespaceURI, tag), { textContent });
   const background = create('rect');

@@ -35,7 +35,7 @@
   const DOT_MS = 180;
   /** A failure stays for at least this many real ms, however fast the simulation plays. */
   const FAILURE_MS = 1_500;
-  const MAX_LINES = 24;
+  const MAX_LINES = 48;
   const MAX_COUNTS = 48;
   const BADGE_HEIGHT = 12;
 
@@ -99,9 +99,14 @@
       .slice(-MAX_LINES)
       .flatMap(({ from, to, isFailed }) => {
         const points = context.picture.lineBetween(from, to);
-        return points ? { key: `${from}>${to}`, isFailed, ...pathsOf(points) } : [];
+        const need = context.picture.assumedCall?.(from, to);
+        return points ? { key: `${from}>${to}`, isFailed, need, ...pathsOf(points) } : [];
       }),
   );
+  const brokenBoxes = $derived.by(() => {
+    const { boxes, tileOf } = context.picture;
+    return [...flows.broken].flatMap((key) => boxes.get(tileOf?.(key) ?? key) ?? []);
+  });
   const counts = $derived(
     [...flows.counts]
       .filter(
@@ -176,12 +181,15 @@
 </script>
 
 <svg aria-hidden="true" width="1" height="1">
-  {#each lines as { key, path, arrow, isFailed } (key)}
-    <g data-flow={isFailed ? 'failed' : 'served'}>
+  {#each lines as { key, path, arrow, isFailed, need } (key)}
+    <g data-flow={isFailed ? 'failed' : 'served'} data-need={need}>
       <path class="flow-casing" d={path} />
       <path class="flow-line" d={path} />
       <path class="flow-arrow" d={arrow} />
     </g>
+  {/each}
+  {#each brokenBoxes as { x, y, width, height }}
+    <rect class="flow-broken" {x} {y} {width} {height} rx="8" />
   {/each}
 </svg>
 <div class="flow-dots" bind:this={dots}></div>
@@ -231,6 +239,19 @@
   [data-flow='failed'] .flow-line {
     stroke-width: 2.2;
     stroke-dasharray: 5 3;
+  }
+  /* A call stays an assumption while visitors use it. */
+  [data-need='required'] .flow-line {
+    stroke-dasharray: 6 3;
+  }
+  [data-need='optional'] .flow-line {
+    stroke-dasharray: 1.5 3.5;
+  }
+  .flow-broken {
+    fill: var(--failed);
+    fill-opacity: 0.1;
+    stroke: var(--failed);
+    stroke-width: 2.5;
   }
   .flow-dots :global(i) {
     position: absolute;

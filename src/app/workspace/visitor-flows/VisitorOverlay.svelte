@@ -36,7 +36,7 @@
     void [streams, picture];
     return [...model.cards.keys(), ...model.services.keys()].flatMap((key) => {
       const [box, target] = [picture.boxes.get(key), targetOf(key)];
-      return box && target ? { key, box, target, stream: untrack(() => streamOf(target)) } : [];
+      return box && target ? { key, target, stream: untrack(() => streamOf(target)) } : [];
     });
   });
   const targets = $derived(
@@ -57,8 +57,11 @@
     return root ? watchLabels(root, (boxes) => (texts = boxes)) : undefined;
   });
 
+  const covered = $derived([...texts, ...(picture.signs ?? [])]);
+
   const buttons = $derived.by(() => {
-    const wanted = entrances.flatMap(({ key, box: { x, y, width: across }, target, stream }) => {
+    const wanted = entrances.flatMap(({ key, target, stream }) => {
+      const { x, y, width: across } = picture.boxes.get(picture.tileOf?.(key) ?? key) as Box;
       const rate = stream?.rate ?? 0;
       const isOffered = canToggle(target, rate);
       const { icon, overhang } = BUTTON;
@@ -67,11 +70,12 @@
           ? [icon - 2 + badgeWidth(messages.current.rate(rate)), BUTTON.height]
           : [icon, icon];
       const box = { x: x + across + overhang - width, y: Math.max(0, y - 10), width, height };
-      return rate > 0 || isOffered ? { key, box, target, rate, isOffered } : [];
+      const isEntrance = picture.entrances?.has(key) ?? true;
+      return rate > 0 || (isOffered && isEntrance) ? { key, box, target, rate, isOffered } : [];
     });
-    return placeBadges(wanted, texts, picture);
+    return placeBadges(wanted, covered, picture);
   });
-  const labels = $derived([...texts, ...buttons.map(({ box }) => box)]);
+  const labels = $derived([...covered, ...buttons.map(({ box }) => box)]);
 </script>
 
 <div
