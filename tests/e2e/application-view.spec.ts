@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { makeBannersOptional, ticketShop } from '../application/twelve-services.ts';
 import {
   advanceToCount,
   advanceUntil,
@@ -60,6 +61,52 @@ test('the application view works with the pointer and the keyboard, as text and 
       [],
     );
   }
+  expect(errors).toEqual([]);
+});
+
+test('twelve services fit a small window with their assumed calls, which open the card', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openHeld(page, '&view=application');
+  await run(
+    page,
+    `standin --auto; kubectl create ns tickets; echo '${ticketShop}' | kubectl -n tickets apply -f -; ${makeBannersOptional}`,
+  );
+  const view = viewOf(page);
+  const picture = view.locator('.application-picture');
+  await advanceToCount(page, picture.locator('[data-shape=pod][data-look=ready]'), 12);
+  await expect(page.getByText('Your cluster runs nothing yet')).toHaveCount(0);
+  await expect(picture.locator('.reference[data-type=required]')).toHaveCount(14);
+  await expect(view.locator('.application-legend')).toContainText('optional call');
+
+  const middle = await picture
+    .locator('.reference[data-type=optional] .target')
+    .evaluate((path: SVGPathElement) => {
+      const point = path.getPointAtLength(path.getTotalLength() - 3);
+      const { x, y } = point.matrixTransform(path.getScreenCTM()!);
+      return { x, y };
+    });
+  await page.mouse.move(middle.x, middle.y);
+  await expect(view.locator('.toolbar')).toContainText('found in the variable BANNERS_URL');
+  await page.mouse.click(middle.x, middle.y);
+  await expect(page.getByRole('dialog')).toContainText('tickets/storefront');
+  await page.keyboard.press('Escape');
+  await picture.locator('.stand-in-mark').first().click();
+  await expect(page.getByRole('dialog')).toContainText('tickets/banners');
+  await page.keyboard.press('Escape');
+  const svg = await savedSvg(page);
+  expect(svg).toContain('Assumed call from booking to mailer:8080');
+  expect(svg).toMatch(/stroke-dasharray="6, 3"[^]*>optional call</);
+
+  await view.getByRole('switch').click();
+  await run(page, 'kubectl -n tickets scale deploy mailer --replicas=0');
+  await advanceToCount(page, view.locator('[data-flow=failed]'), 2);
+  await expect(view.locator('.flow-broken')).toHaveCount(1);
+  const tiles = picture.locator('[data-shape=workload]');
+  await expect(tiles).toHaveCount(12);
+  for (const tile of await tiles.all()) await expect(tile).toBeInViewport({ ratio: 0.99 });
   expect(errors).toEqual([]);
 });
 

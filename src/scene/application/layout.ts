@@ -78,7 +78,7 @@ function standInsOf(
   isMap: boolean,
 ): StandInMark[] {
   const boxes = new Map(glyphs.map((glyph) => [glyph.key, glyph]));
-  const [right, top] = isMap ? [MARK_SIZE + 2, 2] : [MARK_SIZE - 6, -5];
+  const [right, top] = isMap ? [MARK_SIZE + 2, 1] : [MARK_SIZE - 6, -5];
   return sections.flatMap(({ nodes }) =>
     nodes.flatMap((node) => {
       const [image, box] = [standInImageOf(node), boxes.get(node.key)];

@@ -2,7 +2,7 @@
 import { advance } from '../page.ts';
 import { useCloseUp } from './close-up.ts';
 import { addChapter } from './files.ts';
-import { askForHelp, pointAtName, useStandIn } from './help.ts';
+import { askForHelp, openAssumedCall, pointAtName, useStandIn } from './help.ts';
 import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
@@ -106,6 +106,7 @@ export const actions: Readonly<Record<string, Action>> = {
   solve: { weight: 1, run: navigation.solveStep },
   stuck: { weight: 2, run: askForHelp },
   'stand-in': { weight: 1, run: useStandIn },
+  'assumed-call': { weight: 1, run: openAssumedCall },
   language: {
     weight: 3,
     async run(user) {

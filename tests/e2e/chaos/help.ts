@@ -1,5 +1,7 @@
 /** Making a mistake, and asking for help. */
+import { names } from './names.ts';
 import { firstLesson, goToLesson, goToSandbox } from './navigation.ts';
+import { goToLatest } from './time-travel.ts';
 import { runCommand } from './typing.ts';
 import { isShown, type User } from './user.ts';
 import { readWorld } from './world.ts';
@@ -38,6 +40,25 @@ export async function useStandIn(user: User): Promise<void> {
     'a stand-in ends the offer',
     async () => !(await isShown(offer)) || 'it stays',
   );
+}
+
+/** Runs a stand-in that names a Service, and opens its card from the call in the application view. */
+export async function openAssumedCall(user: User): Promise<void> {
+  const { page } = user;
+  if ((await readWorld(page)).lessonId !== undefined || (await user.isInDemo()))
+    await goToSandbox(user);
+  await goToLatest(user);
+  const name = user.newWord();
+  await runCommand(
+    user,
+    `standin jane/${name}:1; kubectl create service clusterip ${name} --tcp=80; kubectl run ${name} --image=jane/${name}:1 --env=API_URL=http://${name}`,
+  );
+  await user.click(user.choice(names.page((m) => m.views.application)));
+  const call = page.locator('[data-row^="call/"]', { hasText: name }).first();
+  await user.playUntil('the application view has the call', async () => (await call.count()) > 0);
+  await call.press('Enter');
+  await user.see('the card opens', page.getByRole('dialog'));
+  await page.keyboard.press('Escape');
 }
 
 /** Walks through the names of a lesson's text, and leaves one highlighted for the next action. */

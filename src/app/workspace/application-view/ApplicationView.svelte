@@ -359,8 +359,10 @@
     overflow: hidden;
   }
   .pointed {
-    max-width: 100%;
+    width: 100%;
+    contain: inline-size;
     overflow: hidden;
+    text-align: center;
     text-overflow: ellipsis;
   }
   .empty {

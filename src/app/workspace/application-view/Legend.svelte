@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Explains the signs for assumptions that the picture has. It is SVG, so that a saved picture can include it. */
+  /** Explains the signs that the picture has. It is SVG, so that a saved picture can include it. */
   import { span } from '../../../scene/application/glyph.ts';
   import type { ApplicationLayout } from '../../../scene/application/layout.ts';
   import { messages } from './messages.ts';
@@ -7,7 +7,7 @@
 
   let { layout }: { layout: ApplicationLayout } = $props();
 
-  const SIGN_WIDTHS = { required: 32, optional: 32, 'stand-in': 15 };
+  const SIGN_WIDTHS = { required: 32, optional: 32, 'stand-in': 15, Service: 30, Pod: 16 };
   const GAP = 12;
 
   const { entries, width } = $derived.by(() => {
@@ -17,10 +17,12 @@
         layout.edges.some((edge) => edge.type === type),
       ),
       ...(layout.standIns.length > 0 ? (['stand-in'] as const) : []),
+      ...(layout.map ? (['Service', 'Pod'] as const) : []),
     ];
+    const texts = { ...legend, 'stand-in': standIn, Service: 'Service', Pod: 'Pod' };
     let end = 0;
     const placed = types.map((type) => {
-      const [x, text] = [end, type === 'stand-in' ? standIn : legend[type]];
+      const [x, text] = [end, texts[type]];
       end += SIGN_WIDTHS[type] + span('kind', text).width + GAP;
       return { type, x, text };
     });
@@ -34,6 +36,11 @@
       <g transform="translate({x},10)">
         {#if type === 'stand-in'}
           <path class="diamond" d="M0 0l5-5 5 5-5 5z" />
+        {:else if type === 'Service'}
+          <rect class="service-sign" x="1" y="-7" width="25" height="14" rx="7" />
+          <text x="5" y="4">:80</text>
+        {:else if type === 'Pod'}
+          <rect class="pod-sign" x="1" y="-5" width="10" height="10" rx="5" />
         {:else}
           <g class="reference" data-type={type}>
             <path class="curve" d="M1 0H22" />

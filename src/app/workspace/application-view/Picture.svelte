@@ -81,7 +81,7 @@
     data-versioned={glyph.versionColour && ''}
     transform="translate({glyph.x},{glyph.y})"
   >
-    {#if shape === 'card'}
+    {#if shape === 'card' && height > LINE}
       <path class="shape" d="M{width - 8} 0H0V{height}H{width}V8ZV8h8" />
     {:else if shape !== 'summary'}
       <rect class="shape" {width} {height} rx={radiusOf(glyph)} />

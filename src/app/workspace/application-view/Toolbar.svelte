@@ -88,7 +88,7 @@
   }
   .legend {
     display: flex;
-    flex: 1 1 0;
+    flex: 1 1 auto;
     align-items: center;
     justify-content: safe center;
     min-width: 0;

@@ -36,7 +36,7 @@ const GAP = 4;
 const DOT = 12;
 /** The room beside the name for the mark of a stand-in. */
 const MARK_ROOM = 13;
-const HEIGHTS = { worded: 35, ports: 35, line: 20 };
+const HEIGHTS = { worded: 33, ports: 33, line: 20 };
 /** The least room for the count and the Pods. */
 const POD_ROOM = { worded: 72, ports: 56, line: 22 };
 const MAX_NAME = { worded: 32, ports: 26, line: 24 };
@@ -92,8 +92,7 @@ function chipsOf({ key, node, services, claims }: Tile, { form }: TileContext): 
   return chips;
 }
 
-const chipWidth = ({ shape, text }: Chip): number =>
-  text.width + (shape === 'summary' ? 0 : shape === 'service' ? 8 : 12);
+const chipWidth = ({ shape, text }: Chip): number => text.width + (shape === 'summary' ? 0 : 8);
 
 export function measureTile(tile: Tile, context: TileContext): Size {
   const { form } = context;
@@ -150,8 +149,8 @@ export function drawTile(tile: Tile, box: Box, context: TileContext): Glyph[] {
     return glyphs.map((glyph) => ({ ...glyph, ...box }));
   }
   const isLine = context.form === 'line';
-  const name = { ...span('name', nameOf(tile, context)), x: PADDING, y: isLine ? 3 : 2 };
-  const y = isLine ? 3 : 18;
+  const name = { ...span('name', nameOf(tile, context)), x: PADDING, y: isLine ? 3 : 1 };
+  const y = isLine ? 3 : 16;
   let x = PADDING + (isLine ? name.width + GAP : 0);
   const spans: PlacedSpan[] = [name];
   const parts = chipsOf(tile, context).flatMap((chip): Glyph[] => {

@@ -31,10 +31,17 @@ interface Cell {
   top: number;
 }
 
+/** The place where an arrow meets a tile. */
+interface End {
+  readonly cell: Cell;
+  readonly isRight: boolean;
+  readonly order: number;
+  x: number;
+  y: number;
+}
+
 /** The height of a lane, and that of all lanes in a column, within which they move closer. */
 const LANES = { each: 7, all: 56 };
-/** The room right of the last column for the arrows within it. */
-const ARC_ROOM = 34;
 const SWEEPS = 6;
 const CURVE_STEPS = 14;
 
@@ -87,9 +94,10 @@ const widthsOf = ({ columns, sizeOf }: ColumnLayout): number[] =>
 export function measureColumns(layout: ColumnLayout): Size {
   const { columnGap, rowGap } = layout.spacing;
   const { cells } = gridOf(layout);
+  // The arrows within the last column need a gap right of it.
   const hasArcs = cells.at(-1)?.some(({ above }) => above.length > 0);
   return {
-    width: sum(widthsOf(layout)) + columnGap * (cells.length - 1) + (hasArcs ? ARC_ROOM : 0),
+    width: sum(widthsOf(layout)) + columnGap * (cells.length - 1) + (hasArcs ? columnGap : 0),
     height: Math.max(...cells.map(heightOf)) - rowGap,
   };
 }
@@ -205,9 +213,9 @@ export function placeColumns(layout: ColumnLayout): Block & { lines: Map<string,
   function lineOf(chain: readonly Cell[], [start, end]: [End, End], isReversed: boolean): Point[] {
     const [tail, tip] = [start, end].map(({ x, y }) => ({ x, y })) as [Point, Point];
     if (end.isRight) {
-      const room = end.cell.column === cells.length - 1 ? ARC_ROOM : spacing.columnGap;
       const distance = Math.abs(tip.y - tail.y);
-      const x = tail.x + ARROW + (room - ARROW) * (0.3 + (0.9 * distance) / (distance + 90));
+      const x =
+        tail.x + ARROW + (spacing.columnGap - ARROW) * (0.1 + (1.2 * distance) / (distance + 160));
       const [a, b] = [tail, tip].map(({ y }) => ({ x: tail.x + ARROW, y })) as [Point, Point];
       return [tail, ...curve(a, b, [x, x]), tip];
     }
@@ -236,13 +244,4 @@ export function placeColumns(layout: ColumnLayout): Block & { lines: Map<string,
     .flat()
     .flatMap((cell) => (cell.tile ? { key: cell.tile.key, ...boxOf(cell) } : []));
   return { ...size, boxes, lines };
-}
-
-/** The place where an arrow meets a tile. */
-interface End {
-  readonly cell: Cell;
-  readonly isRight: boolean;
-  readonly order: number;
-  x: number;
-  y: number;
 }

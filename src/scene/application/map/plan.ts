@@ -53,9 +53,9 @@ const COLUMN_GAPS = [
 const CHAINS = [
   [1, 1],
   [2, 0.6],
-  [3, 0.55],
-  [4, 0.5],
-  [Infinity, 0.45],
+  [3, 0.48],
+  [4, 0.43],
+  [Infinity, 0.4],
 ] as const;
 const TITLE_HEIGHT = 21;
 const LEAST_ROW_GAP = 4;
