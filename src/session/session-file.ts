@@ -145,8 +145,19 @@ export interface SavedBranch {
   readonly moves?: readonly TimedMove[];
   /** Set if the current branch is an unfinished "What if?" that can repeat this one's later inputs. */
   readonly whatIf?: 'requested' | 'offered';
+  /** Set if the user has left this branch to look at an experiment, whose run is the current branch. */
+  readonly leftFor?: SavedExperiment;
   readonly record?: SessionRecord;
   readonly book?: RecordedChoices;
+}
+
+export interface SavedExperiment {
+  readonly name: string;
+  /** Whether the branch has inputs of the user, and so is worth keeping. */
+  readonly isChanged: boolean;
+  /** The time at which the user has left their own branch, and whether that was playing. */
+  readonly at: number;
+  readonly isPlaying: boolean;
 }
 
 /** The reason why a session cannot be opened. It is returned, not thrown. */
@@ -242,7 +253,9 @@ function branchesProblem(branches: unknown): string | undefined {
   for (const branch of branches) {
     if (!isObject(branch) || typeof branch['id'] !== 'string') return 'a branch has no id';
     if (!Number.isFinite(branch['until'])) return '"until" of a branch must be a number';
-    const { inputs, moves } = branch;
+    const { inputs, moves, leftFor } = branch;
+    if (leftFor !== undefined && !isSavedExperiment(leftFor))
+      return '"leftFor" of a branch must have a name and a time';
     const inside =
       inputsProblem(inputs) ??
       recordProblem(branch) ??
@@ -251,6 +264,9 @@ function branchesProblem(branches: unknown): string | undefined {
   }
   return undefined;
 }
+
+const isSavedExperiment = (value: unknown): boolean =>
+  isObject(value) && typeof value['name'] === 'string' && Number.isFinite(value['at']);
 
 function lessonProblem(lesson: unknown): string | undefined {
   if (lesson === undefined) return undefined;

@@ -6,6 +6,7 @@ import { timeResolution } from '../kernel/index.ts';
 import { editionOfSession, stepCountsOf } from '../lesson/results/editions.ts';
 import { solvedStepsOf } from '../lesson/results/result.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
+import { startExperimentBranch, testedHistory } from './experiments/experiment-branch.ts';
 import {
   hasStartedLesson,
   playMove,
@@ -29,6 +30,8 @@ import type {
   CrashReport,
   SessionDifference,
   Director,
+  ExperimentRun,
+  TestedHistory,
   Input,
   Lesson,
   LessonMove,
@@ -310,8 +313,43 @@ export class SessionDirector extends DirectorQueries implements Director {
     });
   }
 
-  moveWork(): Promise<MovedWork | undefined> {
-    return this.runBranches((context) => runInSlices(moveBranch(context), context));
+  async testedHistory(): Promise<TestedHistory | undefined> {
+    const engine = await this.runner.loadedEngine();
+    return engine && testedHistory(this.runner.timeline, engine.now);
+  }
+
+  async showExperiment(
+    history: TestedHistory,
+    run: ExperimentRun,
+    name: string,
+  ): Promise<string | undefined> {
+    const { runner } = this;
+    await runner.seeking.whenIdle();
+    const { isPlaying } = runner.player;
+    runner.pause();
+    // The user's branch is saved with the record that it has when it is left.
+    await this.export();
+    const { timeline, now = 0 } = runner;
+    if (!startExperimentBranch(timeline, { history, run, name }, { at: now, isPlaying }))
+      return undefined;
+    const { id, until } = timeline.current;
+    await runner.goTo(until);
+    return id;
+  }
+
+  async leaveExperiment(): Promise<void> {
+    const { timeline } = this.runner;
+    const {
+      ownBranch,
+      current: { experiment },
+    } = timeline;
+    if (experiment === undefined) return;
+    await this.switchBranch(ownBranch.id, experiment.at);
+    if (experiment.isPlaying && this.runner.timeline.current === ownBranch) this.play();
+  }
+
+  moveWork(world?: string): Promise<MovedWork | undefined> {
+    return this.runBranches((context) => runInSlices(moveBranch(context, world), context));
   }
 
   /** Runs a task that plays branches in spare engines, as a seek. */

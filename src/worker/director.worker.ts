@@ -7,6 +7,7 @@ import { expose, transfer, wrap } from 'comlink';
 import { descriptions } from 'virtual:descriptions';
 import { SessionDirector } from './director.ts';
 import { inputMonitor } from './engine.ts';
+import { createTester } from './experiments/tester.ts';
 import { downloadMonitor, prefetchIfLikely } from './node-assets.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
 import type { Director } from './protocol.ts';
@@ -91,7 +92,12 @@ function startDirector(): Director {
   });
 }
 
-if (self.name === 'tasks') expose({ ...tasks, ...createMarker(descriptions) });
+if (self.name === 'tasks')
+  expose({
+    ...tasks,
+    ...createMarker(descriptions),
+    ...createTester(descriptions, () => performance.now()),
+  });
 else expose(self.name === shardName ? new ShardHost(descriptions) : startDirector());
 // Tells the page that the script has loaded. Comlink ignores this message.
 postMessage(true);

@@ -102,6 +102,7 @@ export { SetGroups } from '../lesson/results/set-groups.ts';
 export { parseInterruption } from '../session/interruption.ts';
 export type { Tasks } from './tasks.ts';
 export type { Marker } from './sessions/marker.ts';
+export type { Tester } from './experiments/tester.ts';
 export {
   betweenCommandsMs,
   commandTimeoutMs,

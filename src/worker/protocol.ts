@@ -12,6 +12,7 @@ import type { Completion } from '../lib/terminal/tab-completion.ts';
 import type { Lesson, LessonMove } from '../lesson/lesson.ts';
 import type { SessionProblem, SessionFile } from '../session/session-file.ts';
 import type { LessonModule, Solutions } from '../lesson/course.ts';
+import type { ExperimentRun, TestedHistory } from './experiments/tested-history.ts';
 import type { FileCopy } from './restore/kept-files.ts';
 import type {
   BranchComparison,
@@ -65,11 +66,13 @@ export type * from '../views/failed-request/explanation.ts';
 export type * from '../lesson/exams-data.ts';
 export type * from '../views/yaml/problem.ts';
 export type * from './what-if/comparison.ts';
+export type * from './experiments/tested-history.ts';
 
 export type {
   HistoryMark,
   SessionProblem,
   SavedBranch,
+  SavedExperiment,
   SessionFile,
   SessionRecord,
   TimedMove,
@@ -91,6 +94,8 @@ export type Pace = 'explain' | number;
 /** A branch of the session, described relative to the shown branch. */
 export interface Branch {
   readonly id: string;
+  /** Only the run of an experiment has a name. */
+  readonly name?: string;
   /** When it diverges from the shown branch. For the shown branch, its latest fork. */
   readonly forkedAt: number;
   /** How far it had been played when it was left. For the shown branch use `Playback.until`. */
@@ -141,6 +146,8 @@ export interface Playback {
   /** The latest runaway up to the time that is shown. */
   readonly runaway?: Runaway;
   readonly whatIf?: PendingWhatIf;
+  /** Set while this branch is the run of an experiment, or a changed copy of it. */
+  readonly experiment?: { readonly name: string; readonly isChanged: boolean };
   /** The rules that this branch's world is too old for. The id stays the same while the session grows. */
   readonly earlierRules?: { readonly names: readonly StartRule[]; readonly sessionId: string };
   readonly isSeeking: boolean;
@@ -241,7 +248,7 @@ export interface Director {
   /** Returns how the branches that were opened so far differ from their saved state. */
   differences(): Promise<readonly SessionDifference[]>;
   /** Returns a new session with this branch's files and objects; undefined if a seek interrupts. */
-  moveWork(): Promise<MovedWork | undefined>;
+  moveWork(world?: string): Promise<MovedWork | undefined>;
   /** Calls the listener at most 60 times a second, when the state or the time has changed. */
   subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void): Promise<void>;
   /** Enters an input. In the past this forks a branch; while paused it resumes playback. */
@@ -280,6 +287,16 @@ export interface Director {
   abandonWhatIf(): Promise<void>;
   /** Returns undefined if a branch does not exist, or a seek cancels the comparison. */
   compareBranches(one: string, other: string): Promise<BranchComparison | undefined>;
+  /** Returns the current branch up to the shown time, for a test. Undefined in a lesson. */
+  testedHistory(): Promise<TestedHistory | undefined>;
+  /** Makes a test's run the current branch, and pauses at its end. Returns its id, or undefined for another session's. */
+  showExperiment(
+    history: TestedHistory,
+    run: ExperimentRun,
+    name: string,
+  ): Promise<string | undefined>;
+  /** Returns to the user's own branch, as it was left. The run is deleted, unless the user has changed it. */
+  leaveExperiment(): Promise<void>;
   /** Summarizes the kept views of a time. Returns undefined if there are none. */
   preview(at: number): Promise<ClusterPreview | undefined>;
   inspect(subject: InspectorSubject): Promise<Inspection | undefined>;

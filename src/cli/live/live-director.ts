@@ -180,6 +180,18 @@ export class LiveDirector implements Director {
     return this.switchBranch();
   }
 
+  testedHistory(): Promise<never> {
+    return this.switchBranch();
+  }
+
+  showExperiment(): Promise<never> {
+    return this.switchBranch();
+  }
+
+  leaveExperiment(): Promise<never> {
+    return this.switchBranch();
+  }
+
   async move(): Promise<never> {
     throw new Error('lessons are not available in a served cluster');
   }

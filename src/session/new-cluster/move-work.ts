@@ -30,14 +30,19 @@ const scriptTimeoutMs: Ms = 5 * minute;
 /**
  * Yields the time that the replay of the old history has reached, after each simulated second.
  * @param history one that needs no more migration.
+ * @param definition that of the new world.
  */
-export function* moveWork(history: History, until: Ms): Generator<Ms, MovedWork> {
-  const { definition, seed, descriptions } = history;
-  const own = new OwnObjects(definition);
+export function* moveWork(
+  history: History,
+  until: Ms,
+  definition = history.definition,
+): Generator<Ms, MovedWork> {
+  const { seed, descriptions } = history;
+  const own = new OwnObjects(history.definition);
   const old = new HeadlessEngine({ ...history, sink: (entry) => own.handleEntry(entry) });
   for (; old.now < until; yield old.now) old.advance(Math.min(until, old.now + second));
   const files = selectFiles(old, moveLimits);
-  const { placed, setAside } = placeFiles(files);
+  const { placed, setAside } = placeFiles(files, definition);
   const downloads = inputsOf(history.inputs).flatMap(({ at, input }) =>
     at <= until && input.type === 'download' ? input : [],
   );

@@ -8,6 +8,7 @@ import {
   parseFileName,
   toRecordedFiles,
 } from '../migration/recorded-files.ts';
+import type { WorldDefinition } from '../../world/definition.ts';
 import type { RecordedFiles } from '../session-file.ts';
 
 export const moveLimits: FileLimits = {
@@ -21,7 +22,10 @@ const nodeConfiguration = /^\/(?:etc|boot|lib|usr|opt\/cni|var\/lib)\//;
 const kubeconfig = /\/\.kube\/config$/;
 
 /** Returns the files under their new names, and the old names of those that moved. */
-export function placeFiles({ files, attributes }: RecordedFiles): {
+export function placeFiles(
+  { files, attributes }: RecordedFiles,
+  { machines }: WorldDefinition,
+): {
   readonly placed: RecordedFiles;
   readonly setAside: readonly string[];
 } {
@@ -29,7 +33,11 @@ export function placeFiles({ files, attributes }: RecordedFiles): {
   const states = Object.entries(files).map(([name, text]): NamedState => {
     const { machine, path } = parseFileName(name);
     const own = attributes?.[name] ?? {};
-    if (!kubeconfig.test(path) && (machine === undefined || !nodeConfiguration.test(path)))
+    const hasMachine = machines.some((each) => each.name === machine && !each.isManaged);
+    if (
+      !kubeconfig.test(path) &&
+      (machine === undefined || (hasMachine && !nodeConfiguration.test(path)))
+    )
       return [name, { text, attributes: own }];
     setAside.push(name);
     const { owner: _owner, group: _group, ...unowned } = own;

@@ -1,6 +1,6 @@
 /** Compares the branches of a session: where they diverge, and which inputs differ. */
 import { type TimelineEntry, inputsOf, isSameEntry } from '../../session/timeline-entry.ts';
-import type { Branch } from '../protocol.ts';
+import type { Branch, SavedExperiment } from '../protocol.ts';
 import { describeInput } from '../../world/inputs/input.ts';
 import { isRestore } from '../../session/own-work.ts';
 
@@ -9,6 +9,7 @@ export interface BranchHistory {
   readonly id: string;
   readonly inputs: readonly TimelineEntry[];
   readonly until: number;
+  readonly experiment?: Pick<SavedExperiment, 'name' | 'isChanged'> | undefined;
 }
 
 /** The maximum number of inputs listed for a branch. */
@@ -45,11 +46,12 @@ export function divergenceTime(one: BranchHistory, other: BranchHistory): number
 }
 
 function viewOf(branch: BranchHistory, from: BranchHistory | undefined): Branch {
-  const { id, until, inputs } = branch;
+  const { id, until, inputs, experiment } = branch;
   const first = from === undefined ? 0 : firstDifference(inputs, from.inputs);
   return {
     id,
     until,
+    ...(experiment?.isChanged === false && { name: experiment.name }),
     forkedAt: from === undefined ? 0 : divergenceTime(branch, from),
     done: describeInputs(inputs, first),
     ...withoutOf(from?.inputs ?? [], first),

@@ -25,6 +25,7 @@ import type {
   Lesson,
   PendingWhatIf,
   Playback,
+  SavedExperiment,
   SessionFile,
   SessionRecord,
   UndoneInput,
@@ -49,6 +50,13 @@ export interface BranchState {
   /** Whether it was loaded from a file and this release has not played it yet. */
   needsMigration?: boolean;
   whatIf?: PendingWhatIf | undefined;
+  /** Set on the run of an experiment, and on its forks, until the user goes to another branch. */
+  experiment?: ShownExperiment | undefined;
+}
+
+interface ShownExperiment extends SavedExperiment {
+  /** The id of the user's own branch. */
+  readonly original: string;
 }
 
 export class Timeline {
@@ -97,12 +105,13 @@ export class Timeline {
           original: branch.id,
           isRequested: saved.whatIf === 'requested',
         };
+      if (saved.leftFor) timeline.current.experiment = { ...saved.leftFor, original: branch.id };
     }
     return timeline;
   }
 
   /** Whether both timelines have the same world, seed and epoch. */
-  hasSameWorld({ world, seed, epoch }: Timeline): boolean {
+  hasSameWorld({ world, seed, epoch }: Pick<Timeline, 'world' | 'seed' | 'epoch'>): boolean {
     return this.world === world && this.seed === seed && this.epoch === epoch;
   }
 
@@ -126,6 +135,7 @@ export class Timeline {
     this.current.book = left.book;
     if (left.needsMigration) this.current.needsMigration = true;
     if (left.whatIf?.isRequested) this.current.whatIf = left.whatIf;
+    this.current.experiment = changedExperimentOf(left);
     this.inheritGiveUp(left);
     // Drop the old branch if it is only a prefix of another. Undo creates many of those.
     const others = [...this.branches.values()].filter((branch) => branch !== left);
@@ -145,6 +155,7 @@ export class Timeline {
     const entry = played(at);
     const before = continuesHistory(entry) ? revisionInputs(current) : [];
     current.inputs.push(...before.map((input) => ({ at, input })), entry);
+    if (continuesHistory(entry)) current.experiment = changedExperimentOf(current);
     current.until = at;
     return at;
   }
@@ -152,6 +163,11 @@ export class Timeline {
   /** Records that the current branch has been played up to `now`. */
   reach(now: number): void {
     this.current.until = Math.max(this.current.until, now);
+  }
+
+  /** The current branch, or the one that the user has left to look at an experiment. */
+  get ownBranch(): BranchState {
+    return this.branches.get(this.current.experiment?.original ?? '') ?? this.current;
   }
 
   /** The time at which the lesson's first step began. */
@@ -178,9 +194,10 @@ export class Timeline {
     | 'canUndo'
     | 'runaway'
     | 'whatIf'
+    | 'experiment'
     | 'earlierRules'
   > {
-    const { until, id, whatIf, book } = this.current;
+    const { until, id, whatIf, experiment, book } = this.current;
     const runaway = this.runaways.latestAt(now);
     const names = missingStartRules(revisionOf(book));
     const openAt = Math.max(worldByName(this.world)?.openAt ?? 0, this.earliest);
@@ -193,6 +210,7 @@ export class Timeline {
       canUndo: this.canUndo(now),
       ...(runaway && { runaway }),
       ...(whatIf && this.branches.has(whatIf.original) && { whatIf }),
+      ...(experiment && { experiment: { name: experiment.name, isChanged: experiment.isChanged } }),
       ...(names.length > 0 && { earlierRules: { names, sessionId: this.sessionId } }),
     };
   }
@@ -260,7 +278,9 @@ export class Timeline {
     const { current: left } = this;
     this.branches.delete(left.id);
     this.branches.set(left.id, left);
-    this.switchTo(this.add(inputs, until));
+    this.switchTo(
+      Object.assign(this.add(inputs, until), { experiment: changedExperimentOf(left) }),
+    );
     this.inheritGiveUp(left);
   }
 
@@ -275,6 +295,15 @@ export class Timeline {
     const { current: left } = this;
     this.current = branch;
     this.dropDemonstration(left);
+    if (branch.experiment === undefined) this.dropExperiments();
+  }
+
+  /** Deletes the run of an experiment, which repeats all the session's files. The user's changes to it stay. */
+  private dropExperiments(): void {
+    for (const branch of this.branches.values()) {
+      if (branch.experiment?.isChanged === false) this.branches.delete(branch.id);
+      branch.experiment = undefined;
+    }
   }
 
   /** Deletes a demonstration branch when the learner leaves it. */
@@ -309,6 +338,9 @@ export class Timeline {
               ...savedFieldsOf(branch),
               ...(current.whatIf?.original === branch.id && {
                 whatIf: current.whatIf.isRequested ? 'requested' : 'offered',
+              }),
+              ...(current.experiment?.original === branch.id && {
+                leftFor: savedExperimentOf(current.experiment),
               }),
               ...(lesson === undefined ? {} : { moves: movesOf(branch.inputs) }),
             })),
@@ -360,6 +392,11 @@ export class Timeline {
     return branch;
   }
 }
+
+const changedExperimentOf = ({ experiment }: BranchState): ShownExperiment | undefined =>
+  experiment && { ...experiment, isChanged: true };
+
+const savedExperimentOf = ({ original: _, ...saved }: ShownExperiment): SavedExperiment => saved;
 
 const isGiveUp = (entry: TimelineEntry): boolean => isMove(entry) && entry.move.do === 'give-up';
 

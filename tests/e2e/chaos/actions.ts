@@ -1,6 +1,7 @@
 /** The ways to start, and the actions. An action works in any state: it first makes what it needs. */
 import { advance } from '../page.ts';
 import { useCloseUp } from './close-up.ts';
+import { testApplication } from './experiments.ts';
 import { addChapter } from './files.ts';
 import { askForHelp, openAssumedCall, pointAtName, useStandIn } from './help.ts';
 import { fillGap } from './lesson-text.ts';
@@ -84,6 +85,7 @@ export const actions: Readonly<Record<string, Action>> = {
   'switch-branch': { weight: 3, run: time.switchBranch },
   'what-if': { weight: 2, run: time.startWhatIf },
   compare: { weight: 1, run: time.compareWhatIf },
+  test: { weight: 1, variants: ['background', 'moment', 'back', 'apply'], run: testApplication },
   visitors: { weight: 1, run: time.toggleVisitors },
   chart: { weight: 1, run: time.resizeChart },
   'close-up': {

@@ -1,5 +1,11 @@
 <script lang="ts">
   /** A section of search results that link to features of the page. */
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { goToLesson } from '../../state/navigation.svelte.ts';
+  import { leaveDemo } from '../../state/sessions/demo-session.ts';
+  import { openSandbox } from '../../state/sessions/sandbox-sessions.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { openApplicationTest } from '../../workspace/experiments/test-dialog.svelte.ts';
   import CatalogueIcon from './CatalogueIcon.svelte';
   import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
@@ -19,10 +25,18 @@
   let { id, title, found, query, onjump }: Props = $props();
 
   /** The address may already name the section, and then following the link would do nothing. */
-  function follow(event: MouseEvent, { section }: FeatureResult): void {
-    if (section === undefined || event.ctrlKey || event.metaKey) return;
+  function follow(event: MouseEvent, { section, opensTest }: FeatureResult): void {
+    if ((section === undefined && !opensTest) || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    onjump(section);
+    if (section === undefined) void openTestInSandbox();
+    else onjump(section);
+  }
+
+  async function openTestInSandbox(): Promise<void> {
+    settings.hasLookedAround = true;
+    await (lifecycle.lessonId === undefined ? leaveDemo() : openSandbox());
+    goToLesson(undefined);
+    openApplicationTest();
   }
 </script>
 

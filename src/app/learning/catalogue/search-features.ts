@@ -18,6 +18,8 @@ interface Target {
   /** The catalogue's section that a click scrolls to. */
   readonly section?: string;
   readonly opensSession?: boolean;
+  /** Whether a click opens "Test my application" in the sandbox. */
+  readonly opensTest?: boolean;
 }
 
 export interface FeatureResult extends Target {
@@ -29,6 +31,7 @@ type FeatureName = keyof typeof messages.current.features;
 
 const TARGETS: Readonly<Record<FeatureName, Target>> = {
   whatIf: { href: addressOfLesson('rollout-without-errors'), opensSession: true },
+  testApplication: { href: '#', opensTest: true },
   onCall: { href: '#on-call', section: 'on-call' },
   exams: { href: '#exams' },
   practice: { href: '#exams' },
@@ -61,6 +64,7 @@ function isOffered(name: FeatureName, paths: readonly LearningPath[]): boolean {
   if (name === 'practice') return paths.some(({ exams }) => practiceSetsIn(exams).length > 0);
   if (name === 'hardening')
     return paths.some(({ courses }) => courses.some(({ id }) => id === HARDENING_COURSE));
+  if (name === 'testApplication') return can.openSessions;
   return name !== 'marks' || can.navigate;
 }
 

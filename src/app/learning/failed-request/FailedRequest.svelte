@@ -20,6 +20,8 @@
   const request = $derived(shownRequest.current);
   const explanation = $derived(shownRequest.explanation);
   const area = $derived(panes.maximised ? 'main' : isNarrow() ? 'panel' : 'console');
+  /** An experiment has its own way back, above the timeline. */
+  const isInExperiment = $derived(world.playback.experiment !== undefined);
   let card = $state<HTMLElement>();
 
   /** The calls behind the first Pod are part of the cause. */
@@ -63,7 +65,8 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
     event.stopPropagation();
-    void shownRequest.returnToPresent();
+    if (isInExperiment) shownRequest.close();
+    else void shownRequest.returnToPresent();
   }
 
   /** Uncovers the console when the user types in it. */
@@ -92,9 +95,10 @@
       <span class="request-line">
         <code>GET {request.path}</code> · {words.took(Math.ceil(request.endedAt - request.sentAt))}
       </span>
-      <Button variant="strong" onclick={() => void shownRequest.returnToPresent()}>
-        {words.back}
-      </Button>
+      {#if !isInExperiment}
+        <Button variant="strong" onclick={() => void shownRequest.returnToPresent()}>
+          {words.back}
+        </Button>{/if}
       <Button icon="close" label={words.close} onclick={() => shownRequest.close()} />
     </div>
     {#if explanation}<RequestStops {request} {stops} />{/if}

@@ -21,6 +21,8 @@
   import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
   import StartingPoints from '../starting-points/StartingPoints.svelte';
   import StartSuggestion from '../starting-points/StartSuggestion.svelte';
+  import { messages as experimentMessages } from '../../workspace/experiments/messages.ts';
+  import TestButton from '../../workspace/experiments/TestButton.svelte';
   import Button from '../../ui/Button.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
@@ -83,7 +85,8 @@
   <h2>{messages.current.sandbox}</h2>
 </header>
 <div class="body try" class:short={hasColumn() && !offersStarts}>
-  {#if start !== undefined && !isInPast}<StartSuggestion {start} {onact} />
+  {#if world.playback.experiment}<p>{experimentMessages.current.lookAround}</p>
+  {:else if start !== undefined && !isInPast}<StartSuggestion {start} {onact} />
   {:else if shown}
     <p>{shown.text}</p>
     {#if shown.command}
@@ -114,6 +117,7 @@
   <DiagnosisNote />
 </div>
 {#if !offersStarts}<PanelNarration />{/if}
+<div class="test"><TestButton size="medium" /></div>
 <div class="foot">
   <Button onclick={() => showCatalogue()}>{messages.current.lessons}</Button>
   <AskForDiagnosis isInFoot />
@@ -121,6 +125,14 @@
 </div>
 
 <style>
+  .test {
+    flex: none;
+    padding: 0 var(--inset);
+  }
+  .test > :global(.button) {
+    width: 100%;
+    margin: var(--s2) 0;
+  }
   small {
     align-self: center;
     margin: 0 8px 0 auto;

@@ -2,12 +2,12 @@
 import type { Comparison } from '../../../worker/for-lessons.ts';
 import { world } from '../../state/world.svelte.ts';
 import { loadLesson, loadSolutions } from '../library/lessons.ts';
-import { MarkerWorker } from '../marking/marker-worker.ts';
+import { TaskWorker } from '../../state/connection/task-worker.ts';
 import { upTo } from '../review/session-up-to.ts';
 
 const LIMIT_SECONDS = 120;
 
-let running: MarkerWorker | undefined;
+let running: TaskWorker | undefined;
 let latest: { readonly key: string; readonly comparison: Comparison } | undefined;
 
 /** Ends a comparison that is still running. Unchanged work is not compared again. */
@@ -22,7 +22,7 @@ export async function requestComparison(): Promise<Comparison> {
   const { id } = whole.lesson;
   const [module, solutions] = await Promise.all([loadLesson(id), loadSolutions(id)]);
   running?.stop();
-  const worker = (running = new MarkerWorker());
+  const worker = (running = new TaskWorker());
   const comparison = await worker
     .call<Comparison>((marker) => marker.compare(session, { module, solutions }), LIMIT_SECONDS)
     .finally(() => worker.stop());

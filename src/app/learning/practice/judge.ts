@@ -1,13 +1,13 @@
 /** Scores a task by replaying its session in a worker, if possible before the score is asked for. */
 import type { Task, TaskScore } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
-import { MarkerWorker } from '../marking/marker-worker.ts';
+import { TaskWorker } from '../../state/connection/task-worker.ts';
 
 const JUDGE_LIMIT_SECONDS = 120;
 /** Real ms for which an idle worker waits for another task, which it replays faster than a new one. */
 const IDLE_MS = 10_000;
 
-const idleWorkers: MarkerWorker[] = [];
+const idleWorkers: TaskWorker[] = [];
 let idleTimer: ReturnType<typeof setTimeout> | undefined;
 let keepers = 0;
 
@@ -45,7 +45,7 @@ export function keepJudgeWorker(): () => void {
 }
 
 async function replay(task: Task, session: SessionFile): Promise<TaskScore> {
-  const worker = idleWorkers.pop() ?? new MarkerWorker();
+  const worker = idleWorkers.pop() ?? new TaskWorker();
   const score = await worker.call((marker) => marker.judge(session, task), JUDGE_LIMIT_SECONDS);
   idleWorkers.push(worker);
   stopIdleWorkersSoon();

@@ -1,7 +1,7 @@
 /** Reviews sessions in a worker, one at a time, and remembers the latest reviews. */
 import type { RepairReview, Reviewed } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
-import { MarkerWorker } from '../marking/marker-worker.ts';
+import { TaskWorker } from '../../state/connection/task-worker.ts';
 
 const LIMIT_SECONDS = 300;
 const MAX_REMEMBERED = 20;
@@ -32,7 +32,7 @@ function replay(
   signal?: AbortSignal,
 ): Promise<RepairReview> {
   if (signal?.aborted) return Promise.reject(new Error('cancelled'));
-  const worker = new MarkerWorker();
+  const worker = new TaskWorker();
   signal?.addEventListener('abort', () => worker.stop());
   return worker
     .call((marker) => marker.review(session, reviewed), LIMIT_SECONDS)

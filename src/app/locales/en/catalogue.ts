@@ -184,6 +184,12 @@ export const messages = {
         'Go back, change one thing, and compare the results. The button is beside the Visitors chart. Try it in the first step of this lesson.',
       keywords: 'whatif compare comparison branches replay rewind experiment',
     },
+    testApplication: {
+      title: 'Test my application',
+      about: 'Deploy your application in the sandbox, and see which failures would break it.',
+      keywords:
+        'own app manifests chart experiments chaos resilience availability outage check try',
+    },
     onCall: {
       title: 'On call',
       about: 'Find and repair the cause of a random incident in a running shop.',

@@ -151,6 +151,11 @@ export const messages: typeof english = {
       about: '回到过去，改动一处，再比较结果。按钮在访客图表旁，可以在这一课的第一步试一试。',
       keywords: '如果会怎么样 假如 假设 比较 对比 分支 重放',
     },
+    testApplication: {
+      title: '测试我的应用',
+      about: '在沙盒中部署你的应用，看看哪些故障会让它出问题。',
+      keywords: '自己的应用 清单 实验 混沌工程 韧性 高可用 故障注入 检查',
+    },
     onCall: {
       title: '值班',
       about: '在线商店随机出现故障，由你找出原因并修复。',

@@ -10,11 +10,11 @@ import { messages } from './messages.ts';
 import { settings } from '../../state/settings.svelte.ts';
 
 /** Opens a new session with the open one's files and objects, and says what did not reach its place. */
-export async function continueInNewCluster(): Promise<void> {
+export async function continueInNewCluster(newWorld?: string): Promise<void> {
   const { session } = lifecycle;
   notify(messages.current.moving, 'good');
   await saver.saveNow();
-  const moved = await world.director?.moveWork();
+  const moved = await world.director?.moveWork(newWorld);
   if (lifecycle.session !== session) return;
   if (moved === undefined) return notify(messages.current.interrupted, 'bad');
   const { slot } = keeper;

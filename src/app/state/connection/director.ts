@@ -15,7 +15,7 @@ import { workerDownload } from './worker-download.svelte.ts';
 
 /** The calls that a press may wait for. A query's own view shows that it is loading. */
 const COMMANDS =
-  /^(open|act|move|play|pause|setPace|seek|step|undo|switchBranch|export\w*|\w+Step|\w+WhatIf)$/;
+  /^(open|act|move|play|pause|setPace|seek|step|undo|switchBranch|export\w*|\w+Step|\w+WhatIf|\w+Experiment)$/;
 
 /** Starts a worker. Calls wait until its script has loaded; to one that failed, they would hang. */
 function startWorker(

@@ -27,7 +27,7 @@ const MISSED_CHECKS_MAX = 4;
 const SETTINGS = ['subscribe', 'setPace', 'setBreakpoints'];
 /** The calls that are not repeated on a new worker, since they could cause the same freeze. */
 const UNREPEATED =
-  /^(open|act|move|scrub|seek|step|undo|restartStep|restoreStep|switchBranch|\w+WhatIf|compareBranches|complete|inspect|preview)$/;
+  /^(open|act|move|scrub|seek|step|undo|restartStep|restoreStep|switchBranch|\w+WhatIf|\w+Experiment|compareBranches|complete|inspect|preview)$/;
 
 export class Watchdog {
   isStalled = false;

@@ -19,7 +19,7 @@ import { readFileText, FILE_MAX } from '../../session/read-file.ts';
 import { refusalText } from '../../session/refusals.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { type ClassFile, maxFiles } from './class-files.ts';
-import { MarkerWorker, TimeLimitError } from '../../learning/marking/marker-worker.ts';
+import { TaskWorker, TimeLimitError } from '../../state/connection/task-worker.ts';
 import { markMessages } from './messages.ts';
 
 export class MarkEntry {
@@ -51,7 +51,7 @@ const maxWorkers = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
 
 class MarkBook {
   entries = $state.raw<readonly MarkEntry[]>([]);
-  readonly #busy = new Set<MarkerWorker>();
+  readonly #busy = new Set<TaskWorker>();
   #copies = new CopyGroups<MarkEntry>();
   #isReading = false;
 
@@ -88,7 +88,7 @@ class MarkBook {
 
   /** Runs one worker until nothing is left. Files are read first and in order, so that names appear at once. */
   async #work(): Promise<void> {
-    const worker = new MarkerWorker();
+    const worker = new TaskWorker();
     this.#busy.add(worker);
     for (;;) {
       const unread = this.#isReading ? undefined : this.#next('new');
@@ -113,7 +113,7 @@ class MarkBook {
     return this.entries.find((entry) => entry.state === state);
   }
 
-  async #read(entry: MarkEntry, worker: MarkerWorker): Promise<void> {
+  async #read(entry: MarkEntry, worker: TaskWorker): Promise<void> {
     const { file } = entry.row;
     const megabytes = FILE_MAX / 2 ** 20;
     if (entry.source.size > FILE_MAX) {
@@ -156,7 +156,7 @@ class MarkBook {
   }
 }
 
-async function verify(entry: MarkEntry, worker: MarkerWorker): Promise<void> {
+async function verify(entry: MarkEntry, worker: TaskWorker): Promise<void> {
   const { lesson } = entry.module as LessonModule;
   const bytes = await bytesIn(entry);
   entry.claim = { mark: await worker.call((marker) => marker.readMark(bytes, lesson)) };
@@ -166,7 +166,7 @@ async function verify(entry: MarkEntry, worker: MarkerWorker): Promise<void> {
 }
 
 /** Each task has the time limit for itself. The first that exceeds it ends the file's replay. */
-async function verifyExam(entry: MarkEntry, worker: MarkerWorker): Promise<void> {
+async function verifyExam(entry: MarkEntry, worker: TaskWorker): Promise<void> {
   const bytes = await bytesIn(entry);
   const file = await worker.call(async (marker) => await marker.readExam(bytes));
   if (file === undefined || 'error' in file) throw new Error('the file has changed');

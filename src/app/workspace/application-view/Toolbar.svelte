@@ -4,6 +4,7 @@
   import type { SvelteSet } from 'svelte/reactivity';
   import type { FoldedNamespace } from '../../../scene/application/build-graph.ts';
   import Button from '../../ui/Button.svelte';
+  import TestButton from '../experiments/TestButton.svelte';
   import { messages } from './messages.ts';
 
   let {
@@ -49,6 +50,7 @@
   <div class="legend">{@render children()}</div>
   {#if onmore}<Button variant="strong" size="tiny" onclick={onmore}>{words.scroll}</Button>{/if}
   {#if !isEmpty}
+    <TestButton size="tiny" />
     <Button
       size="tiny"
       icon="magnify"

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The playback bar: play, step, speed, the clock, the narration and the timeline's track. */
+  import { can } from '../../route/capabilities.ts';
   import type { Breakpoint } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
@@ -67,6 +68,9 @@
   aria-label={i18n.current.timeline}
   bind:clientWidth={width}
 >
+  {#if world.playback.experiment && can.openSessions}
+    <Lazy load={() => import('../experiments/ExperimentBar.svelte')} />
+  {/if}
   {#if world.playback.branches.length > 1 || hasChart()}
     <Lazy load={() => import('../what-if/WhatIf.svelte')} />
   {/if}

@@ -28,8 +28,8 @@ const NAME_MIN = 60;
 const NAME_MAX = 250;
 
 /** Names a branch by its first different input, or by the first input that it lacks. */
-export function nameOfBranch({ done, without }: Branch, words: PageMessages): string {
-  const first = done[0]?.what;
+export function nameOfBranch({ name, done, without }: Branch, words: PageMessages): string {
+  const first = name ?? done[0]?.what;
   if (first !== undefined) return first;
   return without === undefined ? words.branchIdle : words.branchWithout(without);
 }

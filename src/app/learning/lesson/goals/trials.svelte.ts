@@ -3,7 +3,7 @@ import { untrack } from 'svelte';
 import { lifecycle } from '../../../state/lifecycle.svelte.ts';
 import { shownMoment } from '../../../state/live-query.svelte.ts';
 import { world } from '../../../state/world.svelte.ts';
-import { MarkerWorker } from '../../marking/marker-worker.ts';
+import { TaskWorker } from '../../../state/connection/task-worker.ts';
 import { upTo } from '../../review/session-up-to.ts';
 import { lesson } from '../lesson.svelte.ts';
 
@@ -28,7 +28,7 @@ class Trials {
     this.#failed = undefined;
   }
 
-  async run(worker: MarkerWorker): Promise<void> {
+  async run(worker: TaskWorker): Promise<void> {
     const { due } = this;
     const { module } = lesson;
     const { step, earlierEdition } = world.lesson ?? {};
@@ -55,7 +55,7 @@ export const trials = new Trials();
 $effect.root(() => {
   $effect(() => {
     if (trials.due === undefined || trials.hasFailed || lesson.module === undefined) return;
-    const worker = new MarkerWorker();
+    const worker = new TaskWorker();
     void untrack(() => trials.run(worker));
     return () => worker.stop();
   });

@@ -1,10 +1,10 @@
 /**
- * A worker that marks files. It serves many files, because later replays in it are faster. When a call
- * fails or takes too long, it is ended and replaced.
+ * A worker that replays sessions, to mark or test them. It serves many, because later replays in it are
+ * faster. When a call fails or takes too long, it is ended and replaced.
  */
 import { type Remote, wrap } from 'comlink';
-import { type Marker, maxReplaySeconds } from '../../../worker/for-lessons.ts';
-import { newWorker } from '../../state/connection/new-worker.ts';
+import { type Marker, maxReplaySeconds, type Tester } from '../../../worker/for-lessons.ts';
+import { newWorker } from './new-worker.ts';
 
 export class TimeLimitError extends Error {}
 
@@ -13,16 +13,16 @@ interface StartedWorker {
   /** Resolves when the worker's script has loaded. */
   readonly loaded: Promise<unknown>;
   readonly failed: Promise<never>;
-  readonly remote: Remote<Marker>;
+  readonly remote: Remote<Marker & Tester>;
 }
 
-export class MarkerWorker {
+export class TaskWorker {
   #started: StartedWorker | undefined;
   #cancel: () => void = () => undefined;
 
   /** Runs one call at a time. */
   async call<Result>(
-    run: (marker: Remote<Marker>) => Promise<Result>,
+    run: (remote: Remote<Marker & Tester>) => Promise<Result>,
     limitSeconds = maxReplaySeconds,
   ): Promise<Result> {
     const { loaded, failed, remote } = (this.#started ??= start());
@@ -62,6 +62,6 @@ function start(): StartedWorker {
         reject(new Error(message || 'the worker could not be loaded')),
       ),
     ),
-    remote: wrap<Marker>(worker),
+    remote: wrap<Marker & Tester>(worker),
   };
 }

@@ -1,0 +1,70 @@
+/** The controls of *Test my application*. The sentences of its report are in test-report.ts. */
+import type { ExperimentKind } from '../../../lib/experiments/report.ts';
+
+const findings = (count: number): string =>
+  count === 0 ? 'no finding' : `${count} finding${count === 1 ? '' : 's'}`;
+
+export const messages = {
+  title: 'Test my application',
+  about:
+    'Kubarium sends visitors to copies of your cluster, and breaks one thing in each copy. It reports which requests failed, which data was lost, and why. Your own cluster does not change.',
+  experiments: 'Experiments',
+  kinds: {
+    'delete-pod': { name: 'Delete a Pod', about: 'One Pod of each workload is deleted.' },
+    rollout: { name: 'Roll out', about: 'Each workload replaces its Pods, as for a new version.' },
+    drain: { name: 'Drain a node', about: 'A node’s Pods are evicted, as for maintenance.' },
+    'lose-node': { name: 'Lose a node', about: 'A node loses power.' },
+    'lose-zone': { name: 'Lose a zone', about: 'All nodes of a zone lose power.' },
+    load: { name: 'Triple the load', about: 'Three times as many visitors come.' },
+  } satisfies Record<ExperimentKind, object>,
+  duration: 'A dozen services take a few minutes. You can go on working meanwhile.',
+  start: 'Start the test',
+  stop: 'Cancel the test',
+  again: 'Test again',
+  choose: 'Choose experiments',
+  inBackground: 'Continue in the background',
+  report: 'Report',
+  findings,
+  ended: 'The test of your application has finished.',
+  failed: 'The test of your application has stopped with an error. Your cluster is not affected.',
+  cancelled: (count: number) => `The test was cancelled, with ${findings(count)} so far.`,
+  stalled:
+    'The copy of your cluster stopped responding, so the test is incomplete. Your cluster is not affected.',
+  crashed:
+    'The copy of your cluster crashed, so the test is incomplete. That is a bug in Kubarium. Your cluster is not affected.',
+  hasChanged: 'Your session has changed since this test started, so the report may be out of date.',
+  notAll: 'not everything',
+  passed: (passed: number, all: number) => `${passed} of ${all} passed`,
+
+  showMoment: 'Show this moment',
+  lesson: (title: string) => `Lesson: ${title} (new tab)`,
+  correct: 'Correct this…',
+  showImage: 'About this image',
+  apply: 'Apply to my cluster',
+  applied: 'Applied',
+  applyAll: (count: number) => `Apply all ${count} of this kind`,
+  applyAllAbout: 'Each change was tested separately. Test again to check them together.',
+  showRemedy: 'Show the run that passed',
+  commands: 'Commands',
+  copyDiff: 'Copy the diff',
+  copyCommands: 'Copy the commands',
+  copied: 'Copied',
+  copyFailed: 'The browser did not allow copying. Select the text, and copy it yourself.',
+  changeFiles:
+    'The commands change only the cluster. Make the same change in your manifests or your chart.',
+
+  replaying: 'Replaying the experiment…',
+  branch: (experiment: string) => `Experiment: ${experiment}`,
+  remedyBranch: (experiment: string) => `With the remedy: ${experiment}`,
+  copy: 'A copy of your cluster',
+  onCopy: 'This branch is a copy of your cluster.',
+  onChangedCopy: 'Your commands change only this copy, which stays as a branch.',
+  lookAround:
+    'You are looking at an experiment on a copy of your cluster, which may have had other experiments before it. Play it, drag the timeline, or click a Pod or a failed request. Your own cluster is paused meanwhile.',
+  backToReport: 'Back to my cluster and the report',
+  backToCluster: 'Back to my cluster',
+
+  needsCloud: (kinds: string) => `Needs the nodes and zones of the world \`cloud\`: ${kinds}.`,
+  toCloud: 'Continue there…',
+  cloudTitle: 'Continue in a cloud cluster',
+};

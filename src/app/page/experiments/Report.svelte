@@ -1,0 +1,214 @@
+<script lang="ts">
+  /** The findings by weakness, beside the one that is selected. */
+  import { tick } from 'svelte';
+  import type { Finding, TestReport } from '../../../lib/experiments/report.ts';
+  import type { ReportText } from '../../locales/describe-test-report.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { applicationTest as test } from '../../workspace/experiments/application-test.svelte.ts';
+  import { messages } from '../../workspace/experiments/messages.ts';
+  import CloudOffer from './CloudOffer.svelte';
+  import FindingDetails from './FindingDetails.svelte';
+  import { reportActions } from './report-actions.svelte.ts';
+  import { reportWords } from './report-words.ts';
+  import { type changesIn, includesCommands } from './session-changes.ts';
+  import TestScope from './TestScope.svelte';
+  import UnavoidableLosses from './UnavoidableLosses.svelte';
+
+  interface Props {
+    report: TestReport;
+    text: ReportText;
+    /** The changes to the user's branch since the test. */
+    added: ReturnType<typeof changesIn>;
+  }
+
+  let { report, text, added }: Props = $props();
+
+  let details = $state<HTMLElement>();
+
+  const { labels } = $derived(reportWords.current);
+  const selected = $derived(test.selected ?? report.findings[0]?.id ?? 'scope');
+  const group = $derived(
+    text.groups.find(({ findings }) => findings.some(({ finding }) => finding.id === selected)),
+  );
+  const shown = $derived(group?.findings.find(({ finding }) => finding.id === selected));
+  const hasNamespaces = $derived(
+    new Set(report.workloads.map(({ namespace }) => namespace)).size > 1,
+  );
+  const untested = $derived(
+    report.skipped.length + report.leftOut.length + report.unvisited.length,
+  );
+
+  const isApplied = ({ id, remedy }: Finding): boolean =>
+    test.applied.includes(id) && includesCommands(added, remedy?.commands ?? []);
+
+  async function select(id: string): Promise<void> {
+    test.selected = id;
+    await tick();
+    if (isNarrow()) details?.scrollIntoView();
+    else details?.scrollTo(0, 0);
+  }
+</script>
+
+{#snippet section(id: string, name: string, note: string)}
+  <button class="section" aria-current={selected === id} onclick={() => void select(id)}>
+    {name}<small>{note}</small>
+  </button>
+{/snippet}
+
+<div class="report" inert={reportActions.isReplaying}>
+  {#if !text.obstacle}
+    <nav aria-label={messages.current.report}>
+      {#each text.groups as { weakness, name, findings } (weakness)}
+        <div role="group" aria-labelledby="weakness-{weakness}">
+          <h3 id="weakness-{weakness}">{name} <small class="number">{findings.length}</small></h3>
+          {#each findings as { finding } (finding.id)}
+            {@const { namespace, name: workload } = finding.workload}
+            <button
+              class="finding"
+              aria-current={selected === finding.id}
+              onclick={() => void select(finding.id)}
+            >
+              {#if isApplied(finding)}<span role="img" aria-label={messages.current.applied}>
+                  <Icon name="tick" />
+                </span>{/if}
+              {hasNamespaces && namespace ? `${namespace}/${workload}` : workload}
+            </button>
+          {/each}
+        </div>
+      {/each}
+      {#if report.unavoidable.length > 0}
+        {@render section('unavoidable', labels.unavoidable, `${report.unavoidable.length}`)}
+      {/if}
+      {@render section('scope', labels.scope, untested > 0 ? messages.current.notAll : '')}
+      <CloudOffer skipped={report.skipped} />
+    </nav>
+  {/if}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <article tabindex="0" bind:this={details}>
+    {#if shown && group}
+      {@const open = group.findings
+        .map(({ finding }) => finding)
+        .filter((each) => each.remedy && !isApplied(each))}
+      {#key selected}<FindingDetails
+          text={shown}
+          isApplied={isApplied(shown.finding)}
+          {open}
+        />{/key}
+    {:else if selected === 'unavoidable'}<UnavoidableLosses {report} {text} />
+    {:else}<TestScope {report} {text} />{/if}
+  </article>
+</div>
+
+<style>
+  .report {
+    display: flex;
+    flex: 1;
+    min-height: 0;
+  }
+  .report[inert] {
+    opacity: 0.5;
+  }
+  nav,
+  article {
+    padding: var(--s3) 0 var(--s4);
+    overflow: auto;
+    outline-offset: -2px;
+    scrollbar-width: thin;
+  }
+  nav {
+    flex: 0 0 37%;
+    padding-right: var(--s3);
+    border-right: 1px solid var(--hairline);
+  }
+  article {
+    flex: 1;
+    min-width: 0;
+    user-select: text;
+  }
+  nav + article {
+    padding-left: var(--s4);
+  }
+  [role='group'] {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s1);
+    margin-bottom: var(--s3);
+  }
+  nav h3 {
+    width: 100%;
+    margin: 0;
+    font-size: 14px;
+    font-weight: 600;
+  }
+  small {
+    margin-left: var(--s1);
+    color: var(--quiet);
+    font-size: var(--type-small);
+    font-weight: 400;
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: 3px;
+    min-height: 24px;
+    padding: 0 7px;
+    border: 1px solid var(--rim);
+    border-radius: 6px;
+    font-size: var(--type);
+    outline-offset: -2px;
+    overflow-wrap: anywhere;
+    text-align: left;
+  }
+  .section {
+    justify-content: space-between;
+    width: 100%;
+    min-height: 30px;
+    margin-top: var(--s1);
+    border-color: var(--hairline);
+  }
+  button:hover {
+    background: color-mix(in srgb, var(--ink) 9%, transparent);
+  }
+  button[aria-current='true'] {
+    border-color: var(--accent);
+    background: color-mix(in srgb, var(--accent) 14%, transparent);
+  }
+  span :global(svg) {
+    display: block;
+    width: 14px;
+    fill: none;
+    stroke: var(--ready);
+    stroke-width: 2;
+  }
+  article :global(h3) {
+    margin: 0 0 var(--s2);
+    font-size: 16px;
+    line-height: 1.3;
+  }
+  article :global(:is(p, ul)) {
+    margin: 0 0 var(--s1);
+    overflow-wrap: anywhere;
+  }
+  article :global(ul) {
+    padding-left: var(--s4);
+  }
+  article :global(.aside) {
+    color: var(--quiet);
+    font-size: var(--type);
+  }
+  @media (--phone) {
+    .report {
+      display: block;
+      flex: none;
+    }
+    nav {
+      padding-right: 0;
+      border-right: 0;
+      border-bottom: 1px solid var(--hairline);
+    }
+    nav + article {
+      padding-left: 0;
+    }
+  }
+</style>

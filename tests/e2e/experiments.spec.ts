@@ -1,0 +1,157 @@
+/** "Test my application" in the page. The experiments themselves are tested in src/experiments. */
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page, test } from '@playwright/test';
+import {
+  advanceUntil,
+  collectErrors,
+  consoleText,
+  holdClock,
+  openHeld,
+  openLesson,
+  reloadHeld,
+  run,
+  waitUntilStored,
+} from './page.ts';
+
+const deploy = `standin --auto; kubectl create deploy web --image=jane/web:1 --port=80; kubectl expose deploy web --port=80; kubectl rollout status deploy/web`;
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first();
+const report = (page: Page) => page.getByRole('dialog', { name: 'Test my application' });
+
+const readSession = (page: Page) =>
+  page.evaluate(async () => {
+    const { inputs, until, at, branches } = await kubarium.world.director.export(true);
+    return { inputs, until, at, branches };
+  });
+
+async function start(page: Page, ...kinds: readonly string[]): Promise<void> {
+  await button(page, 'Test my application').click();
+  await button(page, 'Start the test').waitFor();
+  for (const box of await report(page).getByRole('checkbox').all()) await box.uncheck();
+  await expect(button(page, 'Start the test')).toBeDisabled();
+  for (const name of kinds) await report(page).getByRole('checkbox', { name }).check();
+  await button(page, 'Start the test').click();
+}
+
+test('a finding leads to its moment, back, and to a remedy in the console', async ({ page }) => {
+  const errors = collectErrors(page);
+  await openHeld(page);
+  await expect(button(page, 'Test my application')).toBeHidden();
+  await run(page, deploy);
+  const before = await readSession(page);
+  await start(page, 'Delete a Pod');
+  await button(page, 'Test again').waitFor();
+  await report(page).getByRole('group', { name: 'Only one replica' }).getByRole('button').click();
+  await expect(report(page)).toContainText(/[1-9]\d* of \d+ requests failed/);
+  await expect(report(page).locator('ins').first()).toContainText('replicas: 2');
+  await expect(report(page).getByRole('link', { name: /^Lesson/ })).toHaveAttribute(
+    'target',
+    '_blank',
+  );
+  const { violations } = await new AxeBuilder({ page })
+    .setLegacyMode()
+    .include('dialog[open]')
+    .analyze();
+  expect(violations).toEqual([]);
+  await button(page, 'Copy the diff').click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^\+ +replicas: 2$/m);
+
+  const chart = page.getByRole('region', { name: 'Visitors', exact: true });
+  const bar = page.getByRole('region', { name: 'A copy of your cluster' });
+  await button(page, 'Show this moment').click();
+  await expect(page.locator('.failed-request [data-cause]')).toBeVisible();
+  await expect(bar).toContainText('Experiment: delete a Pod of web');
+  await expect(chart).toContainText(/[1-9]\d* failed/);
+  await button(page, 'Back to my cluster and the report').click();
+  await button(page, 'Show the run that passed').click();
+  await expect(report(page)).toBeHidden();
+  await expect(bar).toContainText('With the remedy');
+  await expect(chart).toContainText(/\s0 failed/);
+  await button(page, 'Back to my cluster and the report').click();
+  await expect(bar).toBeHidden();
+  await expect(chart).toBeHidden();
+  expect(await readSession(page)).toEqual(before);
+  await expect(report(page)).not.toContainText('Your session has changed');
+
+  await button(page, 'Apply to my cluster').click();
+  await advanceUntil(page, async () =>
+    /deployment\S* (patched|scaled)/.test(await consoleText(page)),
+  );
+  await button(page, 'Test my application').click();
+  await expect(report(page)).toContainText('Your session has changed');
+  expect(errors).toEqual([]);
+});
+
+test('a moment survives a reload and a share link, with its way back', async ({ page }) => {
+  await openHeld(page);
+  await run(page, deploy);
+  const { inputs } = await readSession(page);
+  await start(page, 'Delete a Pod');
+  await button(page, 'Show this moment').click();
+  await expect(page.locator('.failed-request [data-cause]')).toBeVisible();
+  await button(page, 'Share').click();
+  await expect(page.locator('.notice')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await waitUntilStored(page, 'leftFor');
+  await reloadHeld(page);
+  const bar = page.getByRole('region', { name: 'A copy of your cluster' });
+  await button(page, 'Back to my cluster').click();
+  await expect(bar).toBeHidden();
+  expect(await readSession(page)).toMatchObject({ inputs, branches: undefined });
+
+  await page.goto(link);
+  await expect(bar).toContainText('Experiment: delete a Pod of web');
+  await expect(page.getByRole('region', { name: 'Visitors', exact: true })).toContainText(
+    /[1-9]\d* failed/,
+  );
+});
+
+test('the test goes on in the background, and ends on Cancel, a crash or another session', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await run(page, deploy);
+  // The worker's script never arrives, so the test is still running at each step.
+  await page.route('**/director.worker*', () => undefined);
+  await start(page, 'Drain a node');
+  await button(page, 'Continue in the background').click();
+  await run(page, 'kubectl get deploy');
+  await button(page, 'Test my application 0%').click();
+  await button(page, 'Cancel the test').click();
+
+  await page.unrouteAll();
+  await page.route('**/director.worker*', (route) => route.abort());
+  await button(page, 'Start the test').click();
+  await expect(report(page)).toContainText('Your cluster is not affected');
+
+  await page.unrouteAll();
+  await page.route('**/director.worker*', () => undefined);
+  await button(page, 'Test again').click();
+  await openLesson(page, 'your-first-manifest');
+  await expect(report(page)).toBeHidden();
+  await expect(button(page, 'Test my application')).toBeHidden();
+  await button(page, 'Lessons')
+    .or(page.getByRole('link', { name: 'Lessons' }))
+    .first()
+    .click();
+  await page.getByRole('searchbox').fill('test my application');
+  await page.getByRole('link', { name: /^Test my application/ }).click();
+  await expect(button(page, 'Start the test')).toBeVisible();
+});
+
+test('a world without zones offers to continue in the cloud', async ({ page }) => {
+  await openHeld(page);
+  await run(page, `echo kept-$((6*7)) > note; ${deploy}`);
+  await start(page, 'Lose a zone');
+  await expect(report(page)).toContainText('world cloud: losing a zone');
+  await button(page, 'Continue there').click();
+  await page.getByRole('button', { name: 'Continue', exact: true }).click();
+  await button(page, 'Start the test').click();
+  await holdClock(page);
+  await button(page, 'Test again').waitFor();
+  await button(page, 'What was tested').click();
+  await expect(report(page).getByRole('row', { name: 'Lose a zone' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await run(page, 'cat note');
+  expect(await consoleText(page)).toContain('kept-42');
+});
