@@ -17,6 +17,14 @@ test('wrapText breaks between words, and keeps a long one whole', () => {
   expect(wrapText('one two three seventeen', 7)).toEqual(['one two', 'three', 'seventeen']);
 });
 
+test('wrapText does not break a command', () => {
+  expect(wrapText('run `kubectl get pods`. Done', 20)).toEqual([
+    'run',
+    '`kubectl get pods`.',
+    'Done',
+  ]);
+});
+
 test('wrapText counts a wide character twice, and starts no line with its full stop', () => {
   const [sign, stop] = ['\u4e00', '\u3002'];
   expect(wrapText(sign.repeat(3) + stop, 6)).toEqual([sign + sign, sign + stop]);

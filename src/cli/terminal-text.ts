@@ -4,8 +4,11 @@
 const unsafe = /(?!\n)[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
 const wide = '\\u1100-\\u115f\\u2e80-\\ua4cf\\uac00-\\ud7a3\\uf900-\\uffe6';
 const wideSign = new RegExp(`[${wide}]`);
-/** A word, or a Chinese character, with the punctuation and spaces that follow it. */
-const unbreakable = new RegExp(`(?:[${wide}]|[^ ${wide}]+)[\\u3001\\u3002\\uff01-\\uff1f]* *`, 'g');
+/** A word, a short piece of code or a Chinese character, with the punctuation and spaces that follow it. */
+const unbreakable = new RegExp(
+  `(?:[${wide}]|(?:\`[^\`]{1,60}\`|[^ ${wide}])+)[\\u3001\\u3002\\uff01-\\uff1f]* *`,
+  'g',
+);
 
 /** Replaces the control characters of untrusted text, except line feeds. */
 export const printable = (text: string): string => text.replaceAll(unsafe, '?');

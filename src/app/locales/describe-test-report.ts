@@ -225,14 +225,17 @@ export function describeProgress({ progress }: TestReport, words: ReportWords): 
   return words.progress[step](experiment ? describeExperiment(experiment, words) : '');
 }
 
-function describeSummary(report: TestReport, { summary }: ReportWords): string {
+function describeSummary(report: TestReport, words: ReportWords): string {
+  const { summary } = words;
   const { findings, results } = report;
   if (report.obstacle) return summary.untested;
   if (!report.isFinished) return summary.soFar(findings.length);
   if (findings.length > 0)
     return summary.findings(findings.length, new Set(findings.map((each) => each.weakness)).size);
   if (results.length === 0) return summary.untested;
-  return report.leftOut.length > 0 ? summary.partial : summary.clean(results.length);
+  if (report.leftOut.length > 0) return summary.partial;
+  const hasLosses = report.unavoidable.length > 0;
+  return sentences([summary.clean(results.length), hasLosses && summary.unavoidable], words);
 }
 
 const describeSubjects = (

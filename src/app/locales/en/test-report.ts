@@ -308,6 +308,7 @@ export const messages = {
   summary: {
     untested: 'Kubarium could not test the application.',
     clean: (experiments: number) => `No finding in ${counted(experiments, 'experiment')}.`,
+    unavoidable: 'Some requests failed, for reasons that no manifest can prevent.',
     partial: 'No finding, but a part of the application was not tested.',
     findings: (findings: number, kinds: number) =>
       `${counted(findings, 'finding')}${kinds > 1 ? ` of ${kinds} kinds` : ''}.`,

@@ -264,6 +264,7 @@ export const messages: typeof english = {
   summary: {
     untested: 'Kubarium 无法测试这个应用。',
     clean: (experiments) => `${experiments} 个实验都没有发现问题。`,
+    unavoidable: '有些请求失败了，但改清单也无法避免。',
     partial: '没有发现问题，但应用有一部分未经测试。',
     findings: (findings, kinds) =>
       `发现 ${findings} 个问题${kinds > 1 ? `，分为 ${kinds} 类` : ''}。`,
