@@ -1,4 +1,4 @@
-/** What Kubarium assumes about the program that a stand-in replaces. docs/image-descriptions.md explains it for users. */
+/** The assumptions of Kubarium about the program that a stand-in replaces. docs/image-descriptions.md explains it for users. */
 
 /** `none` says that the program does not call a Service, although its manifest names it. */
 export type CallNeed = 'required' | 'optional' | 'none';

@@ -66,7 +66,7 @@ export interface PodView extends InCluster {
   readonly pausePid?: number;
   readonly hostNetwork: boolean;
   readonly containers: readonly ContainerView[];
-  /** What its stand-ins assume, once they have started. */
+  /** The assumptions of its stand-ins, once they have started. */
   readonly assumptions?: readonly Assumptions[];
   /** While it is being deleted: the grace period. */
   readonly grace?: Wait;

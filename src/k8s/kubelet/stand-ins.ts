@@ -85,7 +85,7 @@ function configurationMounts({ spec }: Pod, { volumeMounts = [] }: ContainerSpec
 /** Passes the Services that the kubelet watches on to the node's stand-ins. */
 export function shareServices({ machine }: NodeContext, informer: Informer<Service>): void {
   const known = knownServicesOf(machine);
-  const set = ({ metadata: { namespace = '', name }, spec = {} }: Service): void => {
+  const set = ({ metadata: { namespace = '', name }, spec }: Service): void => {
     const { type, clusterIP, ports = [], selector = {} } = spec;
     const portsOf = (wanted: string): number[] =>
       ports.flatMap(({ port, protocol = 'TCP' }) => (protocol === wanted ? port : []));

@@ -250,7 +250,7 @@ const readStandInFields = recordOf<StandInDescription>({
   ...standInFields,
 });
 
-/** What takes the place of a stand-in's field in any other description. */
+/** The substitute for a stand-in's field in any other description. */
 const rowAlternatives: Readonly<Record<string, string>> = {
   calls: 'a row with call under pages',
   startTime: 'a row with wait under start',

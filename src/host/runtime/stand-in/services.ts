@@ -16,7 +16,7 @@ export interface KnownService {
 
 export const serviceKey = (namespace: string, name: string): string => `${namespace}/${name}`;
 
-/** It outlives the kubelet, as the containers do. */
+/** The list outlives the kubelet, as the containers do. */
 export class KnownServices {
   readonly byKey = new Map<string, KnownService>();
   private readonly listeners = new Set<() => void>();
