@@ -107,7 +107,8 @@ export function standInPage(process: Process, run: StandInRun, request: HttpRequ
       note,
       build,
       container: Object.fromEntries(about.map(([label, value]) => [label.toLowerCase(), value])),
-      environment: Object.fromEntries(environment.map(([name, value]) => [name, oneLine(value)])),
+      // Lessons look for `NAME=value` in every form of the page.
+      environment: environment.map((pair) => oneLine(pair.join('='))),
       mounts,
     };
     return respond('application/json', `${JSON.stringify(page, undefined, 2)}\n`);
