@@ -131,6 +131,14 @@ function countFailures(loss: FailedVisits, experiment: Experiment, words: Report
   return words.failedVisits(describeOccasion(experiment, words), loss.failed, loss.sent, duration);
 }
 
+function describeFirstFailure(
+  { failed, status, problem }: FailedVisits,
+  words: ReportWords,
+): string {
+  const outcome = status === undefined ? problem && words.problems[problem] : words.status(status);
+  return outcome ? words.firstFailure(failed, outcome) : '';
+}
+
 function describeLoss({ loss, experiment, weakness }: Finding, words: ReportWords): string {
   const occasion = describeOccasion(experiment, words);
   switch (loss.is) {
@@ -138,9 +146,7 @@ function describeLoss({ loss, experiment, weakness }: Finding, words: ReportWord
       return sentences(
         [
           countFailures(loss, experiment, words),
-          loss.status === undefined
-            ? loss.problem !== undefined && words.problems[loss.problem]
-            : words.status(loss.status),
+          describeFirstFailure(loss, words),
           loss.path.length > 1 && words.path(loss.path.map(code).join(' → ')),
           loss.isLasting && words.lasting,
         ],

@@ -203,15 +203,17 @@ export const messages = {
   failedVisits: (occasion: string, failed: number, sent: number, duration: string) =>
     `${occasion}, ${count(failed)} of ${counted(sent, 'request')} failed${duration && ` within ${duration}`}.`,
   lasting: 'Requests still failed when the experiment ended.',
-  status: (status: number) => `The first of them got the HTTP error ${status}.`,
+  firstFailure: (failed: number, outcome: string) =>
+    `${failed === 1 ? 'It' : 'The first of them'} ${outcome}.`,
+  status: (status: number) => `got the HTTP error ${status}`,
   problems: {
-    'no-address': 'The first of them had no address to go to.',
-    unresolved: 'For the first of them, the name was not found.',
-    refused: 'The first of them got “connection refused”.',
-    unreachable: 'The first of them could not reach the address.',
-    reset: 'The first of them got “connection reset”.',
-    timeout: `The first of them got no answer within ${visitorTimeoutMs / 1000} seconds.`,
-    'not-http': 'The first of them got an answer that was not HTTP.',
+    'no-address': 'had no address to go to',
+    unresolved: 'could not resolve the name',
+    refused: 'got “connection refused”',
+    unreachable: 'could not reach the address',
+    reset: 'got “connection reset”',
+    timeout: `got no answer within ${visitorTimeoutMs / 1000} seconds`,
+    'not-http': 'got an answer that was not HTTP',
   } satisfies Record<VisitorProblem, string>,
   path: (services: string) => `Its path was ${services}.`,
   lostData: (occasion: string, directory: string, container: string) =>
@@ -254,7 +256,7 @@ export const messages = {
   described: 'Your image description says so.',
   keepsData: (image: string, directory: string) =>
     `${image} keeps data in ${directory} that must outlive the Pod. If it is only a cache, use an \`emptyDir\` volume with \`cache\` in its name.`,
-  noPremises: 'This finding rests on no guess about your programs.',
+  noPremises: 'This finding rests on no guess about a stand-in.',
 
   remedyPassed: (sent: number): string =>
     sent > 0
@@ -303,7 +305,7 @@ export const messages = {
     `${counted(experiments, 'experiment')} ran on copies of the cluster, with ${counted(workloads, 'workload')}.`,
   entries: (targets: string) => `Visitors requested ${targets}.`,
   limits:
-    'Stand-ins do not run your programs. The numbers describe this simulation and its assumptions, and say nothing about the speed of the real programs.',
+    'Your real programs did not run. The numbers describe this simulation and its assumptions, and say nothing about the speed of those programs.',
 
   summary: {
     untested: 'Kubarium could not test the application.',

@@ -4,7 +4,7 @@ export const messages = {
     chart: (path: string) => `the chart ${path}`,
     kustomization: (path: string) => `the kustomization ${path}`,
     manifests: (path: string) => `the manifests in ${path}`,
-    dockerfile: (path: string) => `the image of the Dockerfile in ${path}`,
+    dockerfile: (path: string) => `the image that ${path} builds`,
     script: (path: string) => `with the script ${path}`,
   },
   deploying: (what: string, world: string, seed: number) =>

@@ -159,15 +159,17 @@ export const messages: typeof english = {
   failedVisits: (occasion, failed, sent, duration) =>
     `${occasion}，${sent} 个请求中有 ${failed} 个失败${duration && `，前后持续 ${duration}`}。`,
   lasting: '实验结束时，请求仍在失败。',
-  status: (status) => `第一个失败的请求收到了 HTTP 错误 ${status}。`,
+  firstFailure: (failed, outcome) =>
+    `${failed === 1 ? '这个请求' : '第一个失败的请求'}${outcome}。`,
+  status: (status) => `收到了 HTTP 错误 ${status}`,
   problems: {
-    'no-address': '第一个失败的请求没有可访问的地址。',
-    unresolved: '第一个失败的请求无法解析域名。',
-    refused: '第一个失败的请求被拒绝连接。',
-    unreachable: '第一个失败的请求无法到达目标地址。',
-    reset: '第一个失败的请求被重置了连接。',
-    timeout: `第一个失败的请求在 ${visitorTimeoutMs / 1000} 秒内没有收到响应。`,
-    'not-http': '第一个失败的请求收到的响应不是 HTTP。',
+    'no-address': '没有可访问的地址',
+    unresolved: '无法解析域名',
+    refused: '被拒绝连接',
+    unreachable: '无法到达目标地址',
+    reset: '被重置了连接',
+    timeout: `在 ${visitorTimeoutMs / 1000} 秒内没有收到响应`,
+    'not-http': '收到的响应不是 HTTP',
   },
   path: (services) => `它的路径是 ${services}。`,
   lostData: (occasion, directory, container) =>
@@ -215,7 +217,7 @@ export const messages: typeof english = {
   described: '这来自你的镜像描述。',
   keepsData: (image, directory) =>
     `${image} 在 ${directory} 中存有数据，Pod 删除后仍需保留。如果只是缓存，请使用名字里带 \`cache\` 的 \`emptyDir\` 卷。`,
-  noPremises: '这个问题不依赖对程序的任何推测。',
+  noPremises: '这个问题不依赖对替身镜像的任何推测。',
 
   remedyPassed: (sent) =>
     sent > 0
@@ -259,7 +261,7 @@ export const messages: typeof english = {
   tested: (experiments, workloads) =>
     `在集群的副本上做了 ${experiments} 个实验，涉及 ${workloads} 个工作负载。`,
   entries: (targets) => `访客访问的是 ${targets}。`,
-  limits: '替身镜像不会运行你的程序。这些数字只反映本次模拟及其假设，不代表真实程序的速度。',
+  limits: '你的真实程序并没有运行。这些数字只反映本次模拟及其假设，不代表真实程序的速度。',
 
   summary: {
     untested: 'Kubarium 无法测试这个应用。',

@@ -5,7 +5,7 @@ export const messages: typeof english = {
     chart: (path) => `chart ${path}`,
     kustomization: (path) => `kustomization ${path}`,
     manifests: (path) => `${path} 中的清单`,
-    dockerfile: (path) => `由 ${path} 中的 Dockerfile 构建的镜像`,
+    dockerfile: (path) => `由 ${path} 构建的镜像`,
     script: (path) => `脚本 ${path}`,
   },
   deploying: (what, world, seed) => `正在部署：${what}（集群环境 ${world}，随机种子 ${seed}）。`,
