@@ -12,7 +12,12 @@ import { assumptionsOf } from '../trace/assumptions.ts';
 import type { ClusterCopy, Work } from './cluster-copy.ts';
 import { pipeJson } from './commands.ts';
 import { type Entry, findEntries } from './entries.ts';
-import { type DataDirectory, findDataDirectories, hasOwnData } from './stored-data.ts';
+import {
+  type DataDirectory,
+  findDataDirectories,
+  hasOwnData,
+  writeTestFile,
+} from './stored-data.ts';
 import { findWorkloads, type Workload } from './workloads.ts';
 
 /** The start-up time of a stand-in that has none. No real program listens at once. */
@@ -26,6 +31,7 @@ export interface Application {
   readonly workloads: readonly Workload[];
   readonly leftOut: Obstacle['subjects'];
   readonly entries: readonly Entry[];
+  /** The directories whose data must outlive a Pod, and can be tested. */
   readonly data: ReadonlyMap<Workload, readonly DataDirectory[]>;
   /** The workloads whose replicas would each have their own data. */
   readonly stateful: ReadonlySet<Workload>;
@@ -109,11 +115,23 @@ export function* findApplication(
   const { entries, failing } = yield* findEntries(copy, workloads, targets);
   if (entries.length === 0 && failing.length > 0)
     return obstacle('requests-fail', [...failing, ...unready]);
-  const data = new Map(workloads.map((each) => [each, findDataDirectories(copy, each)]));
+  const leftOut = [...unready, ...failing];
+  const data = new Map<Workload, DataDirectory[]>();
+  const stateful = new Set<Workload>();
+  for (const workload of workloads) {
+    const directories = findDataDirectories(copy, workload);
+    const writable: DataDirectory[] = [];
+    for (const each of directories.filter(({ isDisposable }) => !isDisposable)) {
+      const message = yield* writeTestFile(copy, workload, each);
+      if (message === undefined) writable.push(each);
+      else if (!each.volume?.persistentVolumeClaim)
+        leftOut.push({ object: workload.name, message });
+    }
+    data.set(workload, writable);
+    if (hasOwnData(copy, workload, directories)) stateful.add(workload);
+  }
   return {
-    ...{ copy, workloads, entries, data, startingAssumptions, givenStartTime },
-    leftOut: [...unready, ...failing],
-    stateful: new Set(workloads.filter((each) => hasOwnData(copy, each, data.get(each) ?? []))),
+    ...{ copy, workloads, leftOut, entries, data, stateful, startingAssumptions, givenStartTime },
     nodes: [...cluster.of<Node>('Node').values()]
       .filter((node) => isHealthy(node) && node.spec.unschedulable !== true)
       .toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1)),

@@ -143,6 +143,9 @@ export class Blamer {
     const { kind, workloads } = this.disturbance;
     const probe = this.restartingProbe(workload);
     if (probe !== undefined) return { workload, weakness: 'liveness-probe', detail: probe };
+    // Clients of a headless Service choose a Pod themselves, so no probe or hook keeps them from it.
+    if (workloads.includes(workload) && this.isCalledByAddress(workload, call))
+      return { workload, reason: workload.replicas === 1 ? 'one-copy-of-data' : 'stateful-pod' };
     if (
       !pod ||
       call.status !== undefined ||
@@ -157,6 +160,12 @@ export class Blamer {
     return this.oldPods.has(pod.metadata.uid) || isProbed
       ? undefined
       : { workload, weakness: 'no-readiness-probe', detail: '' };
+  }
+
+  private isCalledByAddress(workload: Workload, call: VisitorCall): boolean {
+    const { copy, stateful } = this.application;
+    const service = copy.cluster.of<Service>('Service').get(call.service?.uid ?? '');
+    return stateful.has(workload) && !call.status && (service?.spec.clusterIP ?? 'None') === 'None';
   }
 
   private hasOneCopyOfData(workload: Workload): boolean {

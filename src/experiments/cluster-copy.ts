@@ -38,6 +38,8 @@ export class ClusterCopy {
   readonly added: TimedInput[] = [];
   /** The last version of every Pod, also of a deleted one, by uid. */
   readonly knownPods = new Map<string, Pod>();
+  /** The terminal's text since the last typed line. */
+  output = '';
   onRequest: ((request: VisitorRequest) => void) | undefined;
   onPodChange: ((pod: Pod) => void) | undefined;
   private readonly engine: HeadlessEngine;
@@ -111,6 +113,7 @@ export class ClusterCopy {
 
   /** Types a line in the console, so that a user who opens the run sees it. */
   type(text: string): void {
+    this.output = '';
     this.busyTerminals.add(this.terminal);
     this.enter({ type: 'line', terminal: this.terminal, text });
   }
@@ -143,6 +146,8 @@ export class ClusterCopy {
     this.ownObjects.handleEntry(entry);
     const request = this.visitors.take(entry);
     if (request !== undefined) this.onRequest?.(request);
+    const { type, terminal, text } = entry.record;
+    if (type === 'terminal' && terminal === this.terminal) this.output += String(text);
     const record = recordOf(entry);
     if (record?.type === 'write' && record.object.kind === 'Pod') {
       this.knownPods.set(record.object.metadata.uid, record.object as Pod);

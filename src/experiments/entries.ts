@@ -1,5 +1,5 @@
 /** Chooses the Services and Ingresses that get visitors, and learns what their requests reach. */
-import type { Ingress, Pod, Service } from '../api/types.gen.ts';
+import type { Ingress, Pod, Service, ValidatingWebhookConfiguration } from '../api/types.gen.ts';
 import { second } from '../kernel/index.ts';
 import type { AssumedCall } from '../lib/assumptions.ts';
 import type { Obstacle, Premise } from '../lib/experiments/report.ts';
@@ -80,7 +80,9 @@ export function* findEntries(
     (service) =>
       service.spec.ports?.some(
         ({ protocol, port }) => protocol === 'TCP' && !isDatabasePort(port),
-      ) && workloads.some((each) => each.isSelectedBy(service)),
+      ) &&
+      workloads.some((each) => each.isSelectedBy(service)) &&
+      !servesWebhook(copy, service),
   );
   const isCovered = (service: Service): boolean =>
     workloads.every(
@@ -114,7 +116,7 @@ export function* findEntries(
       services
         .filter((service) => wanted(service) && !isCovered(service))
         .toSorted(
-          (a, b) => Number(a.spec.clusterIP === 'None') - Number(b.spec.clusterIP === 'None'),
+          (a, b) => rankOf(a) - rankOf(b) || a.metadata.name.length - b.metadata.name.length,
         )
         .map((service) => visitsTo(targetOf(service))),
       isPublic,
@@ -137,8 +139,14 @@ export function* findEntries(
     true,
   );
   yield* addServices(isPublic, true);
-  yield* addServices((service) => !isPublic(service) && callsTo(service).length === 0);
+  const isUncalled = (service: Service): boolean => callsTo(service).length === 0;
+  yield* addServices(
+    (service) => !isPublic(service) && isUncalled(service) && !isHeadless(service),
+  );
   yield* addServices((service) => callsTo(service).length > 0 && !isOptional(service));
+  // A headless Service often only gives its Pods their names.
+  if (entries.length === 0)
+    yield* addServices((service) => isUncalled(service) && isHeadless(service));
   // An entry that a later one reaches too, such as a shop's own API, only costs time.
   const needed = entries.filter(
     (entry, index) =>
@@ -147,6 +155,25 @@ export function* findEntries(
   );
   return { entries: needed, failing };
 }
+
+const isHeadless = ({ spec }: Service): boolean => spec.clusterIP === 'None';
+
+/** Puts a workload's Service for people before those for its peers and agents. */
+function rankOf(service: Service): number {
+  const [{ name = '', port = 0 } = {}] = service.spec.ports ?? [];
+  const isWeb = /^(https?|web)/.test(name) || [80, 443, 8080].includes(port);
+  return 2 * Number(isHeadless(service)) + Number(!isWeb);
+}
+
+const servesWebhook = ({ cluster }: ClusterCopy, { metadata }: Service): boolean =>
+  ['Mutating', 'Validating']
+    .flatMap((kind) => [
+      ...cluster.of<ValidatingWebhookConfiguration>(`${kind}WebhookConfiguration`).values(),
+    ])
+    .flatMap(({ webhooks = [] }) =>
+      webhooks.flatMap(({ clientConfig }) => clientConfig.service ?? []),
+    )
+    .some(({ name, namespace }) => name === metadata.name && namespace === metadata.namespace);
 
 const targetOf = ({
   kind,

@@ -1,6 +1,6 @@
 /** Finds the directories in which a workload keeps data, and tests with a file whether they outlive a Pod. */
 import { isPodActive } from '../api/kinds/pod/queries.ts';
-import type { Container, PersistentVolumeClaim, Pod, Volume } from '../api/types.gen.ts';
+import type { ConfigMap, Container, PersistentVolumeClaim, Pod, Volume } from '../api/types.gen.ts';
 import { normalizePath } from '../host/file-paths.ts';
 import type { Image } from '../host/runtime/image.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
@@ -55,7 +55,7 @@ export function findDataDirectories(copy: ClusterCopy, workload: Workload): Data
       const { volume } = mounts.findLast(({ path }) => isWithin(directory, path)) ?? {};
       const isDisposable =
         volume?.persistentVolumeClaim === undefined &&
-        (mayBeEvicted || disposableName.test(volume?.name ?? '') || savesNothing(container));
+        (mayBeEvicted || disposableName.test(volume?.name ?? '') || isCache(copy, pod, container));
       const { name, image = '' } = container;
       return { container: name, image, directory, volume, isDisposable };
     });
@@ -107,10 +107,19 @@ function directoriesOf(pod: Pod, container: Container, image: Image | undefined)
   return moved.length > 0 && !isClaimed ? moved.map(({ path }) => path) : [usual];
 }
 
-/** Whether the arguments turn Redis's snapshots off, and leave its log off. */
-function savesNothing({ command = [], args = [] }: Container): boolean {
-  const line = [...command, ...args].map((word) => word || "''").join(' ');
-  return /--save (''|"")/.test(line) && !/--appendonly "?yes/.test(line);
+/** Whether the arguments or a ConfigMap make Redis a cache: it saves nothing, or evicts any key. */
+function isCache({ cluster }: ClusterCopy, { metadata, spec }: Pod, container: Container): boolean {
+  const { command = [], args = [] } = container;
+  const files = (spec.volumes ?? []).flatMap(({ configMap }) =>
+    Object.values(
+      cluster.find<ConfigMap>('ConfigMap', configMap?.name ?? '', metadata.namespace)?.data ?? {},
+    ),
+  );
+  const settings = [[...command, ...args].map((word) => word || "''").join(' '), ...files].join(
+    '\n',
+  );
+  const has = (setting: string): boolean => new RegExp(`(^|--)${setting}`, 'm').test(settings);
+  return (has(`save (''|"")`) || has('maxmemory-policy allkeys')) && !has('appendonly "?yes');
 }
 
 /** Whether each replica would have data of its own, so that more replicas are no remedy. */
@@ -128,33 +137,26 @@ export function hasOwnData(
       ) ?? [],
   );
   return (
+    name.kind === 'StatefulSet' ||
     claims.some(({ spec }) => !spec.accessModes?.some((mode) => mode.endsWith('Many'))) ||
     directories.some(({ volume }) => !volume?.persistentVolumeClaim && !volume?.nfs)
   );
 }
 
-/** Writes the test file in each Pod. Returns the directories in which that has worked. */
-export function* writeTestFiles(
+/** Writes the test file in each Pod. Returns the error if it cannot. */
+export function* writeTestFile(
   copy: ClusterCopy,
   workload: Workload,
-  directories: readonly DataDirectory[],
-): Work<DataDirectory[]> {
-  const written: DataDirectory[] = [];
-  for (const each of directories.filter(({ isDisposable }) => !isDisposable)) {
-    const [directory, file] = [shellLine([each.directory]), shellLine([testFileIn(each)])];
-    // A stand-in lacks its real image's directories. Root without capabilities can write only to its own.
-    const scripts = [
-      `mkdir -p ${directory} && touch ${file}`,
-      `owner=$(stat -c %u ${directory}); chown 0 ${directory} && touch ${file} && chown $owner ${directory}`,
-    ];
-    for (const script of scripts)
-      if (
-        !written.includes(each) &&
-        (yield* runInAllPods(copy, workload, each, 'sh', '-c', script))
-      )
-        written.push(each);
-  }
-  return written;
+  data: DataDirectory,
+): Work<string | undefined> {
+  const [directory, file] = [shellLine([data.directory]), shellLine([testFileIn(data)])];
+  const run = (script: string) => runInAllPods(copy, workload, data, 'sh', '-c', script);
+  // A stand-in lacks its real image's directories.
+  if (yield* run(`mkdir -p ${directory} && touch ${file}`)) return undefined;
+  const error = copy.output.split('\n')[1] ?? '';
+  // Root without capabilities can write only to its own directories.
+  const asOwner = `owner=$(stat -c %u ${directory}); chown 0 ${directory} && touch ${file} && chown $owner ${directory}`;
+  return (yield* run(asOwner)) ? undefined : error;
 }
 
 /** Returns the first directory whose test file a Pod does not have. */

@@ -7,7 +7,7 @@ import { type Application, startMarginOf, waitWhileChanging } from './applicatio
 import { type Blame, Blamer, type Disturbance } from './blame.ts';
 import type { Visits, Work } from './cluster-copy.ts';
 import type { Entry, ReachedService } from './entries.ts';
-import { type DataDirectory, findLostFile, writeTestFiles } from './stored-data.ts';
+import { type DataDirectory, findLostFile, writeTestFile } from './stored-data.ts';
 import type { Workload } from './workloads.ts';
 
 export interface TrialLoss {
@@ -133,8 +133,12 @@ export class Trial {
 
   *writeData(): Work {
     const { copy, data } = this.application;
-    for (const workload of this.disturbance.workloads)
-      this.testFiles.set(workload, yield* writeTestFiles(copy, workload, data.get(workload) ?? []));
+    for (const workload of this.workloads) {
+      const written: DataDirectory[] = [];
+      for (const each of data.get(workload) ?? [])
+        if ((yield* writeTestFile(copy, workload, each)) === undefined) written.push(each);
+      this.testFiles.set(workload, written);
+    }
   }
 
   *checkData(): Work {

@@ -163,7 +163,7 @@ export const plantedWeaknesses = [
         periodSeconds: 1,
         failureThreshold: 2,
       };
-      delete containerOf(app.api).lifecycle;
+      containerOf(app.api).lifecycle.preStop.sleep.seconds = 2;
     },
   ],
   [

@@ -87,6 +87,40 @@ it.each([
   expect(findings.map(({ loss }) => loss.directory)).toEqual(lost);
 });
 
+it('names the data that it cannot test', () => {
+  const { db } = soundApplication();
+  const container = {
+    name: 'db',
+    image: 'example/db:1',
+    ports: [{ containerPort: 5432 }],
+    securityContext: { readOnlyRootFilesystem: true },
+  };
+  db.spec.template.spec = { containers: [container] };
+  expect(reportOf(scriptOf({ db }), ['delete-pod']).leftOut).toMatchObject([
+    { object: { name: 'db' }, message: expect.stringMatching(/^mkdir: .*Read-only file system$/) },
+  ]);
+});
+
+it('explains the requests for a missing Pod of a replicated database, without a finding', () => {
+  const { web, webService, db, dbService } = soundApplication();
+  web.spec.template.spec.containers[0].env = [{ name: 'DB_URL', value: 'redis://db-0.db:6379' }];
+  web.spec.template.spec.topologySpreadConstraints = [];
+  const { selector, template } = db.spec;
+  template.spec.volumes = [{ name: 'data', emptyDir: {} }];
+  template.metadata.annotations = { 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'true' };
+  Object.assign(db, {
+    kind: 'StatefulSet',
+    spec: { replicas: 3, serviceName: 'db', selector, template },
+  });
+  dbService.spec.clusterIP = 'None';
+  expect(
+    reportOf(scriptOf({ web, webService, db, dbService }), ['delete-pod', 'rollout']),
+  ).toMatchObject({
+    findings: [],
+    unavoidable: [{ reason: 'stateful-pod', workload: { name: 'db' } }],
+  });
+});
+
 it.each([
   ['no-workloads', 'kubectl create job once --image=busybox -- true'],
   ['not-ready', 'kubectl create deployment web --image=busybox -- false'],

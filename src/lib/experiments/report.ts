@@ -146,9 +146,11 @@ export interface UnavoidableLoss {
     | 'undetected-node'
     /** The only Pod of a workload with data was away. A second replica helps only if the program replicates its data. */
     | 'one-copy-of-data'
+    /** One of several Pods with their own data was away. Whether clients switch to another depends on the program. */
+    | 'stateful-pod'
     /** The cluster's own DNS or Ingress controller was disturbed. */
     | 'cluster-service';
-  /** Set for `one-copy-of-data`. */
+  /** Set for `one-copy-of-data` and `stateful-pod`. */
   readonly workload?: ObjectName;
   /** The first experiment in which it occurred. The loss and the moment are those of this one. */
   readonly experiment: Experiment;
@@ -196,7 +198,7 @@ export interface TestReport {
   };
   readonly obstacle?: Obstacle;
   readonly workloads: readonly ObjectName[];
-  /** The workloads that were not ready before any experiment, and the public Services and Ingresses whose requests failed. */
+  /** The workloads that were not ready or whose data could not be written, and the public Services and Ingresses whose requests failed. */
   readonly leftOut: Obstacle['subjects'];
   /** The workloads that no visitor's request reached. Only their data and operations were tested. */
   readonly unvisited: readonly ObjectName[];

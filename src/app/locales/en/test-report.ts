@@ -275,6 +275,8 @@ export const messages = {
       'The cluster needs about 50 seconds to notice a dead node. Until then, its Pods count as ready and get their share of the requests. No manifest changes that, but clients can retry.',
     'one-copy-of-data':
       'A workload that keeps data has only one Pod, and nothing answers while that Pod is away. A second replica would have its own, separate data. Only the program’s own replication or a managed service helps.',
+    'stateful-pod':
+      'One of several Pods with their own data was away, and the requests for it failed. Whether clients switch to another Pod depends on the program’s replication, which Kubarium does not know.',
     'cluster-service':
       'The cluster’s own DNS or Ingress controller was disturbed. Its operator can prevent that, but your application’s manifests cannot.',
   } satisfies Record<UnavoidableLoss['reason'], string>,
@@ -298,7 +300,7 @@ export const messages = {
       'This world has several clusters. Test the application in a world with one.',
   } satisfies Record<Obstacle['reason'], string>,
   subject: (object: string, message: string) => `${object}: ${message}`,
-  leftOut: 'These did not work even before the experiments, so they were not tested:',
+  leftOut: 'These had an error even before the experiments, so they were not fully tested:',
   unvisited: (workloads: string) =>
     `No visitor’s request reached ${workloads}, so an outage there would go unnoticed. Only data, rollouts and drains were checked. If a program calls one of them, add that call to its image description.`,
   tested: (experiments: number, workloads: number) =>

@@ -235,6 +235,8 @@ export const messages: typeof english = {
       '集群大约需要 50 秒才能发现节点故障。在此之前，上面的 Pod 仍被当作就绪，照常分到请求。任何清单都改变不了这一点，但客户端可以重试。',
     'one-copy-of-data':
       '保存数据的工作负载只有一个 Pod，它不在时请求就得不到响应。简单地加一个副本，只会多出一份互不相通的数据。要解决这个问题，得靠程序自带的复制功能或托管服务。',
+    'stateful-pod':
+      '多个各自保存数据的 Pod 中有一个暂时不在，发给它的请求就失败了。客户端会不会改连其他 Pod，取决于程序自己的复制机制，Kubarium 无从得知。',
     'cluster-service':
       '集群自己的 DNS 或 Ingress 控制器受到了影响。这要由集群的运维人员来防范，应用的清单管不到。',
   },
@@ -255,7 +257,7 @@ export const messages: typeof english = {
     'several-clusters': '这个世界有多个集群。请在只有一个集群的世界里测试应用。',
   },
   subject: (object, message) => `${object}：${message}`,
-  leftOut: '以下对象在实验之前就不能正常工作，因此没有测试：',
+  leftOut: '以下对象在实验之前就出现了错误，因此没有得到完整的测试：',
   unvisited: (workloads) =>
     `访客的请求没有到达 ${workloads}，那里即使中断也发现不了，所以只检查了数据、更新和腾空。如果有程序会调用它们，请把调用写进该程序的镜像描述。`,
   tested: (experiments, workloads) =>
