@@ -10,7 +10,9 @@ export interface HomeFile {
 
 /** The limits of one import. The files are stored in the session, and replayed with it. */
 export const maxImportFiles = 2_000;
-export const maxImportMegabytes = 4;
+export const maxImportMegabytes = 20;
+/** Up to this size, an import has all files. A larger one has those that a deployment or an exercise needs. */
+export const maxWholeMegabytes = 4;
 
 /** The limits of the folder or the zip from which the files are selected. */
 export const maxListedEntries = 50_000;
@@ -112,6 +114,9 @@ export const doubtfulNamesAdvice =
 /** Returns `a` and `a/b` for `a/b/c`. */
 export const foldersOf = (path: string): string[] =>
   [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+
+/** Returns `a` for `a/b/c`. */
+export const topNameOf = (path: string): string => path.split('/', 1)[0] ?? '';
 
 export const formatSize = (bytes: number): string =>
   bytes < 2 ** 20 ? `${Math.ceil(bytes / 1024)} kB` : `${(bytes / 2 ** 20).toFixed(1)} MB`;

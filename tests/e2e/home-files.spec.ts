@@ -48,7 +48,7 @@ test('a large zip asks for chapters, and a later chapter joins the first @releas
   const copy = dialog.getByRole('button', { name: 'Copy' });
 
   for (const name of ['ch1', 'ch29', 'ch30']) await chapter(name).check();
-  await expect(dialog.getByRole('status')).toHaveText('Chosen: 3 files, 6.0 MB (over the limit)');
+  await expect(dialog.getByRole('status')).toHaveText('Chosen: 3 files, 22.0 MB (over the limit)');
   await expect(copy).toBeDisabled();
   const { violations } = await new AxeBuilder({ page })
     .setLegacyMode()
@@ -65,7 +65,7 @@ test('a large zip asks for chapters, and a later chapter joins the first @releas
   for (const name of ['ch29', 'ch30']) await chapter(name).uncheck();
   await copy.click();
   await expect(page.locator('.notice')).toContainText(
-    'Copied 1 file to ~/course-main. Left out: other chapters (29 files, 6.0 MB); pictures, videos and fonts (1 file, 5.0 MB).',
+    'Copied 1 file to ~/course-main. Left out: other chapters (29 files, 22.0 MB); pictures, videos and fonts (1 file, 5.0 MB).',
   );
 
   await page.getByRole('button', { name: 'Chapters…' }).click();

@@ -100,19 +100,19 @@ test(
 
     writeFileSync(inFolder('project/large'), Buffer.alloc(5 * 2 ** 20));
     for (const name of ['project/a.yaml', 'project/k8s/b.yaml'])
-      writeFileSync(inFolder(name), Buffer.alloc(3 * 2 ** 20, '#'));
+      writeFileSync(inFolder(name), Buffer.alloc(11 * 2 ** 20, '#'));
     expect(await kubarium(['run', '--files', 'project'], 'ls')).toEqual({
       code: 1,
       stdout: '',
       stderr: expect.stringContaining(
-        '  .    2 files, 3.0 MB, without subfolders\n  k8s  1 file, 3.0 MB\n',
+        '  .    2 files, 11.0 MB, without subfolders\n  k8s  1 file, 11.0 MB\n',
       ),
     });
     expect(await kubarium(['run', '--files', 'project', '--chapter', 'k8s'], 'echo k8s/*')).toEqual(
       {
         code: 0,
         stdout: 'k8s/b.yaml k8s/logo.png\n',
-        stderr: expect.stringContaining('not copied: other chapters (3 files, 8.0 MB)'),
+        stderr: expect.stringContaining('not copied: other chapters (3 files, 16.0 MB)'),
       },
     );
   },

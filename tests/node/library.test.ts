@@ -125,7 +125,7 @@ test.each([
   ['cannot read /home/learner/no: no such file', () => cluster.read('no')],
   ['cannot write /tmp: it is a folder', () => cluster.write('/tmp', '')],
   ['/etc/hosts is not a folder', () => cluster.write('/etc/hosts/a', '')],
-  ['the limit is 4 MB', () => cluster.write('large', 'x'.repeat(5e6))],
+  ['the limit is 20 MB', () => cluster.write('large', 'x'.repeat(21e6))],
   ['unknown kind "pots"', () => cluster.list('pots')],
   ['has only one', () => cluster.list('pods', { cluster: 'b' })],
   ['the fault must be an object such as', () => cluster.fault('power-off')],

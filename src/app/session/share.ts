@@ -31,7 +31,9 @@ export function withoutEnd<T extends SavedBranch | SessionFile>(history: T): T {
 }
 
 function fragmentOf(session: SessionFile): string | undefined {
-  const fragment = MARK + packText(JSON.stringify(session));
+  const text = JSON.stringify(session);
+  if (text.length > UNPACKED_MAX) return undefined;
+  const fragment = MARK + packText(text);
   return fragment.length > LINK_MAX ? undefined : fragment;
 }
 

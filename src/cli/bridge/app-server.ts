@@ -30,8 +30,8 @@ export interface AppOptions {
   readonly tls?: KeyPair;
 }
 
-/** The maximum size of a message from a page, which is a command or a file. */
-const maxMessageBytes = 8 * 1024 * 1024;
+/** The maximum size of a message from a page, which is a command, a file or an import. */
+const maxMessageBytes = 32 * 1024 * 1024;
 
 /** Serves the page. Returns the text for the `app` line that `serve` prints. */
 export async function serveApp(options: AppOptions): Promise<string> {

@@ -1,4 +1,5 @@
 /** `kubarium run`: runs a script on the console of a fresh world, as fast as possible. */
+import { storeFiles } from '../../lib/import/stored-files.ts';
 import { runScriptToEnd } from '../run-to-end.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { homeFilesOf } from '../../views/queries/console-queries.ts';
@@ -28,7 +29,7 @@ export async function run(args: ParsedArguments, booted?: ScriptWorld): Promise<
   const chapters = args.values['chapter'] ?? [];
   if (folder === undefined && chapters.length > 0) throw new UsageError('--chapter needs --files');
   if (folder !== undefined) {
-    played.apply({ type: 'files', files: importFiles(folder, chapters, homeFilesOf(world)) });
+    played.apply({ type: 'files', files: storeFiles(importFiles(folder, chapters, homeFilesOf(world))) });
   }
   for (const value of args.values['url'] ?? []) {
     played.apply(readFileForUrl(value));

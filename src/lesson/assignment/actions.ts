@@ -1,4 +1,5 @@
 /** Lists what a user did in a session, as actions that a lesson can repeat on a new cluster. */
+import { restoreFiles } from '../../lib/import/stored-files.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { createMergePatch } from '../../api/patch/index.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
@@ -118,7 +119,7 @@ class ActionRecorder {
         return add(
           'file',
           describeInput(input).slice(2),
-          input.files.flatMap((file) => [
+          restoreFiles(input.files).flatMap((file) => [
             ...(file.path.endsWith('/') ? [] : [savedFile(file)]),
             ...(file.isExecutable ? [{ command: `chmod +x ~/${quote(file.path)}` }] : []),
           ]),

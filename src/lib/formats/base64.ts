@@ -58,6 +58,8 @@ function decodeToText(encoded: string, letters: string): string | undefined {
 /** Decodes base64 to bytes. Returns undefined if it is invalid. */
 export const bytesOfBase64 = (encoded: string): Uint8Array | undefined =>
   decode(encoded, base64Letters);
+export const bytesOfBase64Url = (encoded: string): Uint8Array | undefined =>
+  decode(encoded, base64UrlLetters);
 
 function decode(encoded: string, letters: string): Uint8Array | undefined {
   const digits = encoded.replace(/=+$/, '');

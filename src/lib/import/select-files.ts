@@ -7,6 +7,7 @@ import {
   type LeftOut,
   type LeftOutKind,
   maxImportFiles,
+  maxWholeMegabytes,
 } from '../file-import.ts';
 import { kindOf } from './file-kinds.ts';
 import { groupFiles, type SizedFile, topFolderOf } from './listing.ts';
@@ -34,10 +35,12 @@ const amountOf = (files: readonly SizedFile[]): Amount => ({
   bytes: files.reduce((sum, { size }) => sum + size, 0),
 });
 const fits = (files: readonly SizedFile[]): boolean => fitsImport(amountOf(files));
+const isSmall = (files: readonly SizedFile[]): boolean =>
+  fits(files) && amountOf(files).bytes <= maxWholeMegabytes * 2 ** 20;
 const isReadme = ({ path }: SizedFile): boolean => /(^|\/)readme[^/]*\.(md|rst|adoc)$/i.test(path);
 
 /**
- * Selects all files if they fit. Otherwise it selects those that exercises need, and fills the room
+ * Selects all files if they are small. Otherwise it selects those that exercises need, and fills the room
  * with READMEs and small files. Throws an `ImportError` if no choice of chapters can help.
  *
  * @param chosen the names of chapters, or any other paths. With none, the whole listing is wanted.
@@ -54,7 +57,11 @@ export function selectFiles<File extends SizedFile>(
   const wanted = chosen.length === 0 ? all : filesOfChapters(all, top, chosen);
 
   const originals = wanted.filter(({ isLinked }) => isLinked !== true);
-  const base = [wanted, originals, wanted.filter(isNeeded)].find(fits);
+  const needed = wanted.filter(isNeeded);
+  // A picture or a data file that comes alone is what the user wants.
+  const base =
+    [wanted, originals].find(isSmall) ??
+    (needed.length === 0 ? [wanted, needed] : [needed, originals.filter(isNeeded)]).find(fits);
   if (base === undefined && chapters.some(fitsImport))
     return { files: undefined, leftOut: [], chapters };
   const kept = base === undefined ? new Set<File>() : fillRoom(base, wanted, isNeeded);

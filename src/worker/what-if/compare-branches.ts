@@ -1,4 +1,5 @@
 /** Plays two branches side by side, and collects their traffic and their differences. */
+import { restoreFiles } from '../../lib/import/stored-files.ts';
 import { homeOf } from '../../host/home.ts';
 import { type Ms, second } from '../../kernel/index.ts';
 import { nodeHoursIn } from '../../views/provider-views.ts';
@@ -123,7 +124,7 @@ function* compareInputs({ spans, pairs }: Alignment, runs: Runs): Sliced<() => C
 /** Returns the files that an input is about to replace, if only the second branch has their text. */
 function overwrittenFiles(input: Input, runs: Runs): InputNote[] {
   if (input.type !== 'file' && input.type !== 'edited' && input.type !== 'files') return [];
-  const files = input.type === 'files' ? input.files : [input];
+  const files = input.type === 'files' ? restoreFiles(input.files) : [input];
   const name = input.type === 'files' ? undefined : input.machine;
   const read = ({ engine }: BranchRun, path: string): string | undefined => {
     const machine = [...engine.machines.values()].find(({ description }) =>

@@ -2,6 +2,7 @@
  * Applies the learner's inputs to one machine. Inputs arrive as external events, so they are part
  * of history.
  */
+import { restoreFiles } from '../../lib/import/stored-files.ts';
 import { type Machine, editorOf } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
@@ -126,7 +127,8 @@ export class InputHandler {
     this.site.trace({ type: 'saved', path: at, bytes: text.length });
   }
 
-  private copy({ files }: Input & { type: 'files' }): void {
+  private copy(input: Input & { type: 'files' }): void {
+    const files = restoreFiles(input.files);
     const home = homeOf(this.machine.description.role);
     writeHomeFiles(this.machine.files, home, files);
     for (const { path, text } of files)

@@ -2,7 +2,7 @@
 import type { EditRequest } from '../../host/editing.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
 import type { AssumedField } from '../../lib/assumptions.ts';
-import type { HomeFile } from '../../lib/file-import.ts';
+import { areStoredFiles, type StoredFile } from '../../lib/import/stored-files.ts';
 import { isObject } from '../../lib/json.ts';
 import { hasVisitorsShape } from '../../lib/traffic/visitor-input.ts';
 import type { VisitorsInput } from '../../lib/traffic/visitors.ts';
@@ -38,7 +38,7 @@ export type Input =
       readonly attributes?: FileAttributes;
     }
   /** The user's own files, copied to the home folder on the console's machine. */
-  | { readonly type: 'files'; readonly files: readonly HomeFile[] }
+  | { readonly type: 'files'; readonly files: readonly StoredFile[] }
   /** A real file, which the simulated internet serves at this URL from now on. */
   | { readonly type: 'download'; readonly url: string; readonly text: string }
   /** Stand-ins for all tags of these images. Without `images`, for every image that Kubarium lacks. */
@@ -167,8 +167,7 @@ function hasShape(input: Record<string, unknown>): boolean {
   const isText = (field: string): boolean =>
     input[field] === undefined || typeof input[field] === 'string';
   if (input['type'] === 'edited' && !['text', 'target', 'stdin'].every(isText)) return false;
-  if (input['type'] === 'files')
-    return Array.isArray(input['files']) && input['files'].every(isFile);
+  if (input['type'] === 'files') return areStoredFiles(input['files']);
   return fields.every((field) => typeof input[field] === 'string');
 }
 
@@ -179,9 +178,6 @@ const areImageNames = (names: unknown): boolean =>
   Array.isArray(names) &&
   names.length > 0 &&
   names.every((name) => typeof name === 'string' && typeof parseReference(name) !== 'string');
-
-const isFile = (file: unknown): boolean =>
-  isObject(file) && typeof file['path'] === 'string' && typeof file['text'] === 'string';
 
 /** Describes an input by its typed text or its fault. Returns '' if it has no description. */
 export function describeInput(input: Input): string {

@@ -2,6 +2,7 @@
  * `lesson record`: drafts a step from a session played on the page or with `kubarium run`. The
  * actions become its solution, and the changes in the cluster become its goals.
  */
+import { restoreFiles } from '../../../lib/import/stored-files.ts';
 import { stringify } from 'yaml';
 import { listActions, type RecordedAction } from '../../../lesson/assignment/actions.ts';
 import { proposeGoals } from '../../../lesson/assignment/goals.ts';
@@ -66,7 +67,7 @@ function actionsOf(input: Input): unknown[] {
     case 'file':
       return [{ write: input.path, text: input.text }];
     case 'files':
-      return input.files
+      return restoreFiles(input.files)
         .filter(({ path }) => !path.endsWith('/'))
         .map(({ path, text }) => ({ write: path, text }));
     case 'fault':
