@@ -45,6 +45,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   incidentReport: true,
   files: true,
   homeFiles: true,
+  deployOffers: true,
   readFile: true,
   exceptionIn: true,
   diff: true,

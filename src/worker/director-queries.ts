@@ -1,4 +1,5 @@
 /** The director's read-only queries. `Director` in protocol.ts describes them. */
+import { inputsOf } from '../session/timeline-entry.ts';
 import { helpMessage } from '../views/help/help.ts';
 import { queryPicture } from '../views/pictures/query.ts';
 import { queryDiagram } from '../views/diagrams/query.ts';
@@ -7,9 +8,10 @@ import {
   completeAt,
   exceptionAt,
   filesAt,
-  homeFilesOf,
+  homeFilesWithPending,
   readFileAt,
 } from '../views/queries/console-queries.ts';
+import { deployOffersAt } from '../views/queries/deploy-offers.ts';
 import { changedEditorSchema, type EditorSchema } from '../views/queries/editor-schema.ts';
 import { findYamlProblems } from '../views/yaml/find-problems.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
@@ -52,7 +54,12 @@ export class DirectorQueries {
   readonly help = this.withEngine(helpMessage);
   readonly complete = this.afterSeek(completeAt);
   readonly files = this.afterSeek(filesAt);
-  readonly homeFiles = this.afterSeek(homeFilesOf);
+  readonly homeFiles = this.afterSeek((engine) =>
+    engine ? homeFilesWithPending(engine, inputsOf(this.runner.timeline.current.inputs)) : [],
+  );
+  readonly deployOffers = this.withEngine((engine, scope: 'latest' | 'all') =>
+    deployOffersAt(engine, inputsOf(this.runner.timeline.current.inputs), scope),
+  );
   readonly readFile = this.afterSeek(readFileAt);
   readonly exceptionIn = this.afterSeek(exceptionAt);
 

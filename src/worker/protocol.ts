@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { DeployOffers } from '../lib/deployables/fit.ts';
 import type { PictureRequest, PictureView } from '../views/pictures/picture-view.ts';
 import type { IncidentReport } from '../views/incident/report.ts';
 import type { HelpMessage, HelpRequest } from '../views/help/message.ts';
@@ -320,6 +321,8 @@ export interface Director {
   /** Files on the console's machine: paths below the home directory. */
   files(): Promise<readonly string[]>;
   homeFiles(): Promise<readonly HomeFile[]>;
+  /** Returns what can be deployed from the files that were added last, or from all. */
+  deployOffers(scope: 'latest' | 'all'): Promise<DeployOffers | undefined>;
   readFile(path: string): Promise<string | undefined>;
   /** The last exception of the program in a file, with its line in this text. */
   exceptionIn(path: string, text: string): Promise<ProgramException | undefined>;

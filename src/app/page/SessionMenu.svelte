@@ -14,6 +14,7 @@
   import { startingPoints } from '../../lib/starting-points.ts';
   import { messages } from '../learning/starting-points/messages.ts';
   import { DEFAULT_WORLD } from '../session/first-sessions.ts';
+  import { offersDeployment } from '../workspace/deploy/availability.ts';
   import { newClusterOffer } from './new-cluster/offer.svelte.ts';
   import { messages as newClusterMessages } from './new-cluster/messages.ts';
 
@@ -131,6 +132,14 @@
   <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}>
     {i18n.current.addFolder}
   </button>
+  {#if offersDeployment()}
+    <button
+      class="item"
+      onclick={async () => (await import('../workspace/deploy/open-offer.ts')).openDeployOffer()}
+    >
+      {i18n.current.deployFiles}
+    </button>
+  {/if}
   <button class="item" onclick={async () => (await transfer()).downloadHome()}>
     {i18n.current.downloadHome}
   </button>

@@ -21,6 +21,7 @@ export const manualTopics = {
   standIns: 'own-application.md#stand-in-images',
   imageCard: 'own-application.md#correct-what-is-assumed',
   ownFiles: 'own-application.md#bring-and-take-files',
+  deploy: 'own-application.md#deploy-what-you-brought',
   npm: 'own-application.md#npm',
   node: 'node.md#what-works',
   downloads: 'guides.md#files-from-the-internet',

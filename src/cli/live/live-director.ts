@@ -3,6 +3,8 @@
  * world, at its speed. Each page has its own past, which a private director replays from the
  * history.
  */
+import type { DeployOffers } from '../../lib/deployables/fit.ts';
+import { deployOffersAt } from '../../views/queries/deploy-offers.ts';
 import { diagnose } from '../../views/diagnosis/diagnose.ts';
 import { findYamlProblems } from '../../views/yaml/find-problems.ts';
 import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
@@ -291,6 +293,10 @@ export class LiveDirector implements Director {
 
   async homeFiles(): Promise<readonly HomeFile[]> {
     return homeFilesOf(this.live.world.engine);
+  }
+
+  async deployOffers(scope: 'latest' | 'all'): Promise<DeployOffers> {
+    return deployOffersAt(this.live.world.engine, this.session().inputs, scope);
   }
 
   async exceptionIn(path: string, text: string): Promise<ProgramException | undefined> {

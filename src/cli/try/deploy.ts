@@ -1,5 +1,8 @@
 /** Carries out a plan of `kubarium try`, and says what it does. */
+import { fitOf } from '../../lib/deployables/fit.ts';
+import { storeFiles } from '../../lib/import/stored-files.ts';
 import { translateNotes } from '../../lib/notes/format.ts';
+import { featuresOf } from '../../views/queries/deploy-offers.ts';
 import { noteTranslationFor } from '../note-language.ts';
 import type { ScriptWorld } from '../script-world.ts';
 import { Deployer, maxWaitMinutes } from './deployer.ts';
@@ -65,9 +68,13 @@ export function deploy(
   };
 
   log.print(...describePlan(plan, played, words));
-  played.apply({ type: 'files', files: plan.files });
+  played.apply({ type: 'files', files: storeFiles(plan.files) });
   played.apply({ type: 'stand-ins' });
   for (const { command } of plan.descriptions) run(command);
+  if (plan.chosen) {
+    const { needs, namespaces } = plan.chosen;
+    fitOf(needs, featuresOf(played.engine, namespaces)).commands.forEach(run);
+  }
   plan.commands.forEach(run);
   log.print(words.command.waiting);
   for (const missing of deployer.waitForWorkloads()) {

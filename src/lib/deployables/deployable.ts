@@ -44,7 +44,11 @@ export type Caveat =
 /** What objects need of a cluster. In a list of classes, '' is the default class. */
 export interface Needs {
   readonly storageClasses: readonly string[];
+  /** Those of them whose volumes must be writable or readable on several nodes. */
+  readonly sharedClasses: readonly string[];
   readonly ingressClasses: readonly string[];
+  /** Those of them that the old annotation `kubernetes.io/ingress.class` names. */
+  readonly annotatedIngressClasses: readonly string[];
   readonly gatewayClasses: readonly string[];
   readonly loadBalancer: boolean;
   readonly metrics: boolean;

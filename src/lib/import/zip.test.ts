@@ -137,7 +137,7 @@ test.each([
   ['damaged-zip', () => patched(zipOf({ a: ' '.repeat(2 ** 20) }), 24, [0, 16, 0, 0])],
   ['long-path', () => zipOf({ ['a/'.repeat(41)]: '' })],
   ['unsafe-path', () => zipOf({ '../a': '1' })],
-  ['too-large', () => patched(zipOf({ a: '1' }), 24, [1, 0, 0x40, 0])],
+  ['too-large', () => patched(zipOf({ a: '1' }), 24, [1, 0, 0x40, 1])],
   [
     'too-many',
     () =>

@@ -46,7 +46,9 @@ export function findDeployables(files: readonly HomeFile[]): Deployable[] {
     const others = (candidate.variants ?? []).flatMap((variant) => withImages(variant).slice(0, 1));
     return { ...first, variants: [...built, ...others] };
   });
-  const alone = dockerfiles.filter(({ name }) => !named.has(name)).map(standAlone);
+  const alone = dockerfiles
+    .filter(({ name, path }) => !named.has(name) && (found.length === 0 || !isAside(path)))
+    .map(standAlone);
   const inReadmes = pathsInReadmes(folder);
   return [...candidates, ...alone]
     .map((candidate) => {

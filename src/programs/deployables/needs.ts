@@ -19,6 +19,7 @@ export function needsOf(objects: readonly JsonObject[]): Needs {
   const all = (kind: string): JsonObject[] => objects.filter((each) => kindOf(each) === kind);
   const notAmong = (kind: string, names: readonly string[]): string[] =>
     distinct(names).filter((name) => !all(kind).some((each) => objectNameOf(each) === name));
+  const claims = dynamicClaimsOf(objects);
   const autoscalers = all('HorizontalPodAutoscaler');
   const workloads = objects.filter((each) => isWorkload(each) && kindOf(each) !== 'DaemonSet');
   const total = (resource: string): number =>
@@ -26,8 +27,17 @@ export function needsOf(objects: readonly JsonObject[]): Needs {
   const gatewayObjects = objects.filter((each) => apiGroupOf(each) === gatewayGroup);
   const gatewayClasses = gatewayObjects.flatMap((each) => textsAt(each, 'spec.gatewayClassName'));
   return {
-    storageClasses: notAmong('StorageClass', claimedClasses(objects)),
+    storageClasses: notAmong('StorageClass', claims.map(classOf)),
+    sharedClasses: distinct(
+      claims
+        .filter((each) => textsAt(each, 'spec.accessModes').some((mode) => mode.endsWith('Many')))
+        .map(classOf),
+    ),
+
     ingressClasses: notAmong('IngressClass', all('Ingress').map(ingressClassOf)),
+    annotatedIngressClasses: distinct(
+      all('Ingress').flatMap((each) => annotatedClassOf(each) ?? []),
+    ),
     gatewayClasses:
       gatewayObjects.length > 0 && gatewayClasses.length === 0
         ? ['']
@@ -68,8 +78,8 @@ function needsOwnNodes(workload: JsonObject): boolean {
   return valuesAt(spec, terms).length + valuesAt(spec, 'containers.ports.hostPort').length > 0;
 }
 
-/** Returns the classes of the claims that no PersistentVolume among the objects is for. */
-function claimedClasses(objects: readonly JsonObject[]): string[] {
+/** Returns the claims that no PersistentVolume among the objects is for. */
+function dynamicClaimsOf(objects: readonly JsonObject[]): Json[] {
   const volumes = objects.filter((each) => kindOf(each) === 'PersistentVolume');
   const provided = new Set(volumes.map((each) => textAt(each, 'spec.storageClassName') ?? ''));
   return objects
@@ -78,13 +88,18 @@ function claimedClasses(objects: readonly JsonObject[]): string[] {
         ? [each]
         : valuesAt(each, 'spec.volumeClaimTemplates'),
     )
-    .map((claim) => textAt(claim, 'spec.storageClassName'))
-    .filter((name) => name !== '' && !provided.has(name ?? ''))
-    .map((name) => name ?? '');
+    .filter(
+      (claim) => textAt(claim, 'spec.storageClassName') !== '' && !provided.has(classOf(claim)),
+    );
 }
 
-function ingressClassOf(ingress: JsonObject): string {
+const classOf = (claim: Json): string => textAt(claim, 'spec.storageClassName') ?? '';
+
+const ingressClassOf = (ingress: JsonObject): string =>
+  textAt(ingress, 'spec.ingressClassName') ?? annotatedClassOf(ingress) ?? '';
+
+function annotatedClassOf(ingress: JsonObject): string | undefined {
   const [annotations] = valuesAt(ingress, 'metadata.annotations');
-  const legacy = (annotations as JsonObject | undefined)?.['kubernetes.io/ingress.class'];
-  return textAt(ingress, 'spec.ingressClassName') ?? (typeof legacy === 'string' ? legacy : '');
+  const name = (annotations as JsonObject | undefined)?.['kubernetes.io/ingress.class'];
+  return typeof name === 'string' ? name : undefined;
 }

@@ -2,6 +2,9 @@
  * Queries from the console and the editor about the shown time, in whichever thread machines run.
  */
 import type { HomeFile } from '../../lib/file-import.ts';
+import { restoreFiles } from '../../lib/import/stored-files.ts';
+import type { Ms } from '../../kernel/index.ts';
+import type { TimedInput } from '../../world/inputs/input.ts';
 import { readHomeFiles } from '../../world/inputs/home-files.ts';
 import { machineOfTerminal, namesObjects } from './complete.ts';
 import { observerOfContext } from './current-context.ts';
@@ -50,6 +53,23 @@ const editable =
 export function homeFilesOf(world: Pick<ObservedWorld, 'machines'> | undefined): HomeFile[] {
   const files = laptop(world)?.files;
   return files === undefined ? [] : readHomeFiles(files, '/home/learner');
+}
+
+export type PlayedWorld = ObservedWorld & { readonly now: Ms; readonly reached: Ms };
+
+/** Also has the files that were just added, if no time has passed for the world to copy them. */
+export function homeFilesWithPending(
+  world: PlayedWorld,
+  inputs: readonly TimedInput[],
+): HomeFile[] {
+  const pending = inputs.flatMap(({ at, input }) =>
+    input.type === 'files' && at >= world.now && at <= world.reached + 1
+      ? restoreFiles(input.files)
+      : [],
+  );
+  return [
+    ...new Map([...homeFilesOf(world), ...pending].map((file) => [file.path, file])).values(),
+  ];
 }
 
 export function readFileAt(world: ObservedWorld | undefined, path: string): string | undefined {

@@ -2,8 +2,8 @@
 import { advance } from '../page.ts';
 import { useCloseUp } from './close-up.ts';
 import { testApplication } from './experiments.ts';
-import { addChapter } from './files.ts';
 import { askForHelp, openAssumedCall, pointAtName, useStandIn } from './help.ts';
+import { addChapter, deployFiles } from './files.ts';
 import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
@@ -130,6 +130,7 @@ export const actions: Readonly<Record<string, Action>> = {
   forward: { weight: 1, run: navigation.goForward },
   reload: { weight: 3, run: navigation.reload },
   chapter: { weight: 1, variants: ['copy', 'copy', 'cancel'], run: addChapter },
+  deploy: { weight: 1, variants: ['here', 'cloud', 'later'], run: deployFiles },
   'change-mind': {
     weight: 2,
     variants: ['back', navigation.firstLesson],

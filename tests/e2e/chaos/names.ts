@@ -4,6 +4,7 @@ import { messages as enCloseUp } from '../../../src/app/locales/en/close-up.ts';
 import { messages as enConsole } from '../../../src/app/locales/en/console.ts';
 import { messages as enEditor } from '../../../src/app/locales/en/editor.ts';
 import { messages as enExperiments } from '../../../src/app/locales/en/experiments.ts';
+import { messages as enDeploy } from '../../../src/app/locales/en/deploy.ts';
 import { messages as enFiles } from '../../../src/app/locales/en/home-files.ts';
 import { messages as enNewCluster } from '../../../src/app/locales/en/new-cluster.ts';
 import { messages as enPage } from '../../../src/app/locales/en/page.ts';
@@ -15,6 +16,7 @@ import { messages as zhCloseUp } from '../../../src/app/locales/zh/close-up.ts';
 import { messages as zhConsole } from '../../../src/app/locales/zh/console.ts';
 import { messages as zhEditor } from '../../../src/app/locales/zh/editor.ts';
 import { messages as zhExperiments } from '../../../src/app/locales/zh/experiments.ts';
+import { messages as zhDeploy } from '../../../src/app/locales/zh/deploy.ts';
 import { messages as zhFiles } from '../../../src/app/locales/zh/home-files.ts';
 import { messages as zhNewCluster } from '../../../src/app/locales/zh/new-cluster.ts';
 import { messages as zhPage } from '../../../src/app/locales/zh/page.ts';
@@ -38,6 +40,7 @@ export const names = {
   console: namesIn(enConsole, zhConsole),
   editor: namesIn(enEditor, zhEditor),
   experiments: namesIn(enExperiments, zhExperiments),
+  deploy: namesIn(enDeploy, zhDeploy),
   files: namesIn(enFiles, zhFiles),
   newCluster: namesIn(enNewCluster, zhNewCluster),
   page: namesIn(enPage, zhPage),

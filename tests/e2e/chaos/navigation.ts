@@ -46,7 +46,7 @@ async function forgetSavedDraft(user: User): Promise<void> {
   if (user.draft && JSON.stringify(session).includes(user.draft.word)) user.draft = undefined;
 }
 
-async function leave(user: User, gesture: () => Promise<unknown>): Promise<void> {
+export async function leave(user: User, gesture: () => Promise<unknown>): Promise<void> {
   await forgetSavedDraft(user);
   user.halfLine = undefined;
   await gesture();

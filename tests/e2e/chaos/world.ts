@@ -7,6 +7,7 @@ interface World {
   readonly playback: Playback;
   readonly lesson: LessonView | undefined;
   readonly lessonId: string | undefined;
+  readonly isAtPrompt: boolean;
 }
 
 declare const kubarium: { readonly world: World & { readonly director?: Director } };
@@ -20,8 +21,8 @@ export async function readWorld(page: Page): Promise<WorldState> {
   // Playwright transfers one string much faster than an object.
   const json = await page.evaluate(async () => {
     const session = await kubarium.world.director?.export(true);
-    const { now, playback, lesson, lessonId } = kubarium.world;
-    return JSON.stringify({ session, now, playback, lesson, lessonId });
+    const { now, playback, lesson, lessonId, isAtPrompt } = kubarium.world;
+    return JSON.stringify({ session, now, playback, lesson, lessonId, isAtPrompt });
   });
   return JSON.parse(json);
 }

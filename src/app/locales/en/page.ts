@@ -81,6 +81,7 @@ export const messages = {
   homeFolder: 'Home folder on the laptop',
   addFiles: 'Add files or a zip…',
   addFolder: 'Add a folder…',
+  deployFiles: 'Deploy your files…',
   downloadHome: 'Download the home folder',
   storedWork: 'Stored work…',
   earlierSessions: 'Earlier sessions',

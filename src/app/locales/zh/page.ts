@@ -104,6 +104,7 @@ export const messages: PageMessages = {
   homeFolder: '笔记本电脑上的主目录',
   addFiles: '添加文件或 zip……',
   addFolder: '添加文件夹……',
+  deployFiles: '部署你的文件……',
   downloadHome: '下载主目录',
   storedWork: '已保存的内容……',
   earlierSessions: '以前的会话',

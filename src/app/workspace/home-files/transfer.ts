@@ -12,10 +12,12 @@ import { writeZip } from '../../../lib/import/zip.ts';
 import { world } from '../../state/world.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { closeNotice, notify, showNotice } from '../../ui/notices.svelte.ts';
+import type { Notice } from '../../ui/notice.ts';
+import { offersDeployment } from '../deploy/availability.ts';
 import ChapterDialog from './ChapterDialog.svelte';
 import { listSources, readFiles, type Source } from './read-sources.ts';
 import { homeFileMessages } from './messages.ts';
-import { sessionHasRoomFor } from './session-room.ts';
+import { inputFor } from './files-input.ts';
 
 /** Copies files as one input of the session, and says what happened. If they are too many, it asks which. */
 export const addFiles = (sources: readonly Source[]): Promise<void> =>
@@ -46,9 +48,7 @@ async function copy(
   if (selected === undefined) return choose();
   const files = await readFiles(selected);
   const replaced = checkImport(files, (await world.director?.homeFiles()) ?? []);
-  const input = { type: 'files', files } as const;
-  if (!(await sessionHasRoomFor(input))) throw new ImportError({ type: 'session-full' });
-  await world.act(input);
+  await world.act(await inputFor(files));
 
   const words = homeFileMessages.current;
   const count = files.filter(({ path }) => !path.endsWith('/')).length;
@@ -56,7 +56,7 @@ async function copy(
   const skipped = leftOut.map(words.leftOut);
   if (budget.skippedLinks > 0) skipped.push(words.skippedLinks(budget.skippedLinks));
   if (budget.skipped.size > 0) skipped.push(shortList([...budget.skipped]));
-  showNotice({
+  const notice: Notice = {
     text:
       words.copied(count, placesOf(files)) +
       (replaced.length > 0 ? words.replaced(replaced.length) : '') +
@@ -66,7 +66,9 @@ async function copy(
     kind: scripts.length > 0 || budget.hasDoubtfulNames ? 'bad' : 'good',
     ...(leftOut.length > 0 &&
       chapters.length > 1 && { offer: { text: words.addChapters, run: choose } }),
-  });
+  };
+  showNotice(notice);
+  if (offersDeployment()) await (await import('../deploy/open-offer.ts')).offerAfterCopy(notice);
 }
 
 function askForChapters(
