@@ -8,7 +8,7 @@ import { Folder } from './folder.ts';
 import { type Kustomization, listKustomizations, readKustomization } from './kustomizations.ts';
 import { readManifestFile } from './manifest-files.ts';
 import { groupManifests } from './manifest-groups.ts';
-import { readManifests } from './manifests.ts';
+import { definitionsIn, readManifests } from './manifests.ts';
 import { needsOf } from './needs.ts';
 import {
   distinct,
@@ -90,8 +90,9 @@ function findManifests(folder: Folder, kustomizations: readonly Kustomization[])
     .filter((path) => !taken.has(path) && !kustomized.has(folderOf(path)))
     .filter((path) => !chartParts.some((part) => isBelow(path, part)))
     .flatMap((path) => readManifestFile(folder, path) ?? []);
+  const definitions = definitionsIn(files);
   return groupManifests(files).map((group) => ({
-    ...readManifests(folder, group, files),
+    ...readManifests(folder, group, definitions),
     isBase: group.files.every(({ path }) => resources.has(path)),
   }));
 }

@@ -3,6 +3,7 @@ import { groupFiles } from '../../lib/import/listing.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { ManifestFile } from './manifest-files.ts';
 import {
+  distinct,
   groupKindOf,
   isCrd,
   isWorkload,
@@ -48,11 +49,7 @@ export function groupManifests(files: readonly ManifestFile[], folder = ''): Man
       return main.length === 1 ? main : [];
     });
   if (own) parts.unshift(own);
-  const joined = parts.filter(
-    (part) =>
-      deployFolder.test(nameOf(folder)) ||
-      parts.some((other) => other !== part && (refersTo(part, other) || refersTo(other, part))),
-  );
+  const joined = deployFolder.test(nameOf(folder)) ? parts : connected(parts);
   const together = joined.flatMap((part) => part.files);
   if (joined.length < 2 || hasDuplicates(joined)) return [...all, ...alternatives];
   const rest = all.filter((group) => !joined.includes(group));
@@ -95,23 +92,31 @@ function hasDuplicates(groups: readonly ManifestGroup[]): boolean {
 const referredKinds =
   /^(Namespace|Service|ConfigMap|Secret|ServiceAccount|PersistentVolumeClaim|StorageClass)$/;
 
-const wordsByGroup = new WeakMap<ManifestGroup, ReadonlySet<string>>();
-
-/** Returns the kinds of a group's objects, and the words in their fields. */
-function wordsOf(group: ManifestGroup): ReadonlySet<string> {
-  const known = wordsByGroup.get(group);
-  if (known !== undefined) return known;
-  const objects = objectsOf(group.files).filter((each) => !isCrd(each));
-  const values = JSON.stringify(objects).replaceAll(/"[\w./-]*":/g, '');
-  const words = new Set([...objects.map(groupKindOf), ...(values.match(/[\w-]+/g) ?? [])]);
-  wordsByGroup.set(group, words);
-  return words;
+/** Returns the groups that name an object or a kind of another, or are named by one. */
+function connected(groups: readonly ManifestGroup[]): ManifestGroup[] {
+  if (groups.length < 2) return [];
+  const definers = groupFiles(groups, ({ files }) =>
+    distinct(
+      objectsOf(files).flatMap((object) => {
+        if (isCrd(object)) return kindDefinedBy(object);
+        return referredKinds.test(kindOf(object)) ? objectNameOf(object) : [];
+      }),
+    ),
+  );
+  const found = new Set<ManifestGroup>();
+  for (const group of groups) {
+    for (const word of wordsOf(group)) {
+      const others = definers.get(word) ?? [];
+      if (others.length > 0 && !others.includes(group))
+        for (const each of [group, ...others]) found.add(each);
+    }
+  }
+  return groups.filter((group) => found.has(group));
 }
 
-/** Whether a group names an object or a kind that the other defines. */
-const refersTo = (group: ManifestGroup, other: ManifestGroup): boolean =>
-  objectsOf(other.files).some((object) =>
-    isCrd(object)
-      ? wordsOf(group).has(kindDefinedBy(object))
-      : referredKinds.test(kindOf(object)) && wordsOf(group).has(objectNameOf(object)),
-  );
+/** Returns the kinds of a group's objects, and the words in their fields. */
+function wordsOf({ files }: ManifestGroup): ReadonlySet<string> {
+  const objects = objectsOf(files).filter((each) => !isCrd(each));
+  const values = JSON.stringify(objects).replaceAll(/"[\w./-]*":/g, '');
+  return new Set([...objects.map(groupKindOf), ...(values.match(/[\w-]+/g) ?? [])]);
+}

@@ -1,5 +1,6 @@
 /** Writes the commands for a group of plain manifests. */
 import { foldersOf } from '../../lib/file-import.ts';
+import { groupFiles } from '../../lib/import/listing.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import {
   applyCommandFor,
@@ -37,13 +38,23 @@ import {
   sharedDepth,
 } from './paths.ts';
 
-/** @param all every plain manifest, for the objects that the group needs and lacks. */
+/** The files without workloads, by the objects and kinds that they define. */
+type Definitions = ReadonlyMap<string, readonly ManifestFile[]>;
+
+const definedNameOf = (object: JsonObject): string =>
+  isCrd(object) ? kindDefinedBy(object) : referenceTo(object);
+
+export const definitionsIn = (files: readonly ManifestFile[]): Definitions =>
+  groupFiles(files, ({ objects }) =>
+    objects.some(isWorkload) ? [] : distinct(objects.map(definedNameOf)),
+  );
+
 export function readManifests(
   folder: Folder,
   group: ManifestGroup,
-  all: readonly ManifestFile[],
+  definitions: Definitions,
 ): Candidate {
-  const complete = [...companionsOf(group, all), ...group.files];
+  const complete = [...companionsOf(group, definitions), ...group.files];
   const unknown = new Set(withUnknownKinds(objectsOf(complete)));
   const isExtra = ({ objects }: ManifestFile): boolean =>
     objects.some((each) => unknown.has(each)) && !objects.some(isWorkload);
@@ -67,27 +78,23 @@ export function readManifests(
   };
 }
 
-/** Returns the nearest files without workloads that define the Secrets, CRDs and so on that a group lacks. */
-function companionsOf(group: ManifestGroup, all: readonly ManifestFile[]): ManifestFile[] {
+/** Returns the nearest files that define the Secrets, CRDs and so on that a group lacks. */
+function companionsOf(group: ManifestGroup, definitions: Definitions): ManifestFile[] {
   const own = objectsOf(group.files);
   const namespaces = new Set(own.map(namespaceOf));
   const defined = new Set(own.map(referenceTo));
   const wanted = [...missingObjectsOf(own), ...distinct(withUnknownKinds(own).map(groupKindOf))];
-  if (wanted.length === 0) return [];
   const nearness = ({ path }: ManifestFile): number => sharedDepth(path, group.path);
-  const others = all
-    .filter((file) => nearness(file) > 0 || folderOf(file.path) === '')
-    .filter(
-      ({ objects }) => !objects.some((each) => isWorkload(each) || defined.has(referenceTo(each))),
-    )
-    .sort((a, b) => nearness(b) - nearness(a) || a.path.length - b.path.length);
   const defines = (object: JsonObject, name: string): boolean =>
-    isCrd(object)
-      ? kindDefinedBy(object) === name
-      : referenceTo(object) === name && namespaces.has(namespaceOf(object));
+    definedNameOf(object) === name && (isCrd(object) || namespaces.has(namespaceOf(object)));
   return distinct(
     wanted.flatMap(
-      (name) => others.find(({ objects }) => objects.some((each) => defines(each, name))) ?? [],
+      (name) =>
+        (definitions.get(name) ?? [])
+          .filter((file) => nearness(file) > 0 || folderOf(file.path) === '')
+          .filter(({ objects }) => objects.some((each) => defines(each, name)))
+          .sort((a, b) => nearness(b) - nearness(a) || a.path.length - b.path.length)
+          .find(({ objects }) => !objects.some((each) => defined.has(referenceTo(each)))) ?? [],
     ),
   );
 }
@@ -125,6 +132,7 @@ const byPath = (a: ManifestFile, b: ManifestFile): number => (a.path < b.path ? 
 /** Names a folder wherever kubectl would read exactly these files from it, and otherwise each file. */
 function fileFlags(folder: Folder, files: readonly ManifestFile[]): string {
   const paths = files.toSorted(byPath).map(({ path }) => path);
+  if (paths.length === 1) return paths.map(fileFlag).join('');
   const isRead = (path: string): boolean => /\.(ya?ml|json)$/.test(path);
   const readIn = (at: string, isRecursive: boolean): string[] =>
     folder.list(at).flatMap((name) => {

@@ -29,9 +29,15 @@ export async function deploy(deployable: Deployable, fit: Fit, note = ''): Promi
   const { requestId } = lifecycle.session;
   panes.choose('application');
   panes.showOutput();
-  const output = await shell.run(['standin --auto', ...commandsOf(deployable, fit)].join(' && '));
+  let status: number | undefined;
+  const line = ['standin --auto', ...commandsOf(deployable, fit)].join(' && ');
+  const running = shell.run(line);
+  const stop = shell.active.feed.subscribe((text) => {
+    if (text.isAtPrompt) status = text.status;
+  });
+  const output = await running.finally(stop);
   // After a failure, the message below the console helps.
-  const hasFailed = output === undefined || /(^|\n)(\x1b\[[\d;]*m)*error\b|\^C/i.test(output);
+  const hasFailed = output === undefined || status !== undefined;
   if (hasFailed || requestId !== lifecycle.session.requestId || deployable.workloads === 0) return;
   const words = deployMessages.current;
   const test = { text: words.test, run: openApplicationTest };
