@@ -28,7 +28,7 @@ function offerIn(world: DiagramHarness, tree: Tree, top: string) {
 
 test('the description of a new cloud matches the world', () => {
   const { cpuMillis, memoryBytes, pool: _pool, storageClasses, ...rest } = newCloud;
-  const real = featuresOf(cloud.engine, ['default']);
+  const real = featuresOf(cloud.engine.observer.cluster, cloud.engine.definition, ['default']);
   expect(real).toMatchObject(rest);
   expect(new Set(real.storageClasses.map(({ name }) => name))).toEqual(
     new Set(storageClasses.map(({ name }) => name)),

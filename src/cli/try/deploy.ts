@@ -73,7 +73,10 @@ export function deploy(
   for (const { command } of plan.descriptions) run(command);
   if (plan.chosen) {
     const { needs, namespaces } = plan.chosen;
-    fitOf(needs, featuresOf(played.engine, namespaces)).commands.forEach(run);
+    fitOf(
+      needs,
+      featuresOf(deployer.cluster, played.engine.definition, namespaces),
+    ).commands.forEach(run);
   }
   plan.commands.forEach(run);
   log.print(words.command.waiting);

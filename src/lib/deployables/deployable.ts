@@ -1,4 +1,4 @@
-/** What a folder holds that can be deployed. `findDeployables` in programs/deployables finds it. */
+/** The ways to deploy a folder. `findDeployables` in programs/deployables finds them. */
 
 /** `dockerfile` is one whose image no manifest names. Its commands build the image and run it. */
 export type DeployableKind = 'chart' | 'kustomization' | 'manifests' | 'dockerfile';
@@ -41,7 +41,7 @@ export type Caveat =
       readonly names: readonly string[];
     };
 
-/** What objects need of a cluster. In a list of classes, '' is the default class. */
+/** The features of a cluster that objects need. In a list of classes, '' is the default class. */
 export interface Needs {
   readonly storageClasses: readonly string[];
   /** Those of them whose volumes must be writable or readable on several nodes. */

@@ -20,7 +20,7 @@ export interface ClusterFeatures {
   readonly metrics: boolean;
   /** The nodes that take ordinary Pods. */
   readonly nodes: number;
-  /** What other Pods leave of those nodes. */
+  /** The room that other Pods leave on those nodes. */
   readonly cpuMillis: number;
   readonly memoryBytes: number;
   /** Defined if `nodepool resize` adds nodes, each with this much room. */
@@ -47,11 +47,11 @@ export type Lack =
 export interface Fit {
   /** Commands that add what can be added: a class under the name that the files use, or nodes. */
   readonly commands: readonly string[];
-  /** What is missing even then. */
+  /** The features that are missing even then. */
   readonly lacks: readonly Lack[];
 }
 
-/** What the page offers. */
+/** An entry of the page's list. */
 export interface DeployOffer {
   readonly deployable: Deployable;
   readonly here: Fit;

@@ -1,4 +1,4 @@
-/** What each finder returns, and the commands that the finders share. */
+/** The result of each finder, and the commands that the finders share. */
 import type { Caveat, DeployableKind } from '../../lib/deployables/deployable.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { shellWord } from '../../lib/shell-word.ts';

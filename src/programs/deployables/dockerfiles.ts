@@ -19,7 +19,7 @@ import {
 
 export interface Dockerfile {
   readonly path: string;
-  /** What its folder or its own name calls it. */
+  /** The application's name, from the file's name or its folder. */
   readonly name: string;
   readonly context: string;
   readonly port: number | undefined;

@@ -18,6 +18,8 @@ import type { JsonObject } from '../../lib/json.ts';
 import { diskObjects } from '../../programs/cloud/csi-controller/objects.ts';
 import { sharedStorageClass } from '../../programs/cloud/shared-volumes.ts';
 import { findDeployables } from '../../programs/deployables/find-deployables.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
+import type { WorldDefinition } from '../../world/definition.ts';
 import type { TimedInput } from '../../world/inputs/input.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import { homeFilesWithPending, type PlayedWorld } from './console-queries.ts';
@@ -54,7 +56,10 @@ export function deployOffersAt(
 }
 
 function offerOf(deployable: Deployable, world: ObservedWorld): DeployOffer {
-  const here = fitOf(deployable.needs, featuresOf(world, deployable.namespaces));
+  const here = fitOf(
+    deployable.needs,
+    featuresOf(observerOfContext(world).cluster, world.definition, deployable.namespaces),
+  );
   const inCloud = fitOf(deployable.needs, newCloud);
   const isBetter =
     here.lacks.some(({ type }) => type === 'cluster') || inCloud.lacks.length < here.lacks.length;
@@ -81,7 +86,7 @@ function storageOfferOf(storageClass: StorageClass): StorageOffer {
 
 const pool = { maxNodes: maxNodesInPool, cpuMillis: 1_900, memoryBytes: 3_700 * 2 ** 20 };
 
-/** What the world `cloud` has as it opens. A test compares this with the world. */
+/** The features of the world `cloud` as it opens. A test compares this with the world. */
 export const newCloud: ClusterFeatures = {
   storageClasses: ([sharedStorageClass, ...diskObjects] as unknown as StorageClass[])
     .filter(({ kind }) => kind === 'StorageClass')
@@ -98,12 +103,12 @@ export const newCloud: ClusterFeatures = {
 
 /** @param ownNamespaces their Pods take no room, since they may be those of an earlier deployment. */
 export function featuresOf(
-  world: ObservedWorld,
+  cluster: ClusterState,
+  definition: WorldDefinition,
   ownNamespaces: readonly string[],
 ): ClusterFeatures {
-  const { cluster } = observerOfContext(world);
   const all = <T extends ApiObject>(kind: string): T[] => [...cluster.of<T>(kind).values()];
-  const { isCloud, isDesktop, setup } = world.definition;
+  const { isCloud, isDesktop, setup } = definition;
   const nodes = all<Node>('Node').filter(
     ({ spec }) =>
       !spec?.unschedulable && !spec?.taints?.some(({ effect }) => effect !== 'PreferNoSchedule'),

@@ -1,7 +1,6 @@
 import { can } from '../../route/capabilities.ts';
-import { lifecycle } from '../../state/lifecycle.svelte.ts';
-import { offersAids } from '../guide.ts';
+import { guide, offersAids } from '../guide.ts';
 
 /** Whether the page offers to deploy the user's files. Lessons and exams do not. */
 export const offersDeployment = (): boolean =>
-  can.interact && offersAids.current && lifecycle.lessonId === undefined;
+  can.interact && offersAids.current && guide.current.task === undefined;
