@@ -66,5 +66,7 @@ export const messages = {
 
   needsCloud: (kinds: string) => `Needs the nodes and zones of the world \`cloud\`: ${kinds}.`,
   toCloud: 'Continue there…',
+  builtImages:
+    'If a Pod there waits for an image that you have built, build and push it again, or run `standin --all`.',
   cloudTitle: 'Continue in a cloud cluster',
 };

@@ -61,5 +61,6 @@ export const messages: typeof english = {
 
   needsCloud: (kinds) => `这些实验需要集群环境 \`cloud\` 的多个节点和可用区：${kinds}。`,
   toCloud: '到那里继续…',
+  builtImages: '如果那里的 Pod 在等你构建的镜像，请重新构建并推送，或者运行 `standin --all`。',
   cloudTitle: '在云上集群中继续',
 };

@@ -40,6 +40,7 @@
     onclose={() => (isAsking = false)}
   >
     <p>{move.current.staysBehind}</p>
+    <p><CodeText text={words.builtImages} /></p>
   </Confirm>
 {/if}
 
