@@ -62,6 +62,13 @@
     hasArrived = isThere;
   });
 
+  // The user may leave an experiment before the world has reached its request.
+  let wasInExperiment = false;
+  $effect(() => {
+    if (wasInExperiment && !isInExperiment) shownRequest.close();
+    wasInExperiment = isInExperiment;
+  });
+
   function onkeydown(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
     event.stopPropagation();

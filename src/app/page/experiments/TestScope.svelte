@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What a test has covered and what not, or why it could test nothing. */
+  /** The parts of the application that a test has covered and left out, or its obstacle. */
   import {
     type ExperimentResult,
     experimentKinds,

@@ -1,4 +1,4 @@
-/** What the buttons of a report do. All but `show` act on the user's own branch. */
+/** The actions of a report's buttons. All but `show` act on the user's own branch. */
 import type { Experiment, Finding, Loss, Moment } from '../../../lib/experiments/report.ts';
 import { releaseOfWorld, worldAt } from '../../../lib/kubernetes/world-name.ts';
 import { describeExperiment, type PremiseText } from '../../locales/describe-test-report.ts';
