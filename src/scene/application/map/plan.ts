@@ -7,7 +7,7 @@ import { SCROLLBAR, scrollingOf } from '../plan.ts';
 import { breakCycles, type ColumnLimits, columnsOf } from './columns.ts';
 import type { TileForm } from './draw-tile.ts';
 import { type ColumnLayout, measureColumns, placeColumns, type Spacing } from './place.ts';
-import { connectedGroups, type Tile, type TileLink } from './tiles.ts';
+import { connectedGroups, isEntrance, type Tile, type TileLink } from './tiles.ts';
 
 /** The tiles of a namespace, or of several between which there are arrows. */
 export interface MapFrame {
@@ -60,6 +60,10 @@ const CHAINS = [
 const TITLE_HEIGHT = 21;
 const LEAST_ROW_GAP = 4;
 
+/** Groups at which requests enter come first, and single tiles last. */
+const rankOf = (group: readonly Tile[]): number =>
+  group.some(isEntrance) ? 0 : group.length > 1 ? 1 : 2;
+
 export function chooseMapPlan({ frames, links, room, maxScale, measure }: MapRequest): MapPlan {
   const outgoing = groupBy(links, ({ from }) => from);
   const linksOf = (tiles: readonly Tile[]): TileLink[] =>
@@ -69,7 +73,7 @@ export function chooseMapPlan({ frames, links, room, maxScale, measure }: MapReq
       all,
       linksOf(all).map(({ from, to }) => [from, to]),
     )
-      .sort((a, b) => Number(a.length === 1) - Number(b.length === 1))
+      .sort((a, b) => rankOf(a) - rankOf(b))
       .map((tiles) => ({
         tiles,
         links: breakCycles(tiles, linksOf(tiles)),
