@@ -53,3 +53,20 @@ test('one click repeats a failed docker pull, and keeps a half-typed line @relea
   await untilFinished(page, () => startCommand(page, 'nd'));
   await expect.poll(() => consoleText(page)).toContain('42nd');
 });
+
+test('the message after a wait names the guess, and opens the card at its field', async ({
+  page,
+}) => {
+  await openHeld(page);
+  const probe = { name: 'shop', readinessProbe: { exec: { command: ['stat', '/tmp/ready'] } } };
+  const overrides = JSON.stringify({ spec: { containers: [probe] } });
+  await run(
+    page,
+    `standin jane/shop:1; kubectl run shop --image=jane/shop:1 --override-type=strategic --overrides='${overrides}'`,
+  );
+  await run(page, 'kubectl wait pod/shop --for=condition=Ready --timeout=40s');
+  const message = page.locator('.help-message');
+  await expect(message).toContainText('This may happen only in Kubarium');
+  await message.getByRole('button', { name: 'Change the readiness' }).click();
+  await expect(page.getByRole('dialog').locator(':focus')).toHaveAccessibleName(/Read/i);
+});

@@ -95,7 +95,7 @@ export const messages = {
 
   skipped: 'Skipped programs',
   aboutSkipped:
-    'The stand-in lacks these programs, and treats them as successful. The files and objects that they would create are missing.',
+    'The stand-in lacks these programs, and treats them as successful. The files and objects that they would create are missing. A description can add files under “files”.',
   noSkipped: 'No program has been skipped.',
   skippedSteps: 'Skipped build steps',
   workloads: 'Used by',

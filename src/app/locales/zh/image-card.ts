@@ -79,7 +79,8 @@ export const messages: ImageCardMessages = {
   options: (options) => `\`standin\` 命令还设置了 \`${options}\`。`,
 
   skipped: '跳过的程序',
-  aboutSkipped: '替身没有这些程序，直接视为执行成功。它们本应创建的文件和对象并不存在。',
+  aboutSkipped:
+    '替身没有这些程序，直接视为执行成功。它们本应创建的文件和对象并不存在。可以在镜像描述的“files”中补上文件。',
   noSkipped: '没有跳过任何程序。',
   skippedSteps: '跳过的构建步骤',
   workloads: '使用它的工作负载',
