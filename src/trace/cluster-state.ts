@@ -199,6 +199,7 @@ export class ClusterState {
   }
 
   private erase(own: ClusterState): void {
+    own.skippedWriters.clear();
     for (const object of own.objects.values()) this.writeIn(own, object, true);
   }
 

@@ -73,6 +73,12 @@ describe('containers', () => {
       'probeGetsError',
       { is: 'skippedProgram', image: 'jane/sync', command: 'clone' },
     ],
+    hook: [
+      [pod('hook', 'lifecycle: {postStart: {exec: {command: [cat, /tmp/pid]}}}')],
+      'postStartFails',
+      { is: 'failedHook', command: 'cat /tmp/pid' },
+      'skipped',
+    ],
     small: [
       [pod('small', 'resources: {limits: {memory: 30Mi}}')],
       'worksAsStandIn',

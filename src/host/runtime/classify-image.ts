@@ -27,9 +27,6 @@ export type ImageClass =
 /** The start of the published key for a name that a learner has given to an image. */
 export const localImagePrefix = 'local-image/';
 
-/** The start of the key for the options that a stand-in's description sets. Its repository follows. */
-export const describedOptionsPrefix = 'described-options/';
-
 /** Tells all machines the full names that a build or `tag` has given to an image. */
 export function publishLocalNames(machine: Machine, names: readonly string[]): void {
   const published = publishedOf(machine);
@@ -48,10 +45,6 @@ export function classifyImage(machine: Machine, reference: ImageReference): Imag
   const found = findPublicImage({ machine, registry }, repository, reference);
   if (typeof found !== 'string') return 'available';
   if (published.get(localImagePrefix + fullNameOf(reference)) === true) return 'local';
-  const described = published.get(describedOptionsPrefix + repository) as
-    | { readonly missingTags?: readonly string[] }
-    | undefined;
-  if (described?.missingTags?.includes(reference.tag ?? 'latest')) return 'misspelt';
   if (userRepositoryAt(machine, repository) !== undefined) return 'private';
   if (found === 'not-found') return 'misspelt';
   if (found === 'denied') return isNearOfficial(familiarName(repository)) ? 'misspelt' : 'private';

@@ -19,9 +19,9 @@ export interface StandInFacts extends Assumptions {
   readonly skips?: readonly Skip[];
 }
 
-/** What has happened to a container. */
+/** An event or a state of a container. */
 export type Outcome =
-  /** It has ended, or waits, although it should not. `error` is its last error line. */
+  /** The container has ended, or waits, although it should not. `error` is its last error line. */
   | {
       readonly is: 'stopped';
       readonly error: string;
@@ -34,11 +34,11 @@ export type Outcome =
   | FailedProbe
   | { readonly is: 'hookFailed'; readonly command: string }
   | { readonly is: 'notListening'; readonly ageMs: number }
-  /** It has refused or cut off a request after SIGTERM. */
+  /** The container has refused or cut off a request after SIGTERM. */
   | { readonly is: 'terminated' }
   | { readonly is: 'callFailed'; readonly namespace?: string | undefined; readonly service: string }
   | { readonly is: 'probePassed' }
-  /** It runs under a memory limit. `settings` are its command and its variables, as `NAME=VALUE`. */
+  /** The container runs under a memory limit. `settings` are its command and its variables, as `NAME=VALUE`. */
   | { readonly is: 'limited'; readonly limitBytes: number; readonly settings: readonly string[] };
 
 export interface FailedProbe {

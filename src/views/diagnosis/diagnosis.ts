@@ -60,7 +60,7 @@ export interface RuleFinding {
   readonly mayBeIntended?: boolean;
   /** A command that gets past a limit of the simulation, such as `standin`. For the sandbox. */
   readonly workaround?: string | undefined;
-  /** What a stand-in assumed or skipped, if the cause rests on that. */
+  /** The guess of a stand-in that the cause rests on. */
   readonly guess?: Guess | undefined;
 }
 

@@ -23,6 +23,6 @@ export interface RequestFinding {
 export interface RequestExplanation extends RequestFinding {
   /** From the visitor's target to the place where the request failed. */
   readonly stops: readonly RequestStop[];
-  /** What stand-ins on this path assumed. The diagnosis may have one more guess. */
+  /** The guesses of the stand-ins on this path. The diagnosis may have one more. */
   readonly guesses: readonly Guess[];
 }

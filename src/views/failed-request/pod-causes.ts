@@ -71,6 +71,10 @@ const servingContainer = (
       containers.length === 1 || ports?.some(({ containerPort }) => containerPort === port),
   );
 
+/** Returns the container that a call was sent to, if the Pod's spec tells. */
+export const calledContainerOf = (failed: FailedCall): Container | undefined =>
+  failed.pod && servingContainer(failed.pod, targetPortOf(failed));
+
 function terminating({ service, isProxied, examination }: FailedCall): Cause {
   const hasOthers = service !== undefined && selectedPods(service, examination).some(isPodReady);
   return { is: 'terminating', isProxied, hasOthers };

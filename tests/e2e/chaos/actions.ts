@@ -2,8 +2,8 @@
 import { advance } from '../page.ts';
 import { useCloseUp } from './close-up.ts';
 import { testApplication } from './experiments.ts';
-import { askForHelp, openAssumedCall, pointAtName, useStandIn } from './help.ts';
 import { addChapter, deployFiles } from './files.ts';
+import { askForHelp, followGuess, openAssumedCall, pointAtName, useStandIn } from './help.ts';
 import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
@@ -109,6 +109,7 @@ export const actions: Readonly<Record<string, Action>> = {
   stuck: { weight: 2, run: askForHelp },
   'stand-in': { weight: 1, run: useStandIn },
   'assumed-call': { weight: 1, run: openAssumedCall },
+  guess: { weight: 1, run: followGuess },
   language: {
     weight: 3,
     async run(user) {

@@ -70,3 +70,22 @@ export async function pointAtName(user: User): Promise<void> {
   const text = page.locator('.reader .scroller:visible').first();
   for (const key of ['ArrowLeft', 'ArrowRight']) await text.press(key);
 }
+
+/** Opens an image's card from the diagnosis of a failure that follows from a guess. */
+export async function followGuess(user: User): Promise<void> {
+  const { page } = user;
+  if ((await readWorld(page)).lessonId !== undefined || (await user.isInDemo()))
+    await goToSandbox(user);
+  const name = user.newWord();
+  await runCommand(
+    user,
+    `standin jane/${name}; kubectl run ${name} --image=jane/${name} --command -- sh -ec 'render; cat /tmp/page'; sleep 20`,
+  );
+  // An earlier action may have broken the cluster, so that the Pod fails for another reason.
+  await user.showPane('reader');
+  const button = page.locator('.reader [data-guess]').first();
+  if (!(await isShown(button))) return;
+  await user.click(button);
+  await user.see('a guess opens its card', page.getByRole('dialog'));
+  await page.keyboard.press('Escape');
+}

@@ -73,6 +73,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The container \`${container}\` cannot start: its image has no program \`${executable}\`. ${executable.includes(' ') ? 'Each argument must be its own item of `command`. ' : ''}${fixIn(ownerKind, owner)}`,
   worksAsStandIn: ({ container }) =>
     `The container \`${container}\` is ready, but with the real image it may not be.`,
+  postStartFails: ({ container }) =>
+    `The \`postStart\` hook of the container \`${container}\` fails, so the kubelet stops the container.`,
   programEnds: ({ container }) =>
     `The program in the container \`${container}\` ends with exit code 0, and the kubelet restarts it each time. It needs a command that keeps running. For work that ends, use a Job.`,
   programThrows: ({ container, error, file, line }, at) =>

@@ -1,4 +1,4 @@
-/** What a stand-in assumed or skipped, as an addition to a cause. Code is in backquotes. */
+/** The guesses of stand-ins, as additions to a cause. Code is in backquotes. */
 import type { GuessTexts } from '../cause-texts.ts';
 
 const standIn = (image: string): string => `The stand-in for \`${image}\``;

@@ -72,6 +72,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
   executableNotFound: ({ container, executable, ownerKind, owner }) =>
     `容器 \`${container}\` 无法启动：镜像里没有 \`${executable}\` 这个程序。${executable.includes(' ') ? '每个参数都要写成 `command` 中单独的一项。' : ''}${fixIn(ownerKind, owner)}`,
   worksAsStandIn: ({ container }) => `容器 \`${container}\` 已就绪，但换成真实镜像就未必如此。`,
+  postStartFails: ({ container }) =>
+    `容器 \`${container}\` 的 \`postStart\` 回调失败，kubelet 因此停止了这个容器。`,
   programEnds: ({ container }) =>
     `容器 \`${container}\` 中的程序以退出码 0 结束，kubelet 每次都会重启它。容器需要一条持续运行的命令；会结束的任务请用 Job。`,
   programThrows: ({ container, error, file, line }, at) =>

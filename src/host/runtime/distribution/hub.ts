@@ -10,6 +10,7 @@ import type { Image } from '../image.ts';
 import type { BuiltImage } from '../image-data.ts';
 import { layersOf } from '../image-history.ts';
 import { originsOf } from '../known-images.ts';
+import { isDescribedAsMissing } from '../described-options.ts';
 import { publishedOf } from '../published.ts';
 import type { ImageReference } from '../reference.ts';
 import type { ImageRegistry, MissingImage } from '../registry.ts';
@@ -80,8 +81,8 @@ export function findPublicImage(
   reference: ImageReference,
 ): Image | MissingImage {
   const owned = userRepositoryAt(machine, location);
-  if (owned === undefined) return registry.find(location, reference);
-  return findPushedImage(machine, owned, reference);
+  if (owned !== undefined) return findPushedImage(machine, owned, reference);
+  return isDescribedAsMissing(machine, reference) ? 'not-found' : registry.find(location, reference);
 }
 
 /** Returns the users' repositories that have a layer. */

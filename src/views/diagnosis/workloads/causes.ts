@@ -34,6 +34,7 @@ export interface WorkloadCauses {
   executableNotFound: OfContainer<'executable'>;
   /** The finding's guess says why. */
   worksAsStandIn: Texts<'container'>;
+  postStartFails: Texts<'container'>;
   programEnds: Texts<'container'>;
   programThrows: Texts<'container' | 'error' | 'file' | 'line'>;
   programFails: Texts<'container' | 'code' | 'line'>;

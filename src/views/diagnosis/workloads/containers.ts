@@ -4,6 +4,7 @@ import { isPullFailure } from '../../../api/kinds/pod/unpulled-images.ts';
 import type { Examination, Findings } from '../examination.ts';
 import { findService } from '../objects.ts';
 import { checkExit } from './crashes.ts';
+import { checkStandInHook } from './guesses.ts';
 import { checkImage } from './images.ts';
 import {
   described,
@@ -40,6 +41,8 @@ export async function checkContainer(
     });
   const hook = await checkHookLimit(container, examination);
   if (hook.length > 0) return hook;
+  const guessed = await checkStandInHook(container, examination);
+  if (guessed.length > 0) return guessed;
   if (/^CreateContainer|HookError$/.test(reason))
     return referenceError.test(message) ? [] : unknownCause(pod, message);
   if (fatalProbeOf(container, examination)) return checkProbes(container, examination);

@@ -32,12 +32,6 @@ function outcomeOf(
       return { is: 'outOfMemory' };
     case 'limitOfKubarium':
       return cause.field === '' ? { is: 'stopped', script, error: '' } : undefined;
-    case 'unknown': {
-      const command = spec.lifecycle?.postStart?.exec?.command;
-      return command && /PostStart|hook/i.test(cause.message)
-        ? { is: 'hookFailed', command: summarize(command) }
-        : undefined;
-    }
     case 'probeFails':
     case 'probeGetsError':
     case 'probePortClosed':
@@ -143,4 +137,18 @@ export async function checkUntested(
   if (guess === undefined) return [];
   const cause = { is: 'worksAsStandIn', container: spec.name } as const;
   return [{ cause, guess, command: describeCommand(pod), mayBeIntended: true }];
+}
+
+/** Reports a stand-in that does not run because its postStart hook needs the real program. */
+export async function checkStandInHook(
+  { pod, spec, status }: PodContainer,
+  examination: Examination,
+): Promise<RuleFinding[]> {
+  const command = spec.lifecycle?.postStart?.exec?.command;
+  if (!command || status.state?.running || !isStandIn(pod, spec.name, examination)) return [];
+  if (!examination.eventsOf(pod).some(({ reason }) => reason === 'FailedPostStartHook')) return [];
+  const { standIn } = await queryRun(pod, status.containerID, examination);
+  const guess = standIn && guessBehind({ is: 'hookFailed', command: summarize(command) }, standIn);
+  const cause = { is: 'postStartFails', container: spec.name } as const;
+  return guess ? [{ cause, guess, command: describeCommand(pod) }] : [];
 }
