@@ -97,6 +97,8 @@ export interface Branch {
   readonly id: string;
   /** Only the run of an experiment has a name. */
   readonly name?: string;
+  /** Set on the branch that the user has left to look at an experiment. */
+  readonly isOwn?: true;
   /** When it diverges from the shown branch. For the shown branch, its latest fork. */
   readonly forkedAt: number;
   /** How far it had been played when it was left. For the shown branch use `Playback.until`. */

@@ -67,6 +67,8 @@ test('a finding leads to its moment, back, and to a remedy in the console', asyn
   await expect(report(page)).toBeHidden();
   await expect(bar).toContainText('With the remedy');
   await expect(chart).toContainText(/\s0 failed/);
+  // The timeline's ruler opens above the bar.
+  await page.getByRole('slider', { name: 'Position' }).hover();
   await button(page, 'Back to my cluster and the report').click();
   await expect(bar).toBeHidden();
   await expect(chart).toBeHidden();

@@ -45,7 +45,7 @@ describe('the run of an experiment', () => {
     const before = await sandbox.director.export();
     await sandbox.show('first');
     await sandbox.show('second');
-    expect(sandbox.playback.branches.map(({ name }) => name)).toEqual(['second', undefined]);
+    expect(sandbox.playback.branches).toMatchObject([{ name: 'second' }, { isOwn: true }]);
     await sandbox.director.leaveExperiment();
     await sandbox.pass(64);
     expect(sandbox.playback).toMatchObject({ isPlaying: false });

@@ -9,7 +9,7 @@ export interface BranchHistory {
   readonly id: string;
   readonly inputs: readonly TimelineEntry[];
   readonly until: number;
-  readonly experiment?: Pick<SavedExperiment, 'name' | 'isChanged'> | undefined;
+  readonly experiment?: (SavedExperiment & { readonly original: string }) | undefined;
 }
 
 /** The maximum number of inputs listed for a branch. */
@@ -52,6 +52,7 @@ function viewOf(branch: BranchHistory, from: BranchHistory | undefined): Branch 
     id,
     until,
     ...(experiment?.isChanged === false && { name: experiment.name }),
+    ...(from?.experiment?.original === id && { isOwn: true }),
     forkedAt: from === undefined ? 0 : divergenceTime(branch, from),
     done: describeInputs(inputs, first),
     ...withoutOf(from?.inputs ?? [], first),

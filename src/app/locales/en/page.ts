@@ -186,6 +186,7 @@ export const messages = {
   position: 'Position on the timeline',
   branches: 'Branches',
   branchHere: 'you are here',
+  branchOwn: 'my cluster',
   branchIdle: 'no actions',
   branchWithout: (what: string) => `without ${what}`,
   branchGo: 'Another branch of this session. Click to switch to it.',

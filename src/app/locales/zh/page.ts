@@ -203,6 +203,7 @@ export const messages: PageMessages = {
   position: '时间轴上的位置',
   branches: '分支',
   branchHere: '当前所在',
+  branchOwn: '我的集群',
   branchIdle: '没有操作',
   branchWithout: (what) => `未执行 ${what}`,
   branchGo: '这个会话的另一个分支。点击即可切换。',

@@ -35,6 +35,11 @@
     border-top: 1px solid var(--accent);
     background: color-mix(in srgb, var(--accent) 7%, var(--paper));
   }
+  /* The timeline's ruler covers the bar when the pointer comes from below. */
+  section > :global(.button) {
+    position: relative;
+    z-index: 20;
+  }
   p {
     flex: 1 1 140px;
     margin: 0;

@@ -28,7 +28,8 @@ const NAME_MIN = 60;
 const NAME_MAX = 250;
 
 /** Names a branch by its first different input, or by the first input that it lacks. */
-export function nameOfBranch({ name, done, without }: Branch, words: PageMessages): string {
+export function nameOfBranch({ name, isOwn, done, without }: Branch, words: PageMessages): string {
+  if (isOwn) return words.branchOwn;
   const first = name ?? done[0]?.what;
   if (first !== undefined) return first;
   return without === undefined ? words.branchIdle : words.branchWithout(without);
