@@ -70,3 +70,17 @@ test('the message after a wait names the guess, and opens the card at its field'
   await message.getByRole('button', { name: 'Change the readiness' }).click();
   await expect(page.getByRole('dialog').locator(':focus')).toHaveAccessibleName(/Read/i);
 });
+
+test('one click finishes a failed build as a stand-in, and later builds need none @release', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await run(page, `mkdir shop && printf 'FROM golang\\nRUN go build\\n' > shop/Dockerfile`);
+  await run(page, 'docker build -t shop:1 shop');
+  const offer = page.getByRole('button', { name: 'Use a stand-in and run again' });
+  await untilFinished(page, () => offer.click());
+  await expect.poll(() => consoleText(page)).toContain('shop:1 is a stand-in');
+  await run(page, 'docker build -t cart:1 shop');
+  await expect.poll(() => consoleText(page)).toContain('cart:1 is a stand-in');
+  await expect(offer).toHaveCount(0);
+});

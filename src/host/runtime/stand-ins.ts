@@ -149,7 +149,9 @@ export function containerOptionsOf(
 
 /** Whether the user has agreed that a build of images with these full names makes a stand-in. */
 export function allowsStandInBuild(machine: Machine, names: readonly string[]): boolean {
-  const references = names.map(parseReference).filter((one) => typeof one !== 'string');
+  // Podman adds this host to a name that the user types without it.
+  const typed = names.flatMap((name) => [name, name.replace(/^localhost\//, '')]);
+  const references = typed.map(parseReference).filter((one) => typeof one !== 'string');
   return [anyBuild, anyImage, ...references.flatMap(candidatesFor)].some(
     (name) => standInNamed(machine, name) !== undefined,
   );

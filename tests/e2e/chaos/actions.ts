@@ -3,7 +3,14 @@ import { advance } from '../page.ts';
 import { useCloseUp } from './close-up.ts';
 import { testApplication } from './experiments.ts';
 import { addChapter, deployFiles } from './files.ts';
-import { askForHelp, followGuess, openAssumedCall, pointAtName, useStandIn } from './help.ts';
+import {
+  askForHelp,
+  followGuess,
+  openAssumedCall,
+  pointAtName,
+  useStandIn,
+  useStandInBuild,
+} from './help.ts';
 import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
@@ -108,6 +115,7 @@ export const actions: Readonly<Record<string, Action>> = {
   solve: { weight: 1, run: navigation.solveStep },
   stuck: { weight: 2, run: askForHelp },
   'stand-in': { weight: 1, run: useStandIn },
+  'stand-in-build': { weight: 1, run: useStandInBuild },
   'assumed-call': { weight: 1, run: openAssumedCall },
   guess: { weight: 1, run: followGuess },
   language: {

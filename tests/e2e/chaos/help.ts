@@ -61,6 +61,24 @@ export async function openAssumedCall(user: User): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
+/** Builds an image that needs a compiler, and takes the offer of a stand-in. */
+export async function useStandInBuild(user: User): Promise<void> {
+  const { page } = user;
+  if ((await readWorld(page)).lessonId !== undefined || (await user.isInDemo()))
+    await goToSandbox(user);
+  await runCommand(
+    user,
+    `standin --remove --builds; echo FROM jane/${user.newWord()} | docker build -q -`,
+  );
+  const offer = page.locator('[data-message=stand-in-build] .offer');
+  await user.see('a failed build gets an offer', offer);
+  await user.enter('the offer is an input', () => user.click(offer));
+  await user.playUntil(
+    'agreeing ends the offer',
+    async () => !(await isShown(offer)) || 'it stays',
+  );
+}
+
 /** Walks through the names of a lesson's text, and leaves one highlighted for the next action. */
 export async function pointAtName(user: User): Promise<void> {
   const { page } = user;
