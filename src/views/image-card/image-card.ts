@@ -157,7 +157,8 @@ export function imageCardOf(
     hasReport: reports.length > 0,
     services: serviceKeysOf(services, namespaces),
     skipped: [...new Set(reports.flatMap(({ skipped }) => skipped))],
-    skippedSteps: (found && standInBuildOf(found)?.skippedSteps) ?? [],
+    skippedSteps:
+      reports.at(-1)?.skippedBuildSteps ?? (found && standInBuildOf(found)?.skippedSteps) ?? [],
     workloads: uses.map((use) => cardWorkloadOf(cluster, use)),
     yaml: whole ? writeYaml(whole) : kind === 'stand-in' || kind === 'missing' ? text : '',
     invalidFields,
