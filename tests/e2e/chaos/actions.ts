@@ -11,6 +11,7 @@ import {
   useStandIn,
   useStandInBuild,
 } from './help.ts';
+import { correctImage } from './image-card.ts';
 import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
@@ -118,6 +119,7 @@ export const actions: Readonly<Record<string, Action>> = {
   'stand-in-build': { weight: 1, run: useStandInBuild },
   'assumed-call': { weight: 1, run: openAssumedCall },
   guess: { weight: 1, run: followGuess },
+  'image-card': { weight: 1, variants: ['save', 'invalid'], run: correctImage },
   language: {
     weight: 3,
     async run(user) {

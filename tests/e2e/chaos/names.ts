@@ -6,6 +6,7 @@ import { messages as enEditor } from '../../../src/app/locales/en/editor.ts';
 import { messages as enExperiments } from '../../../src/app/locales/en/experiments.ts';
 import { messages as enDeploy } from '../../../src/app/locales/en/deploy.ts';
 import { messages as enFiles } from '../../../src/app/locales/en/home-files.ts';
+import { messages as enImageCard } from '../../../src/app/locales/en/image-card.ts';
 import { messages as enNewCluster } from '../../../src/app/locales/en/new-cluster.ts';
 import { messages as enPage } from '../../../src/app/locales/en/page.ts';
 import { messages as enStarts } from '../../../src/app/locales/en/starting-points.ts';
@@ -18,6 +19,7 @@ import { messages as zhEditor } from '../../../src/app/locales/zh/editor.ts';
 import { messages as zhExperiments } from '../../../src/app/locales/zh/experiments.ts';
 import { messages as zhDeploy } from '../../../src/app/locales/zh/deploy.ts';
 import { messages as zhFiles } from '../../../src/app/locales/zh/home-files.ts';
+import { messages as zhImageCard } from '../../../src/app/locales/zh/image-card.ts';
 import { messages as zhNewCluster } from '../../../src/app/locales/zh/new-cluster.ts';
 import { messages as zhPage } from '../../../src/app/locales/zh/page.ts';
 import { messages as zhStarts } from '../../../src/app/locales/zh/starting-points.ts';
@@ -42,6 +44,7 @@ export const names = {
   experiments: namesIn(enExperiments, zhExperiments),
   deploy: namesIn(enDeploy, zhDeploy),
   files: namesIn(enFiles, zhFiles),
+  imageCard: namesIn(enImageCard, zhImageCard),
   newCluster: namesIn(enNewCluster, zhNewCluster),
   page: namesIn(enPage, zhPage),
   starts: namesIn(enStarts, zhStarts),
