@@ -103,16 +103,27 @@ test('an invalid value stays with its message, and a start-up time offers the re
     .toContain('memory: 300Mi startTime: 20s calls: kubernetes: required');
 });
 
-test('the note after "Use a stand-in" opens the card', async ({ page }) => {
+test('the message after "Use a stand-in" and the console’s note open the card', async ({
+  page,
+}) => {
   await openHeld(page);
   await run(page, 'kubectl run shop --image=jane/shop:1');
   const offer = page.getByRole('button', { name: 'Use a stand-in' });
   await advanceUntil(page, offer);
   await offer.click();
+  await page.getByRole('button', { name: 'What is assumed' }).click();
+  await expect(cardOf(page)).toContainText('Pod shop');
+  await page.keyboard.press('Escape');
+
+  await run(page, 'clear');
   const link = page.locator('.xterm-rows').getByText('[What').first();
-  await advanceUntil(page, link);
   await link.hover({ force: true });
   await expect(page.locator('.xterm-cursor-pointer')).toBeVisible();
   await link.click({ force: true });
+  await expect(cardOf(page)).toContainText('Pod shop');
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: /plain text/i }).click();
+  await page.getByRole('button', { name: '[What is assumed]' }).first().click();
   await expect(cardOf(page)).toContainText('Pod shop');
 });

@@ -85,6 +85,7 @@ test('saving keeps other fields and tags, and replaces only the changed option o
   await run(`standin -f kubarium-images.yaml; standin ${shop} --memory 50Mi --not-ready --crash`);
   expect(await card(shop)).toMatchObject({
     hasReport: false,
+    otherFields: ['ports'],
     options: ['--crash-after=3s'],
     fields: {
       memory: { value: '50Mi', setBy: 'option' },

@@ -1,5 +1,6 @@
 /** Decides which commands `kubarium try` deploys an application with. */
 import { cleanPastedText } from '../../api/pasted-text.ts';
+import { descriptionsFile } from '../../lib/assumptions.ts';
 import type { Deployable, DeployableKind } from '../../lib/deployables/deployable.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import { shellWord } from '../../lib/shell-word.ts';
@@ -9,7 +10,6 @@ import { InputFiles } from './input-files.ts';
 import type { TryOptions } from './options.ts';
 import { TryError } from './try-error.ts';
 
-export const descriptionsFile = 'kubarium-images.yaml';
 
 export interface DeployPlan {
   readonly kind: DeployableKind | 'script';

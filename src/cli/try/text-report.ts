@@ -8,7 +8,7 @@ import {
 } from '../../app/locales/describe-test-report.ts';
 import type { Remedy, TestReport } from '../../lib/experiments/report.ts';
 import { printable, wrapText } from '../terminal-text.ts';
-import { descriptionsFile } from './plan.ts';
+import { descriptionsFile } from '../../lib/assumptions.ts';
 import type { TryWords } from './words.ts';
 
 export interface TextLayout {

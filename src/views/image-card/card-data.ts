@@ -54,6 +54,8 @@ export interface ImageCardView {
   /** The cluster's stand-ins and described images, including this one. */
   readonly images: readonly string[];
   readonly fields: Readonly<Record<AssumedField, CardField>>;
+  /** The description's fields that the card does not edit. */
+  readonly otherFields: readonly string[];
   /** The options of `standin` that no field shows. */
   readonly options: readonly string[];
   readonly calls: readonly CardCall[];

@@ -44,7 +44,7 @@ import { cardWorkloadOf, findUses, podsAndWorkloads, workloadLabel } from './wor
 const guesses: Readonly<Record<AssumedField, string>> = {
   startTime: '0s',
   memory: '1M',
-  requestCpu: formatGoDuration(defaultCpuCosts.requestMs),
+  requestCpu: `${defaultCpuCosts.requestMs}ms`,
   readiness: readinessModes[0],
   sigterm: sigtermModes[0],
 };
@@ -85,7 +85,14 @@ function savedDescriptionOf(laptop: Machine, reference: ImageReference): StandIn
   const { tags: _tags, missingTags: _missingTags, ...common } = inherited;
   const ofTag = fieldsOfTag(inherited, origin.tag ?? 'latest');
   const calls = { ...common.calls, ...ofTag.calls };
-  return { ...common, ...ofTag, ...(ofTag.calls && { calls }), image };
+  const files = { ...common.files, ...ofTag.files };
+  return {
+    ...common,
+    ...ofTag,
+    ...(ofTag.calls && { calls }),
+    ...(ofTag.files && { files }),
+    image,
+  };
 }
 
 /** Whether an image would be a stand-in that follows no description, if its own were removed. */
@@ -145,6 +152,9 @@ export function imageCardOf(
     kind,
     images: [...others, image].sort(),
     fields,
+    otherFields: Object.keys({ ...saved, ...fieldsOfTag(saved, tag) }).filter(
+      (field) => !(field in guesses) && !/^(image|base|calls|tags)$/.test(field),
+    ),
     options: [...formatLiveOptions(options), ...formatStartOptions(options)].filter(
       (option) => !/^--(memory|not-ready|start-delay)/.test(option),
     ),

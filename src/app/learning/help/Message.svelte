@@ -3,13 +3,16 @@
   import { plainText } from '../../../worker/for-lessons.ts';
   import type { HelpMessage } from '../../../worker/protocol.ts';
   import { describeMessage } from '../../locales/describe-message.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
+  import { showNotice } from '../../ui/notices.svelte.ts';
   import WrappedCode from '../../ui/WrappedCode.svelte';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import ConsoleNote from '../../workspace/console/ConsoleNote.svelte';
   import { editorState } from '../../workspace/editor/editor-state.svelte.ts';
+  import { imageCard, openImageCard } from '../../workspace/image-card/image-card.svelte.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import GuessButton from '../diagnosis/GuessButton.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -112,6 +115,11 @@
     await world.act({ type: 'stand-ins', ...(images ? { images } : { isForBuilds: true }) });
     if (retry !== undefined)
       await world.act({ type: 'line', terminal: terminal.feed.terminal, text: retry });
+    const [image] = images ?? [];
+    if (image === undefined || !imageCard.isAvailable) return;
+    const toCard = { text: i18n.current.assumptions, run: () => openImageCard(image) };
+    const text = helpTexts.current.standInsGuess;
+    showNotice({ text, kind: 'good', offer: toCard, closesOnInput: true });
   }
 
   function dismiss({ detail }: MouseEvent): void {

@@ -94,6 +94,7 @@ export const messages = {
   standInBuild:
     'Kubarium cannot build or run this program. A stand-in keeps the settings of your Dockerfile, and serves a test page.',
   repeatCommand: 'Afterwards, run your command again.',
+  standInsGuess: 'A stand-in guesses how the real program behaves. You can correct that.',
   useStandIns: (count: number, retries: boolean) =>
     `Use ${count === 1 ? 'a stand-in' : 'stand-ins'}${retries ? ' and run again' : ''}`,
   actions: { run: 'Use', replace: 'Undo yours, and use', look: 'Try', visit: 'Open' },

@@ -72,7 +72,8 @@ export const messages = {
       'The time until it listens, from its next start. If you set none, it starts at once, and experiments assume 5s.',
     memory: 'What it uses while it runs. Above its limit, the container is OOMKilled.',
     requestCpu: 'More CPU time makes it slower under load.',
-    readiness: 'When it passes its readiness probe, and so gets traffic.',
+    readiness:
+      'When it passes its readiness probe, and so gets traffic. Without a probe, it is ready as soon as it runs.',
     sigterm: 'The kubelet sends this signal to stop a container.',
   } as Record<AssumedField, string>,
   invalid: {
@@ -91,6 +92,7 @@ export const messages = {
     finish: 'Finishes its open requests, then stops',
     unhandled: 'Ignores it, and is killed later',
   } as Record<string, string>,
+  otherFields: (names: string) => `Its description also sets \`${names}\`, as the YAML shows.`,
   options: (options: string) => `The command \`standin\` has also set \`${options}\`.`,
 
   skipped: 'Skipped programs',

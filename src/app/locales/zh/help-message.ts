@@ -78,6 +78,7 @@ export const messages: typeof english = {
   standInBuild:
     'Kubarium 无法构建或运行这个程序。替身镜像会保留 Dockerfile 中的设置，并提供一个测试页面。',
   repeatCommand: '之后请重新运行你的命令。',
+  standInsGuess: '替身会推测真实程序的行为，你可以更正这些推测。',
   useStandIns: (_count, retries) => `使用替身镜像${retries ? '并重新运行' : ''}`,
   actions: { run: '改用', replace: '撤销你的命令，改用', look: '试试', visit: '打开' },
   atLine: (line) => `文件第 ${line} 行：`,

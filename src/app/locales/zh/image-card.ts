@@ -57,7 +57,7 @@ export const messages: ImageCardMessages = {
     startTime: '从启动到开始监听的时间，下次启动时生效。不设置则立即启动，而实验会按 5s 计算。',
     memory: '运行时占用的内存。超过限制，容器会被 OOMKilled。',
     requestCpu: 'CPU 时间越长，负载高时响应越慢。',
-    readiness: '何时通过就绪探针，从而开始接收流量。',
+    readiness: '何时通过就绪探针，从而开始接收流量。没有探针时，一运行就算就绪。',
     sigterm: 'kubelet 用这个信号来停止容器。',
   },
   invalid: {
@@ -76,6 +76,7 @@ export const messages: ImageCardMessages = {
     finish: '处理完已有的请求再停止',
     unhandled: '忽略信号，稍后被强制终止',
   },
+  otherFields: (names) => `它的描述还设置了 \`${names}\`，详见 YAML。`,
   options: (options) => `\`standin\` 命令还设置了 \`${options}\`。`,
 
   skipped: '跳过的程序',

@@ -108,9 +108,6 @@
   input::placeholder {
     color: var(--quiet);
   }
-  input[aria-invalid='true'] {
-    border-color: var(--failed);
-  }
   select,
   p {
     width: 100%;

@@ -44,6 +44,7 @@
   const isChanged = $derived(isEditable && !isEmptyDraft(draft));
   let isSubmitted = $state(false);
   let isSaving = false;
+  let isYamlOpen = $derived(!isStandIn);
   let fileStatus = $state('');
   let form = $state<HTMLElement>();
 
@@ -189,11 +190,9 @@
             <h3>{words.skippedSteps}</h3>
             {@render list(card.skippedSteps)}
           {/if}
-          <h3>{words.workloads}</h3>
-          <Workloads workloads={card.workloads} onrestart={isEditable ? restart : undefined} />
         </div>
-        {#if isStandIn}
-          <section>
+        <div>
+          {#if isStandIn}
             <h3>{words.behaviour}</h3>
             {#each FIELDS as field (field)}<Field
                 {card}
@@ -204,11 +203,18 @@
             {#if card.options.length > 0}
               <p class="about"><CodeText text={words.options(card.options.join(' '))} /></p>
             {/if}
-          </section>
-        {/if}
+            {#if card.otherFields.length > 0}
+              <p class="about">
+                <CodeText text={words.otherFields(card.otherFields.join(', '))} />
+              </p>
+            {/if}
+          {/if}
+          <h3>{words.workloads}</h3>
+          <Workloads workloads={card.workloads} onrestart={isEditable ? restart : undefined} />
+        </div>
       </div>
       {#if card.yaml !== ''}
-        <details open={!isStandIn}>
+        <details bind:open={isYamlOpen}>
           <summary>{words.yaml}</summary>
           <pre>{card.yaml}</pre>
           {#if isEditable}
@@ -280,6 +286,9 @@
     border-radius: 7px;
     background: var(--paper);
     font-size: var(--type);
+  }
+  form :global(input:not([type])[aria-invalid='true']) {
+    border-color: var(--failed);
   }
   .images {
     max-width: 260px;
