@@ -13,7 +13,7 @@ export type ImageKind =
   | 'stand-in'
   /** No registry has it, and it has no stand-in yet. */
   | 'missing'
-  /** It has a description that is not a stand-in's. */
+  /** The image has a full description. */
   | 'described'
   /** Kubarium has its program. */
   | 'program'

@@ -16,6 +16,7 @@
   import ManualLink from '../../ui/ManualLink.svelte';
   import { showNotice } from '../../ui/notices.svelte.ts';
   import type { Action } from '../actions/actions.ts';
+  import { guide } from '../guide.ts';
   import Calls from './Calls.svelte';
   import { draftOf, emptyDraft, isEmptyDraft, setDraft } from './drafts.svelte.ts';
   import Field from './Field.svelte';
@@ -38,7 +39,7 @@
   });
   const card = $derived(query.last);
   const isStandIn = $derived(card?.kind === 'stand-in' || card?.kind === 'missing');
-  const isEditable = $derived(isStandIn && world.lessonId === undefined && !lifecycle.isDemo);
+  const isEditable = $derived(isStandIn && guide.current.task === undefined && !lifecycle.isDemo);
   /** A served cluster applies an input to its present, where the description may be another. */
   const isInServedPast = $derived(pageOptions.isServed && lifecycle.isInPast);
   const isChanged = $derived(isEditable && !isEmptyDraft(draft));
