@@ -115,8 +115,11 @@ test('the message after "Use a stand-in" and the console’s note open the card'
   await expect(cardOf(page)).toContainText('Pod shop');
   await page.keyboard.press('Escape');
 
-  await run(page, 'clear');
-  const link = page.locator('.xterm-rows').getByText('[What').first();
+  await run(page, 'kubectl run other --image=jane/shop:1 --command -- server; sleep 10');
+  const link = page
+    .locator('.xterm-rows')
+    .getByText(/What|assumed/)
+    .last();
   await link.hover({ force: true });
   await expect(page.locator('.xterm-cursor-pointer')).toBeVisible();
   await link.click({ force: true });

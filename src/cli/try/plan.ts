@@ -10,7 +10,6 @@ import { InputFiles } from './input-files.ts';
 import type { TryOptions } from './options.ts';
 import { TryError } from './try-error.ts';
 
-
 export interface DeployPlan {
   readonly kind: DeployableKind | 'script';
   /** Inside the input, or the script as the user named it. */
