@@ -20,7 +20,14 @@ const noteIds: Partial<Record<keyof Guesses, NoteId>> = {
 /** Returns undefined for a guess that only repeats what the user has just set. */
 export function noteOfGuess(guess: Guess): Note | undefined {
   const id = noteIds[guess.is];
-  return id && ([id, guess] as unknown as Note);
+  const values =
+    guess.is === 'skippedWriter'
+      ? {
+          ...guess,
+          writer: `${/job|pod/.test(guess.role) ? guess.role : 'container'}/${guess.writer}`,
+        }
+      : guess;
+  return id && ([id, values] as unknown as Note);
 }
 
 export const isGuessNote = (id: NoteId | undefined): boolean =>

@@ -51,7 +51,7 @@
       {/each}
     </ol>
   {/if}
-  <p class="label">{words.onRealCluster}</p>
+  <p class="label">{guess ? words.details : words.onRealCluster}</p>
   {#key command}<Command {command} look="earlier" onact={run} />{/key}
   {#if workaround !== undefined && !guess && world.lessonId === undefined}
     <p>{workaround.startsWith('standin') ? words.standIn : words.workaround}</p>

@@ -45,8 +45,9 @@
     return [upstream, own, deeper].filter(Boolean).join(words.sentenceGap);
   });
 
+  /** The guess that is nearest to the failure comes first. */
   const guesses = $derived(
-    [...(explanation?.guesses ?? []), explanation?.diagnosis?.guess ?? []].flat(),
+    [...(explanation?.guesses ?? []), explanation?.diagnosis?.guess ?? []].flat().toReversed(),
   );
 
   $effect(() => card?.focus({ preventScroll: true }));
@@ -89,6 +90,7 @@
     class="failed-request"
     data-mirror="bottom"
     class:narrow={isNarrow()}
+    class:guessed={guesses.length > 0}
     class:low={area === 'main'}
     role="dialog"
     aria-labelledby="failed-request-title"
@@ -200,7 +202,8 @@
   .guess p {
     flex: 1 1 40ch;
   }
-  /* On a phone, the cause comes before the long path. */
+  /* On a phone, or with a guess to correct, the cause comes before the long path. */
+  .guessed :global(ol),
   .narrow :global(ol),
   .narrow .request-line {
     order: 1;

@@ -8,6 +8,7 @@ export const messages = {
   mayBeIntended: 'Possibly on purpose, or unrelated:',
   chain: 'From the symptom to the cause',
   onRealCluster: 'To see it on a real cluster:',
+  details: 'To see the details:',
   nothingFound:
     'Kubarium finds no fault in the objects that exist now. It does not know every cause.',
   noBrokenLink:

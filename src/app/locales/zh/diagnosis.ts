@@ -9,6 +9,7 @@ export const messages: typeof english = {
   mayBeIntended: '以下情况可能是有意为之，也可能与你的问题无关：',
   chain: '从现象到原因',
   onRealCluster: '在真实集群里这样查看：',
+  details: '查看详情：',
   nothingFound: 'Kubarium 在现有的对象里没有发现故障，不过它并不能识别所有原因。',
   noBrokenLink:
     'Kubarium 目前没有在通往这个地址的路径上发现故障，不知道请求失败的原因。请再试一次。',
