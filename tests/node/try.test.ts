@@ -133,8 +133,8 @@ test('another cluster’s StorageClasses get substitutes, so that the data is te
       '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: efs}, provisioner: efs.csi.aws.com}',
   });
   const { status, stderr } = kubarium(folder, 'try', '.', '--only', 'delete-pod');
-  expect(stderr).toMatch(/StorageClass `gp2`.* copy of `standard`/);
-  expect(stderr).toMatch(/StorageClass `efs`.* copy of `shared`/);
+  expect(stderr).toMatch(/Adding the classes.*\n.*"gp2".*disk\.csi/);
+  expect(stderr).toMatch(/StorageClass `efs`.*\n.*nfs\.kubarium/);
   expect(status).toBe(0);
 });
 

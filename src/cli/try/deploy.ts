@@ -19,7 +19,7 @@ const code = (text: string): string => `\`${text}\``;
 interface DeployContext {
   readonly log: ProgressLog;
   readonly words: TryWords;
-  /** Receives the command of each placeholder. */
+  /** Receives each command that adds what the application lacks. */
   readonly placeholders: string[];
 }
 
@@ -71,23 +71,22 @@ export function deploy(
   played.apply({ type: 'files', files: storeFiles(plan.files) });
   played.apply({ type: 'stand-ins' });
   for (const { command } of plan.descriptions) run(command);
-  if (plan.chosen) {
-    const { needs, namespaces } = plan.chosen;
-    fitOf(
-      needs,
-      featuresOf(deployer.cluster, played.engine.definition, namespaces),
-    ).commands.forEach(run);
-  }
+  const { chosen } = plan;
+  const features = featuresOf(deployer.cluster, played.engine.definition, chosen?.namespaces ?? []);
+  const additions = chosen ? fitOf(chosen.needs, features).commands : [];
+  if (additions.length > 0) log.print(words.command.additions);
+  additions.forEach(run);
+  placeholders.push(...additions);
   plan.commands.forEach(run);
   log.print(words.command.waiting);
-  for (const missing of deployer.waitForWorkloads()) {
+  for (const missing of deployer.waitForWorkloads(features)) {
     log.print(
       'writer' in missing
         ? words.command.placeholder(
             `${missing.kind} ${code(missing.name)}`,
             code(missing.writer.name),
           )
-        : words.command.storageClass(code(missing.name), code(missing.model)),
+        : words.command.storageClass(code(missing.name)),
     );
     run(missing.command);
     placeholders.push(missing.command);

@@ -5,8 +5,9 @@ import {
   isPodReady,
   isPodScheduled,
 } from '../../api/kinds/pod/queries.ts';
-import type { Deployment, Pod, StorageClass } from '../../api/types.gen.ts';
+import type { Deployment, Pod } from '../../api/types.gen.ts';
 import { minute, type Ms, second, type TraceEntry } from '../../kernel/index.ts';
+import type { ClusterFeatures } from '../../lib/deployables/fit.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { assumptionsOf } from '../../trace/assumptions.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
@@ -34,13 +35,11 @@ export class Deployer {
   /** The notes of the cluster's programs, such as those on settings that are not simulated. */
   readonly notes = new ConsoleNotes();
   private readonly played: ScriptWorld;
-  private readonly ownClasses: readonly StorageClass[];
   private output = '';
   private code: number | undefined;
 
   constructor(played: ScriptWorld) {
     this.played = played;
-    this.ownClasses = [...this.cluster.of<StorageClass>('StorageClass').values()];
     played.engine.onEntry = (entry) => this.handleEntry(entry);
   }
 
@@ -69,7 +68,7 @@ export class Deployer {
   }
 
   /** Runs until the application is ready or stuck. Yields what its Pods wait for and Kubarium can supply, each once. */
-  *waitForWorkloads(): Generator<Placeholder | ClassSubstitute, void> {
+  *waitForWorkloads(features: ClusterFeatures): Generator<Placeholder | ClassSubstitute, void> {
     const { played, cluster } = this;
     const end = played.world.now + maxWaitMinutes * minute;
     const offered = new Set<string>();
@@ -80,7 +79,7 @@ export class Deployer {
       const waiting = pods.filter((pod) => !isPodReady(pod) || isTask(pod));
       if (waiting.length === 0 && hasAllPods(cluster)) return;
       const isQuiet = played.world.now >= bestAt + provisioningMs;
-      const classes = isQuiet ? findClassSubstitutes(cluster, this.ownClasses) : [];
+      const classes = isQuiet ? findClassSubstitutes(cluster, features) : [];
       for (const placeholder of [...findPlaceholders(cluster), ...classes]) {
         if (offered.has(placeholder.command)) continue;
         offered.add(placeholder.command);

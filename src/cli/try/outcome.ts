@@ -7,7 +7,7 @@ import type { TryProblem } from './try-error.ts';
 export interface TryOutcome {
   world?: { readonly name: string; readonly seed: number };
   plan?: DeployPlan;
-  /** The commands that created placeholders and substitute StorageClasses. */
+  /** The commands that added what the application lacked: placeholders, classes and nodes. */
   readonly placeholders: string[];
   report?: TestReport;
   /** The file of each finding's session, by the finding's id. */

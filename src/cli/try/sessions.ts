@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TestState } from '../../experiments/test-application.ts';
+import { type Ms, second } from '../../kernel/index.ts';
 import type { Finding } from '../../lib/experiments/report.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { withRecord } from '../../worker/sessions/with-record.ts';
@@ -14,12 +15,17 @@ const suffix = '.finding.json';
 /** Whether a file is such a session. No run reads one as its input, wherever it was saved. */
 export const isFindingSession = (file: string): boolean => file.endsWith(suffix);
 
-/** Returns the history up to a finding's moment. The page opens it paused there. */
-function sessionAt({ moment }: Finding, { runs }: TestState, deployed: ScriptWorld): SessionFile {
-  const added = runs[moment.run]?.inputs.filter(({ at }) => at <= moment.at) ?? [];
+/** At its first failed request, an outage is hardly visible in the chart. */
+const maxShownOutageMs: Ms = 5 * second;
+
+/** Returns the history up to a finding's loss, while that still lasts. The page opens it paused there. */
+function sessionAt(finding: Finding, { runs }: TestState, deployed: ScriptWorld): SessionFile {
+  const { moment, loss } = finding;
+  const shownMs = loss.is === 'requests' ? Math.min(loss.durationMs / 2, maxShownOutageMs) : 0;
+  const until = moment.at + Math.floor(shownMs);
+  const added = runs[moment.run]?.inputs.filter(({ at }) => at <= until) ?? [];
   const inputs = [...deployed.inputs, ...added];
-  const session = { ...deployed.session(), inputs, until: moment.at, at: moment.at };
-  return withRecord(session, deployed.engine);
+  return withRecord({ ...deployed.session(), inputs, until, at: until }, deployed.engine);
 }
 
 /**

@@ -91,7 +91,11 @@ const applying = (object: JsonObject): Fit => ({
   lacks: [],
 });
 
-function fitStorage(name: string, needs: Needs, { storageClasses }: ClusterFeatures): Fit {
+export function fitStorage(
+  name: string,
+  needs: Pick<Needs, 'sharedClasses'>,
+  { storageClasses }: ClusterFeatures,
+): Fit {
   const suits = ({ isDisk }: StorageOffer): boolean =>
     !isDisk || !needs.sharedClasses.includes(name);
   const named = storageClasses.find((each) => (name === '' ? each.isDefault : each.name === name));

@@ -15,11 +15,12 @@ export const messages = {
   chartValues: 'To change the chart’s values, use `--values FILE` or `--set KEY=VALUE`.',
   leftOutFiles: (files: string) => `Not applied, because the cluster lacks their kinds: ${files}`,
   descriptions: (file: string) => `Using the image descriptions in ${file}.`,
+  additions: 'Adding the classes or nodes that the application needs and the cluster lacks.',
   waiting: 'Waiting for the workloads…',
   placeholder: (object: string, writer: string) =>
     `Creating a placeholder for ${object}, because ${writer} runs as a stand-in and did not create it.`,
-  storageClass: (name: string, model: string) =>
-    `Claims wait for the StorageClass ${name}, which this cluster cannot provide. Creating it as a copy of ${model}.`,
+  storageClass: (name: string) =>
+    `Claims wait for the StorageClass ${name}, which this cluster cannot provide. Creating it as a copy of one of its own.`,
   found: (title: string) => `Found: ${title}`,
   label: (label: string, text: string) => `${label}: ${text}`.trimEnd(),
   session: 'Session',

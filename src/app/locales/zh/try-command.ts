@@ -15,11 +15,12 @@ export const messages: typeof english = {
   chartValues: '要修改 chart 的配置值，请用 `--values FILE` 或 `--set KEY=VALUE`。',
   leftOutFiles: (files) => `集群不支持其中的资源类别，因此没有应用这些文件：${files}`,
   descriptions: (file) => `使用 ${file} 中的镜像描述。`,
+  additions: '正在补上应用需要、而集群缺少的 StorageClass、IngressClass 或节点。',
   waiting: '正在等待工作负载就绪…',
   placeholder: (object, writer) =>
     `${writer} 以替身运行，没有创建 ${object}，因此改为创建一个占位对象。`,
-  storageClass: (name, model) =>
-    `有 PVC 在等待 StorageClass ${name}，但这个集群提供不了，因此按 ${model} 的配置创建它。`,
+  storageClass: (name) =>
+    `有 PVC 在等待 StorageClass ${name}，但这个集群提供不了，因此按已有存储类的配置创建它。`,
   found: (title) => `发现问题：${title}`,
   label: (label, text) => `${label}：${text}`,
   session: '会话',
