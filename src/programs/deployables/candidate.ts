@@ -73,7 +73,10 @@ export const applyOnlyCrds = `yq 'select(.kind == "CustomResourceDefinition")' |
 export const waitForCrds = 'kubectl wait --for=condition=Established crd --all';
 
 /** Client-side apply copies an object into an annotation, which holds 256 kB. Many CRDs have more. */
-export const applyCommandFor = (objects: readonly JsonObject[]): string =>
-  objects.some((each) => isCrd(each) || JSON.stringify(each).length > 200_000)
-    ? 'kubectl apply --server-side'
-    : 'kubectl apply';
+export function applyCommandFor(objects: readonly JsonObject[]): string {
+  if (!objects.some((each) => isCrd(each) || JSON.stringify(each).length > 200_000))
+    return 'kubectl apply';
+  // An add-on may manage one of the other objects. Client-side apply would overwrite it too.
+  const areDefinitions = objects.every((each) => isCrd(each) || kindOf(each) === 'Namespace');
+  return `kubectl apply --server-side${areDefinitions ? '' : ' --force-conflicts'}`;
+}
