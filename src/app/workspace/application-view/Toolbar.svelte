@@ -114,4 +114,10 @@
     color: var(--warning);
     font-weight: 600;
   }
+  /* The side panel has the same button. */
+  @media (--phone) {
+    .toolbar > :global(.test-application) {
+      display: none;
+    }
+  }
 </style>
