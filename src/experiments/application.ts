@@ -35,7 +35,7 @@ export interface Application {
   readonly data: ReadonlyMap<Workload, readonly DataDirectory[]>;
   /** The workloads whose replicas would each have their own data. */
   readonly stateful: ReadonlySet<Workload>;
-  /** What the stand-ins among each workload's containers assumed before the test. */
+  /** The assumptions of each workload's stand-ins before the test. */
   readonly startingAssumptions: ReadonlyMap<Workload, readonly Assumptions[]>;
   /** The images that start in `assumedStartSeconds` only because the test has said so. */
   readonly givenStartTime: ReadonlySet<string>;

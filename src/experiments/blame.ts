@@ -16,7 +16,7 @@ export type Blame =
   | { readonly workload: Workload; readonly weakness: Weakness; readonly detail: string }
   | { readonly workload?: Workload; readonly reason: UnavoidableLoss['reason'] };
 
-/** What an experiment does to the application. */
+/** An experiment's effect on the application. */
 export interface Disturbance {
   readonly kind: ExperimentKind;
   /** The workloads whose Pods it stops. */

@@ -1,7 +1,7 @@
 /** Writes the kubectl commands that experiments and remedies type. */
 import type { ApiObject } from '../api/object.ts';
 import type { ObjectName } from '../lib/experiments/report.ts';
-import { shellLine } from '../lib/terminal/shell-line.ts';
+import { shellLine } from '../lib/shell-word.ts';
 
 export const kubectl = (namespace: string, ...words: readonly string[]): string =>
   shellLine(['kubectl', '-n', namespace, ...words]);

@@ -4,7 +4,7 @@ import type { Node, PersistentVolume, Pod } from '../api/types.gen.ts';
 import { type Ms, minute, second } from '../kernel/index.ts';
 import { isHealthy } from '../lesson/review/objects.ts';
 import type { ExperimentKind } from '../lib/experiments/report.ts';
-import { shellLine } from '../lib/terminal/shell-line.ts';
+import { shellLine } from '../lib/shell-word.ts';
 import { defaultVisitorRate, visitorTimeoutMs } from '../lib/traffic/visitors.ts';
 import { type Application, startMarginOf, waitWhileChanging } from './application.ts';
 import { type Blame, type Disturbance, pinningField } from './blame.ts';

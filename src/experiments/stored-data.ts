@@ -4,7 +4,7 @@ import type { ConfigMap, Container, PersistentVolumeClaim, Pod, Volume } from '.
 import { normalizePath } from '../host/file-paths.ts';
 import type { Image } from '../host/runtime/image.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
-import { shellLine } from '../lib/terminal/shell-line.ts';
+import { shellWord } from '../lib/shell-word.ts';
 import type { ClusterCopy, Work } from './cluster-copy.ts';
 import { execIn } from './commands.ts';
 import type { Workload } from './workloads.ts';
@@ -149,7 +149,7 @@ export function* writeTestFile(
   workload: Workload,
   data: DataDirectory,
 ): Work<string | undefined> {
-  const [directory, file] = [shellLine([data.directory]), shellLine([testFileIn(data)])];
+  const [directory, file] = [shellWord(data.directory), shellWord(testFileIn(data))];
   const run = (script: string) => runInAllPods(copy, workload, data, 'sh', '-c', script);
   // A stand-in lacks its real image's directories.
   if (yield* run(`mkdir -p ${directory} && touch ${file}`)) return undefined;

@@ -6,7 +6,7 @@ import { execPath, type ExecBody, type ExecLine } from '../bridge/exec-path.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { readStdin, describeSystemError } from '../files.ts';
-import { shellLine } from '../../lib/terminal/shell-line.ts';
+import { shellLine } from '../../lib/shell-word.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
   const command = [...args.positional, ...args.rest];
