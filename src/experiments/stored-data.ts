@@ -21,12 +21,16 @@ export interface DataDirectory {
 
 const testFileIn = ({ directory }: DataDirectory): string => `${directory}/.kubarium-test`;
 
-/** The usual data directory of a server that listens on a database's port. */
+/** The usual data directory of a server that listens on the port of a database or a message broker. */
 const directoryByPort: Readonly<Record<number, string>> = {
+  1433: '/var/opt/mssql',
   3306: '/var/lib/mysql',
   5432: '/var/lib/postgresql/data',
+  5672: '/var/lib/rabbitmq',
   6379: '/data',
+  7687: '/data',
   9042: '/var/lib/cassandra',
+  9092: '/var/lib/kafka',
   9200: '/usr/share/elasticsearch/data',
   27017: '/data/db',
 };
