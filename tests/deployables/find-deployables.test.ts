@@ -87,6 +87,19 @@ test.each<[string, Tree, string[]]>([
     { 'a/a.yaml': web + db, 'b/b.yaml': web, 'README.md': '`kubectl apply -f ./b/b.yaml`' },
     ['app/b/b.yaml', 'app/a/a.yaml'],
   ],
+  ...[
+    'kubectl apply -k github.com/jane/app/base?ref=v1',
+    'kustomize build base | kubectl apply -f -\nkustomize build extra > extra.txt',
+  ].map((readme): [string, Record<string, string>, string[]] => [
+    `a base before its overlay if the README says ${readme.split('\n')[0]}`,
+    {
+      'base/web.yaml': web,
+      'base/kustomization.yaml': 'resources: [web.yaml]',
+      'extra/kustomization.yaml': 'resources: [../base]',
+      'README.md': readme,
+    },
+    ['app/base', 'app/extra'],
+  ]),
   [
     'files from Windows',
     { 'a/a.YML': `\ufeff${web.replaceAll('\n', '\r\n')}`, 'b/b.yaml': utf16(db) },

@@ -12,22 +12,22 @@ const penalties: Readonly<Record<Caveat['type'], number>> = {
   'left-out': 0,
 };
 
+/** Matches the arguments of a command that deploys, or that renders a kustomization into a pipe. */
+const deployArguments =
+  /(?<=\b(?:kubectl (?:apply|create)|helm (?:install|upgrade)) ).*|(?<=\b(?:kubectl kustomize|kustomize build) )[^|\n]*(?=\|)/g;
+/** The start of a file's URL, or of a kustomization's address on GitHub. */
+const repositoryAddress = /^https?:.*?\/(main|master)\/|^(https:\/\/)?github\.com\/[^/]+\/[^/]+\/+/;
+
 /** Returns the paths that the commands in the READMEs at the top deploy. */
 export const pathsInReadmes = (folder: Folder): ReadonlySet<string> =>
   new Set(
     folder.paths
       .filter((path) => /^([^/]+\/)?readme[^/]*$/i.test(path))
       .flatMap((readme) =>
-        [
-          ...folder
-            .read(readme)
-            .matchAll(/\b(?:kubectl (?:apply|create)|helm (?:install|upgrade)) (.*)/g),
-        ]
-          .flatMap(([, words = '']) => words.split(/[\s`"'=]+/))
+        (folder.read(readme).match(deployArguments) ?? [])
+          .flatMap((words) => words.split(/[\s`"'=?]+/))
           .filter((word) => /^[\w.]/.test(word))
-          .map((word) =>
-            joinPath(folderOf(readme), word.replace(/^https?:.*?\/(main|master)\//, '')),
-          ),
+          .map((word) => joinPath(folderOf(readme), word.replace(repositoryAddress, ''))),
       ),
   );
 
