@@ -48,7 +48,7 @@ function programLines(name: string, tag: string): string {
         ${openssl}`;
     case 'mongo':
       return `/usr/bin mongodump mongoexport mongofiles mongoimport mongorestore mongostat mongotop
-        /usr/bin jq openssl ps top free mongos ${/^[2-5]/.test(tag) ? 'mongo' : ''} ${/^[2-4]/.test(tag) ? '' : 'mongosh'}`;
+        /usr/bin jq numactl openssl ps top free mongos ${/^[2-5]/.test(tag) ? 'mongo' : ''} ${/^[2-4]/.test(tag) ? '' : 'mongosh'}`;
     case 'tomcat':
       return `/usr/local/bin java javac jar jps jstack keytool
         /usr/local/tomcat/bin startup.sh shutdown.sh version.sh

@@ -1,4 +1,4 @@
-/** Commands that run another command: env, timeout, nice, stdbuf, watch, xargs, sudo and su. */
+/** Commands that run another command: env, timeout, nice, numactl, stdbuf, watch, xargs, sudo and su. */
 import { identityOf } from '../../host/identity.ts';
 import {
   type Process,
@@ -215,6 +215,21 @@ const nice = command(
   },
 );
 
+/** Just runs the command, because a machine has one NUMA node here. */
+const numactl = command(
+  'numactl',
+  {
+    simulated: '',
+    noEffect: 'i,interleave= l,localalloc m,membind= N,cpunodebind= p,preferred=',
+    noted: 'C,physcpubind= H,hardware s,show',
+    stopsAtOperand: true,
+  },
+  function* (process, { operands }) {
+    if (operands.length === 0) return failWith(process, 'missing command');
+    return yield* execCommand(process, operands);
+  },
+);
+
 const watch = command(
   'watch',
   {
@@ -426,6 +441,7 @@ export const wrapperCommands: readonly Program[] = [
   printenv,
   timeout,
   nice,
+  numactl,
   stdbuf,
   watch,
   xargs,

@@ -126,6 +126,7 @@ npm COMMAND :: install express, and run the scripts of a package.json
 npx,yarn :: not simulated; use npm
 nproc :: print the number of processors
 nsenter -t PID [-n] [-m] COMMAND :: run a command in the namespaces of another process
+numactl [OPTION]... COMMAND :: run a command with a policy for memory and CPUs
 openssl COMMAND [OPTION]... :: create and inspect keys and certificates
   genrsa -out KEY 2048                        create a private key
   req -new -key KEY -subj /CN=NAME -out CSR   create a certificate signing request
