@@ -150,6 +150,18 @@ test('a failed deployment shows the error, without its control characters', () =
   });
 });
 
+test('a chart whose dependency cannot be downloaded gets the command that brings it', () => {
+  const folder = folderWith('dependent', {
+    'Chart.yaml': `apiVersion: v2
+name: shop
+version: 1.0.0
+dependencies: [{name: queue, version: 1.0.0, repository: 'oci://registry.example/charts'}]`,
+  });
+  const { status, stderr } = kubarium(folder, ...tryArgs);
+  expect(stderr).toMatch(/depends on `queue`.* Run `helm dependency update \.` with the real Helm/);
+  expect(status).toBe(2);
+});
+
 test.each([
   ['.', 'nothing-found'],
   ['missing', 'bad-input'],

@@ -2,6 +2,7 @@
 import { fitOf } from '../../lib/deployables/fit.ts';
 import { storeFiles } from '../../lib/import/stored-files.ts';
 import { translateNotes } from '../../lib/notes/format.ts';
+import { shellWord } from '../../lib/shell-word.ts';
 import { featuresOf } from '../../views/queries/deploy-offers.ts';
 import { noteTranslationFor } from '../note-language.ts';
 import type { ScriptWorld } from '../script-world.ts';
@@ -44,6 +45,21 @@ function describePlan(plan: DeployPlan, played: ScriptWorld, { command }: TryWor
   ];
 }
 
+/** Says how to bring the dependencies of a chart, if the failed command was their download. */
+function adviceAfter(
+  failed: string,
+  { chosen, path }: DeployPlan,
+  { command }: TryWords,
+): string[] {
+  if (!failed.startsWith('helm dependency ')) return [];
+  const download = code(`helm dependency update ${shellWord(path)}`);
+  return (chosen?.caveats ?? []).flatMap((caveat) =>
+    caveat.type === 'downloads'
+      ? command.missingCharts(caveat.names.map(code).join(', '), download)
+      : [],
+  );
+}
+
 /** Returns when the application is ready or stuck. Throws a TryError if a command fails. */
 export function deploy(
   plan: DeployPlan,
@@ -61,9 +77,10 @@ export function deploy(
         ? `did not end within ${maxWaitMinutes} simulated minutes`
         : `failed with exit code ${status}`;
     const lines = translateNotes(`${output}\n`, translation).split('\n').filter(Boolean);
+    const failure = [`${code(command)} ${ending}:`, ...lines.slice(-maxOutputLines)].join('\n  ');
     throw new TryError(
       'deployment-failed',
-      [`${code(command)} ${ending}:`, ...lines.slice(-maxOutputLines)].join('\n  '),
+      [failure, ...adviceAfter(command, plan, words)].join('\n'),
     );
   };
 

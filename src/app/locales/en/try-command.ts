@@ -14,6 +14,8 @@ export const messages = {
   moreOthers: (count: number) => `and ${count} more`,
   chartValues: 'To change the chart’s values, use `--values FILE` or `--set KEY=VALUE`.',
   leftOutFiles: (files: string) => `Not applied, because the cluster lacks their kinds: ${files}`,
+  missingCharts: (names: string, command: string) =>
+    `The chart depends on ${names}, which your files do not contain. Run ${command} with the real Helm on your computer, and then try again.`,
   descriptions: (file: string) => `Using the image descriptions in ${file}.`,
   additions: 'Adding the classes or nodes that the application needs and the cluster lacks.',
   waiting: 'Waiting for the workloads…',

@@ -14,6 +14,8 @@ export const messages: typeof english = {
   moreOthers: (count) => `以及另外 ${count} 个`,
   chartValues: '要修改 chart 的配置值，请用 `--values FILE` 或 `--set KEY=VALUE`。',
   leftOutFiles: (files) => `集群不支持其中的资源类别，因此没有应用这些文件：${files}`,
+  missingCharts: (names, command) =>
+    `这个 chart 依赖 ${names}，但你的文件里没有。请先在你的电脑上用真正的 Helm 运行 ${command}，然后再试一次。`,
   descriptions: (file) => `使用 ${file} 中的镜像描述。`,
   additions: '正在补上应用需要、而集群缺少的 StorageClass、IngressClass 或节点。',
   waiting: '正在等待工作负载就绪…',
