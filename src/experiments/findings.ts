@@ -120,7 +120,10 @@ export class Findings {
           ...common,
           ...(workload && { workload: workload.name }),
         };
-        this.explained.set(key, repeated(known, experiment));
+        const all = repeated(known, experiment);
+        const alsoIn = [all.experiment, ...all.alsoIn].filter((other) => other !== experiment);
+        const isWorse = loss.durationMs > known.loss.durationMs;
+        this.explained.set(key, isWorse ? { ...known, ...common, loss, alsoIn } : all);
       }
     }
     this.results.push({ experiment, sent: trial.sent, failed: trial.failed, findings: [...ids] });

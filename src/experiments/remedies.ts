@@ -1,5 +1,5 @@
 /** The usual change for each weakness. A change is offered only after an experiment has passed with it. */
-import { amountOf } from '../api/kinds/pod/queries.ts';
+import { allContainersOf, amountOf } from '../api/kinds/pod/queries.ts';
 import type { Container, Deployment, Service, StorageClass } from '../api/types.gen.ts';
 import type { ExperimentKind, Finding, ObjectName, Weakness } from '../lib/experiments/report.ts';
 import type { Application } from './application.ts';
@@ -172,7 +172,9 @@ class RemedyBuilder {
     const size = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     this.change.create(this.newObject('v1', 'PersistentVolumeClaim', claimName, size));
     const container = spec.containers.find((each) => each.name === data.container) as Container;
-    const old = container.volumeMounts?.find((mount) => mount.name === data.volume?.name);
+    const mounts = allContainersOf(spec)
+      .flatMap(({ volumeMounts = [] }) => volumeMounts)
+      .filter((mount) => mount.name === data.volume?.name);
     const volume = data.volume?.name ?? claimName;
     this.patchPods({
       volumes: [
@@ -180,11 +182,11 @@ class RemedyBuilder {
       ].map(withoutAbsent(data.volume)),
     });
     // A new disk has `lost+found`, which stops some databases, and belongs to root.
-    this.patchContainer(container, {
-      volumeMounts: [
-        { name: volume, mountPath: old?.mountPath ?? data.directory, subPath: 'data' },
-      ],
-    });
+    const [{ mountPath = data.directory, subPath = undefined } = {}] = mounts;
+    if (mounts.length <= 1 && subPath === undefined)
+      this.patchContainer(container, {
+        volumeMounts: [{ name: volume, mountPath, subPath: 'data' }],
+      });
     const user = container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser;
     if (user && spec.securityContext?.fsGroup === undefined)
       this.patchPods({ securityContext: { fsGroup: user } });

@@ -52,6 +52,7 @@ export function findDataDirectories(copy: ClusterCopy, workload: Workload): Data
   // The directories of a node's agent belong to that node.
   if (pod === undefined || workload.name.kind === 'DaemonSet') return [];
   const mayBeEvicted =
+    Object.values(workload.labels).includes('cache') ||
     workload.annotations['cluster-autoscaler.kubernetes.io/safe-to-evict'] === 'true';
   return pod.spec.containers.flatMap((container) => {
     const mounts = writableMounts(pod, container);

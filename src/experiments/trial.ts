@@ -23,6 +23,8 @@ interface Failures {
   readonly blame: Blame;
   readonly entry: Entry;
   readonly first: VisitorRequest;
+  /** The request that the finding's moment shows. */
+  readonly shown: VisitorRequest;
   readonly last: VisitorRequest;
   readonly count: number;
   readonly durationMs: Ms;
@@ -30,6 +32,9 @@ interface Failures {
 
 /** Without a failed request for this long, visitors are served again. */
 const quietMs: Ms = visitorTimeoutMs + second;
+
+/** The first requests of an outage fail at the Pod that stops. After this time, they show the outage itself. */
+const settlingMs: Ms = 1_500;
 
 const isUnexplained = (blame: Blame): boolean =>
   'weakness' in blame && blame.weakness === 'unexplained';
@@ -64,7 +69,7 @@ export class Trial {
 
   get losses(): TrialLoss[] {
     const requests = [...this.failures.values()].map(
-      ({ blame, entry, first, last, count, durationMs }) => {
+      ({ blame, entry, first, shown, last, count, durationMs }) => {
         const way = [...entry.reached.values()].find(({ backends }) =>
           backends.some((each) => each === blame.workload),
         );
@@ -77,7 +82,7 @@ export class Trial {
           ...(problem !== undefined && { problem }),
           path: way?.path ?? [entry.target.name],
         };
-        return { blame, loss, at: first.endedAt, way };
+        return { blame, loss, at: shown.endedAt, way };
       },
     );
     const all = [...this.others, ...requests];
@@ -181,6 +186,7 @@ export class Trial {
         blame,
         entry,
         first: request,
+        shown: request,
         last: request,
         count: 0,
         durationMs: 0,
@@ -189,6 +195,10 @@ export class Trial {
       const gapMs = Math.max(0, request.sentAt - known.last.sentAt);
       this.failures.set(key, {
         ...known,
+        shown:
+          known.durationMs < settlingMs && known.durationMs + gapMs >= settlingMs && gapMs < quietMs
+            ? request
+            : known.shown,
         last: gapMs > 0 ? request : known.last,
         count: known.count + 1,
         durationMs: known.durationMs + (gapMs < quietMs ? gapMs : 0),

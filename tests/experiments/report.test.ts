@@ -40,7 +40,8 @@ it('gives runs that replay a finding and its remedy, and leaves the history unch
   };
   const [{ moment, loss, remedy, premises }] = report.findings;
   const failed = requestsOf(moment).filter(({ isServed }) => !isServed);
-  expect([failed.length, failed[0].endedAt]).toEqual([loss.failed, moment.at]);
+  expect(failed).toHaveLength(loss.failed);
+  expect(failed.map(({ endedAt }) => endedAt)).toContain(moment.at);
   const repeated = requestsOf(remedy.passed).filter(({ sentAt }) => sentAt > remedy.passed.at);
   expect(repeated.length).toBeGreaterThan(50);
   expect(repeated.filter(({ isServed }) => !isServed)).toEqual([]);
@@ -85,6 +86,20 @@ it.each([
   const { findings, results } = reportOf(scriptOf({ db }), ['delete-pod']);
   expect(results).toHaveLength(1);
   expect(findings.map(({ loss }) => loss.directory)).toEqual(lost);
+});
+
+it("keeps a volume's sub-paths when it offers a claim", () => {
+  const { db } = soundApplication();
+  const { spec } = db.spec.template;
+  spec.volumes = [{ name: 'data', emptyDir: {} }];
+  spec.containers[0].volumeMounts = ['/srv', '/data'].map((mountPath) => ({
+    name: 'data',
+    mountPath,
+    subPath: `at${mountPath}`,
+  }));
+  const [{ remedy }] = reportOf(scriptOf({ db }), ['delete-pod'], 'cloud@1.37').findings;
+  expect(remedy.commands.join()).toContain('persistentVolumeClaim');
+  expect(remedy.commands.join()).not.toContain('subPath');
 });
 
 it('names the data that it cannot test', () => {

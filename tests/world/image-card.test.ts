@@ -115,7 +115,7 @@ test('saving keeps other fields and tags, and replaces only the changed option o
 });
 
 test('a built stand-in lists its skipped steps, and a tagged copy keeps its corrections', async () => {
-  const { director, run, card, save } = await openSession();
+  const { director, run, save } = await openSession();
   const text = 'FROM golang:1.24\nRUN go build -o /app .\nCMD ["/app"]\n';
   await director.act({ type: 'file', path: 'app/Dockerfile', text });
   await run('standin --builds; docker build -t app:1 app; docker tag app:1 jane/app:1', 30_000);

@@ -167,6 +167,7 @@ function describeLoss({ loss, experiment, weakness }: Finding, words: ReportWord
 
 function describePremise(premise: Premise, words: ReportWords): PremiseText {
   const { image } = premise;
+  const name = code(image.replace(/@.*/, '').split('/').slice(-2).join('/'));
   switch (premise.is) {
     case 'call': {
       const { need, service, source, isDescribed } = premise.call;
@@ -180,13 +181,12 @@ function describePremise(premise: Premise, words: ReportWords): PremiseText {
     case 'field': {
       const { field, value, isDescribed } = premise;
       const claim =
-        words.fieldValues[field]?.[value]?.(code(image)) ??
-        words.fields[field](code(image), code(value));
+        words.fieldValues[field]?.[value]?.(name) ?? words.fields[field](name, code(value));
       const origin = isDescribed ? words.described : words.guessed;
       return { image, field, text: sentences([claim, origin], words) };
     }
     case 'data':
-      return { image, text: words.keepsData(code(image), code(premise.directory)) };
+      return { image, text: words.keepsData(name, code(premise.directory)) };
   }
 }
 

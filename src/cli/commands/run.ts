@@ -29,7 +29,10 @@ export async function run(args: ParsedArguments, booted?: ScriptWorld): Promise<
   const chapters = args.values['chapter'] ?? [];
   if (folder === undefined && chapters.length > 0) throw new UsageError('--chapter needs --files');
   if (folder !== undefined) {
-    played.apply({ type: 'files', files: storeFiles(importFiles(folder, chapters, homeFilesOf(world))) });
+    played.apply({
+      type: 'files',
+      files: storeFiles(importFiles(folder, chapters, homeFilesOf(world))),
+    });
   }
   for (const value of args.values['url'] ?? []) {
     played.apply(readFileForUrl(value));

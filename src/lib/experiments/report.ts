@@ -152,7 +152,7 @@ export interface UnavoidableLoss {
     | 'cluster-service';
   /** Set for `one-copy-of-data` and `stateful-pod`. */
   readonly workload?: ObjectName;
-  /** The first experiment in which it occurred. The loss and the moment are those of this one. */
+  /** The experiment in which it lasted longest. The loss and the moment are those of this one. */
   readonly experiment: Experiment;
   readonly loss: FailedVisits;
   readonly moment: Moment;

@@ -1,6 +1,7 @@
 /** Suggests what to try in the world `cloud`: a disk that moves, a pool that grows, and new nodes. */
 import type { SceneModel } from '../../../scene/model.ts';
-import { providerIn } from '../../../worker/protocol.ts';
+import { isAddOn } from '../../../scene/text.ts';
+import { isInfrastructureNamespace, providerIn } from '../../../worker/protocol.ts';
 import type { LessonMessages } from '../../locales/en/lesson.ts';
 
 interface CloudSuggestion {
@@ -26,7 +27,12 @@ export function suggestionForCloud(
   const machines = [...model.machines.values()];
   const db = pods.find(({ namespace, name }) => namespace === 'default' && name === 'db-0');
   if (!did(/database\.yaml/))
-    return { text: words.tryDatabase, command: 'kubectl apply -f database.yaml' };
+    // A user with an application of their own needs no example.
+    return pods.some(
+      ({ namespace }) => !isInfrastructureNamespace(namespace) && !isAddOn(namespace),
+    )
+      ? { text: words.tryFree }
+      : { text: words.tryDatabase, command: 'kubectl apply -f database.yaml' };
   if (db !== undefined && !did(/large-pods\.yaml|nodepool replace/)) {
     const isDrained = did(/\bdrain /);
     const isLeaving = model.machines.get(db.node ?? '')?.nodeStatus !== 'Ready';

@@ -39,7 +39,7 @@ const weaknesses: Record<Weakness, WeaknessWords> = {
     title: (workload) => `${workload} has only one replica`,
     why: 'A Service sends requests only to ready Pods. When the only Pod stops, nothing answers until a new Pod has been created and its program has started.',
     remedy:
-      'Run a second replica, which answers while the first is replaced. That also takes a readiness probe and a preStop hook, for drains a disruption budget, and for lost nodes a rule that spreads the Pods.',
+      'Run a second replica, which answers while the first is replaced. That also takes a readiness probe and a preStop hook, for drains a disruption budget, and for lost nodes a rule that spreads the Pods. The program must keep no state of its own, such as sessions in memory.',
   },
   'no-readiness-probe': {
     name: 'New Pods get requests too early',

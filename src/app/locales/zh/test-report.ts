@@ -31,7 +31,7 @@ export const messages: typeof english = {
       title: (workload) => `${workload} 只有一个副本`,
       why: 'Service 只把请求发给就绪的 Pod。唯一的 Pod 停止后，要等新 Pod 创建出来、程序启动完毕，请求才能再得到响应。',
       remedy:
-        '再运行一个副本。一个 Pod 被替换时，另一个可以继续响应。这还需要就绪探针和 preStop 回调；应对腾空需要干扰预算，应对节点故障需要把 Pod 分散开。',
+        '再运行一个副本。一个 Pod 被替换时，另一个可以继续响应。这还需要就绪探针和 preStop 回调；应对腾空需要干扰预算，应对节点故障需要把 Pod 分散开。前提是程序自己不保存状态，例如内存中的会话。',
     },
     'no-readiness-probe': {
       name: '新 Pod 过早收到请求',

@@ -1,6 +1,7 @@
 /** Opens and closes the dialog of "Test my application". The test goes on while the dialog is closed. */
 import { can } from '../../route/capabilities.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { closeNotice } from '../../ui/notices.svelte.ts';
 import { offersAids } from '../guide.ts';
 
 let openedIn = $state.raw<{ readonly requestId: number | undefined }>();
@@ -25,5 +26,7 @@ export const testDialog = {
 
 /** Shows the open session's report, or else the choice of experiments. */
 export function openApplicationTest(): void {
+  // The notice that offers the test would cover a finding's moment.
+  closeNotice();
   openedIn = { requestId: lifecycle.session.requestId };
 }
