@@ -34,6 +34,7 @@ const table: Readonly<Record<Substitute, string>> = {
     eksctl | eksctl | eksctl
     Google Cloud CLI | gcloud gsutil |
     Azure CLI | az |
+    IBM Cloud CLI | ibmcloud |
     doctl | doctl |
     Alibaba Cloud CLI | aliyun |`,
   useManifests: `Terraform | terraform terragrunt | terraform

@@ -31,9 +31,9 @@ export const multiplexerAdvice = (name: string): string | undefined =>
     : undefined;
 
 const compiler =
-  /^(go|java|javac|mvn|gradle|ant|sbt|lein|kotlinc|dotnet|cargo|rustc|composer|bundle|mix)$/;
+  /^(go|java|javac|mvn|gradle|ant|sbt|lein|kotlinc|dotnet|cargo|rustc|composer|bundle|mix|pip3?|poetry)$/;
 
-/** Returns the advice for a compiler or a build tool, or undefined for any other program. */
+/** Returns the advice for a compiler, a build tool or a language's package manager, or undefined for any other program. */
 export const compilerAdvice = (name: string): string | undefined =>
   compiler.test(name) || isBuildToolWrapper(`/${name}`)
     ? `kubarium: ${formatNote('compilerOnLaptop', { name })}`
@@ -73,11 +73,9 @@ const alternatives: Readonly<Record<string, string>> = {
   'ssh-keygen': 'ssh-keygen is not simulated. All machines already accept your key: ssh NODE.',
   python,
   python3: python,
-  pip: python,
-  pip3: python,
   node: nodeJs,
   npm: nodeJs,
-  make: 'make is not simulated. Run a script with bash FILE.',
+  make: 'make is not simulated. Read the Makefile, and type the commands of your target.',
   adduser: 'Use useradd -m NAME, and usermod -aG GROUP NAME.',
   passwd: passwords,
   chpasswd: passwords,

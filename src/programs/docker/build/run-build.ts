@@ -22,7 +22,7 @@ import { parseIgnoreFile } from './patterns.ts';
 import { type Origin, planBuild } from './plan.ts';
 import { reportBuild } from './report.ts';
 import { SkippedSteps } from './skipped-steps.ts';
-import { addAllSources, fingerprintSources } from './source-fingerprint.ts';
+import { addAllSources, fingerprintSources, removeHiddenFolders } from './source-fingerprint.ts';
 import type { StageBuilder } from './stage-builder.ts';
 import { standInImageOf } from './stand-in-image.ts';
 import { findUnrunnableProgram } from './unrunnable-program.ts';
@@ -120,6 +120,7 @@ export class BuildRun {
     }
     if (skipped.readsContext && context !== undefined)
       addAllSources(sources, process.files, context);
+    if (context === process.env['HOME']) removeHiddenFolders(sources);
     sources.set(fileName, this.text);
     for (const [name, value] of buildArgs) sources.set(`--build-arg ${name}`, value);
     const history = host.cache.sources.get(dockerfile) ?? { last: undefined, changes: new Map() };

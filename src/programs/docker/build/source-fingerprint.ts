@@ -28,6 +28,11 @@ export function addAllSources(sources: Sources, files: Files, root: string, belo
   }
 }
 
+/** Removes the hidden folders at the top. In a home folder, kubectl and Docker write to them. */
+export function removeHiddenFolders(sources: Sources): void {
+  for (const path of sources.keys()) if (/^\.[^/]*\//.test(path)) sources.delete(path);
+}
+
 /** Returns the fingerprint of the sources and their changes, and adds them to the history. */
 export function fingerprintSources(
   sources: Sources,

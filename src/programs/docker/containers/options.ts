@@ -267,6 +267,7 @@ export function specOf(context: CommandContext): Omit<ContainerSpec, 'imageName'
     mounts: mountsOf(context),
     restart: restartPolicyOf(context),
     isAutoRemoved: flags.has('rm'),
+    isDetached: flags.has('detach'),
     hasTty: flags.has('tty'),
     hasStdin: flags.has('interactive'),
     isStdinOnce: flags.has('interactive') && !flags.has('detach'),

@@ -55,6 +55,8 @@ export interface ContainerSpec {
   readonly mounts?: readonly MountSpec[];
   readonly restart?: RestartPolicy;
   readonly isAutoRemoved?: boolean;
+  /** Whether the client that started it has left it running, as with `run -d`. */
+  readonly isDetached?: boolean;
   readonly hasTty?: boolean;
   readonly hasStdin?: boolean;
   /** Whether standard input closes when the attached client's input ends. */

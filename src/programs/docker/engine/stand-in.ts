@@ -3,8 +3,17 @@ import { defaultPath, type Machine } from '../../../host/index.ts';
 import { findExecutable } from '../../../host/runtime/executables.ts';
 import { type StandInPlan, standInPath } from '../../../host/runtime/stand-ins.ts';
 import type { EngineContainer } from './container.ts';
+import type { ContainerSpec } from './spec.ts';
 import { hasCorrection } from '../../../lib/corrections.ts';
 import { containerPrograms } from '../../../host/runtime/added-commands.ts';
+
+/** Whether a client waits for the container's end, and has opened no port for a server in it. */
+const isOneOff = (spec: ContainerSpec): boolean =>
+  spec.isAutoRemoved === true &&
+  spec.isDetached !== true &&
+  spec.publishesAll !== true &&
+  (spec.ports ?? []).length === 0 &&
+  spec.network !== 'host';
 
 /**
  * Returns the plan for a stand-in's container. Returns undefined for any other image. An earlier
@@ -36,7 +45,7 @@ export function standInPlanOf(
     hasEntrypoint:
       spec.entrypoint !== undefined || image.entrypoint.length > 0 || typeof found !== 'string',
     foreignPorts: spec.network === 'host' ? 'all' : [],
-    completes: false,
+    completes: runsCommands && isTyped && isOneOff(spec),
     tcpPorts: portsOf('tcp'),
     udpPorts: portsOf('udp'),
     mayGuessPorts: spec.network !== 'host',
