@@ -101,6 +101,27 @@ test.each<[string, Tree, string[]]>([
     ['app/base', 'app/extra'],
   ]),
   [
+    'a folder first, if the README deploys it file by file',
+    {
+      'k8s/db.yaml': db,
+      'k8s/service.yaml': service('web'),
+      'k8s/web.yaml': web,
+      'k8s/web-new.yaml': web,
+      'README.md': 'kubectl apply -f k8s/db.yaml -f k8s/service.yaml -f k8s/web-new.yaml',
+    },
+    ['app/k8s', 'app/k8s/web-new.yaml'],
+  ],
+  [
+    'an Ingress controller apart from the application, and after it',
+    {
+      'k8s/controller.yaml':
+        deployment('a') + deployment('b') + object('IngressClass', 'a', '', 'networking.k8s.io/v1'),
+      'k8s/web.yaml': web,
+      'README.md': 'kubectl apply -f k8s/controller.yaml',
+    },
+    ['app/k8s/web.yaml', 'app/k8s/controller.yaml'],
+  ],
+  [
     'files from Windows',
     { 'a/a.YML': `\ufeff${web.replaceAll('\n', '\r\n')}`, 'b/b.yaml': utf16(db) },
     ['app/a/a.YML', 'app/b/b.yaml'],

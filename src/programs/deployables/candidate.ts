@@ -23,6 +23,10 @@ export interface Candidate {
   readonly variants?: readonly Candidate[];
   /** Whether a kustomization builds on it. */
   readonly isBase?: boolean;
+  /** Whether it installs a part of the cluster, which a world may already have. */
+  readonly isAddOn?: boolean;
+  /** The plain manifests that it was made for. */
+  readonly files?: readonly string[];
 }
 
 export const hasError = ({ caveats }: Candidate): boolean =>

@@ -7,7 +7,7 @@ import { listDockerfiles, ownImagesOf, standAlone, withOwnImages } from './docke
 import { Folder } from './folder.ts';
 import { type Kustomization, listKustomizations, readKustomization } from './kustomizations.ts';
 import { readManifestFile } from './manifest-files.ts';
-import { groupManifests } from './manifest-groups.ts';
+import { groupManifests, isAddOn } from './manifest-groups.ts';
 import { definitionsIn, readManifests } from './manifests.ts';
 import { needsOf } from './needs.ts';
 import {
@@ -55,13 +55,17 @@ export function findDeployables(files: readonly HomeFile[]): Deployable[] {
       const deployable = describe(candidate);
       const evidence = {
         isBase: candidate.isBase === true,
-        isInReadme: inReadmes.has(candidate.path),
+        isAddOn: candidate.isAddOn === true,
+        isInReadme: inReadmes.has(candidate.path) || isMostlyIn(inReadmes, candidate.files ?? []),
       };
       return { deployable, score: scoreOf(deployable, evidence) };
     })
     .sort((a, b) => b.score - a.score)
     .map(({ deployable }) => deployable);
 }
+
+const isMostlyIn = (named: ReadonlySet<string>, paths: readonly string[]): boolean =>
+  paths.filter((path) => named.has(path)).length > paths.length / 2;
 
 function nearest(paths: readonly string[]): string[] {
   const distance = (path: string): number => path.split('/').length + (isAside(path) ? 40 : 0);
@@ -91,9 +95,15 @@ function findManifests(folder: Folder, kustomizations: readonly Kustomization[])
     .filter((path) => !chartParts.some((part) => isBelow(path, part)))
     .flatMap((path) => readManifestFile(folder, path) ?? []);
   const definitions = definitionsIn(files);
-  return groupManifests(files).map((group) => ({
+  const groups = [
+    ...groupManifests(files.filter((file) => !isAddOn(file))),
+    ...files.filter(isAddOn).map((file) => ({ path: file.path, files: [file] })),
+  ];
+  return groups.map((group) => ({
     ...readManifests(folder, group, definitions),
     isBase: group.files.every(({ path }) => resources.has(path)),
+    isAddOn: group.files.every(isAddOn),
+    files: group.files.map(({ path }) => path),
   }));
 }
 

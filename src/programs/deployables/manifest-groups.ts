@@ -26,6 +26,12 @@ export interface ManifestGroup {
 export const objectsOf = (files: readonly ManifestFile[]): JsonObject[] =>
   files.flatMap(({ objects }) => objects);
 
+/** Whether a file installs an Ingress controller. It would collide with that of a cluster. */
+export const isAddOn = ({ objects }: ManifestFile): boolean =>
+  objects.some((each) => kindOf(each) === 'IngressClass') &&
+  !objects.some((each) => isCrd(each) || kindOf(each) === 'Ingress') &&
+  objects.some(isWorkload);
+
 const deployFolder = /^\.?(k8s|kube|kubernetes|manifests?|deploy(ments?)?|yamls?)([-_].*)?$/i;
 const environmentFolder = /^(dev|development|local|qa|stage|staging|prod|production|v\d+)$/i;
 

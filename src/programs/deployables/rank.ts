@@ -33,11 +33,12 @@ export const pathsInReadmes = (folder: Folder): ReadonlySet<string> =>
 
 export interface Evidence {
   readonly isBase: boolean;
+  readonly isAddOn: boolean;
   readonly isInReadme: boolean;
 }
 
 /** Returns a number that is higher for a better offer. */
-export function scoreOf(deployable: Deployable, { isBase, isInReadme }: Evidence): number {
+export function scoreOf(deployable: Deployable, { isBase, isAddOn, isInReadme }: Evidence): number {
   const { kind, path, workloads, caveats, builds } = deployable;
   const folders = path.split('/');
   const signs: readonly (readonly [boolean, number])[] = [
@@ -45,7 +46,7 @@ export function scoreOf(deployable: Deployable, { isBase, isInReadme }: Evidence
     [folders.length > 1 && folders[0]?.startsWith(nameOf(path)) === true, 5],
     [/^(dev|development|local|default)$/.test(nameOf(path)), 1],
     [isBase, -6],
-    [isAside(path), -25],
+    [isAddOn || isAside(path), -25],
     [workloads === 0 && !caveats.some(({ type }) => type === 'downloads'), -20],
     [kind === 'dockerfile', -30],
     [builds.length > 0, -1],
