@@ -49,7 +49,7 @@ export function assumeDirectory(scope: Caller, path: string): boolean {
   return true;
 }
 
-/** Returns the note for a missing program, or for a missing file that the real image may have. */
+/** Returns the note for a missing program, or for a missing file that the real container may have. */
 export function standInLacksNote(
   process: Pick<Process, 'container'>,
   name: string,
@@ -58,9 +58,14 @@ export function standInLacksNote(
   // The kubelet explains a failed probe or hook.
   if (scope === undefined || scope.origin.kind === 'probe' || scope.origin.kind === 'hook')
     return undefined;
-  if (name.startsWith('/') ? !mayBeInImage(scope.run, name) : scope.origin.kind !== 'user')
-    return undefined;
-  return `kubarium: ${formatNote('standInLacks', { image: scope.run.shortName, name })}`;
+  const { run, origin } = scope;
+  const isTyped = origin.kind === 'user';
+  const isAppData = (): boolean => mountsAbove(run, name).length > 0 && mayBeWritten(run, name);
+  const mayExist = name.startsWith('/')
+    ? mayBeInImage(run, name) || (isTyped && isAppData())
+    : isTyped;
+  if (!mayExist) return undefined;
+  return `kubarium: ${formatNote('standInLacks', { image: run.shortName, name })}`;
 }
 
 /**
