@@ -1,6 +1,6 @@
 /** The usual change for each weakness. A change is offered only after an experiment has passed with it. */
 import { allContainersOf, amountOf } from '../api/kinds/pod/queries.ts';
-import type { Container, Deployment, Service, StorageClass } from '../api/types.gen.ts';
+import type { Container, Deployment, StorageClass } from '../api/types.gen.ts';
 import type { ExperimentKind, Finding, ObjectName, Weakness } from '../lib/experiments/report.ts';
 import type { Application } from './application.ts';
 import { zoneLabel } from './blame.ts';
@@ -264,12 +264,7 @@ class RemedyBuilder {
   /** Returns the containers to which a Service sends requests, each with such a port. */
   private servers(): { readonly container: Container; readonly port: number | string }[] {
     const { containers } = this.workload.spec;
-    const targets = [...this.application.copy.cluster.of<Service>('Service').values()]
-      .filter((service) => this.workload.isSelectedBy(service))
-      .flatMap(({ spec }) => spec.ports ?? [])
-      .flatMap(({ protocol, targetPort, port }) =>
-        protocol === 'TCP' ? (targetPort ?? port) : [],
-      );
+    const targets = this.workload.targetPorts;
     const declaring = containers.flatMap((container) => {
       const port = targets.find((target) =>
         container.ports?.some(

@@ -42,7 +42,7 @@ const disposableName = /cache|te?mp|scratch/;
 const isWithin = (path: string, directory: string): boolean =>
   `${path}/`.startsWith(`${directory}/`);
 
-export function imageOf(copy: ClusterCopy, pod: Pod, { image = '' }: Container): Image | undefined {
+function imageOf(copy: ClusterCopy, pod: Pod, { image = '' }: Container): Image | undefined {
   const machine = copy.world.machines.get(pod.spec.nodeName ?? '');
   return machine && runtimeOf(machine)?.findImage(image);
 }
@@ -56,7 +56,11 @@ export function findDataDirectories(copy: ClusterCopy, workload: Workload): Data
     workload.annotations['cluster-autoscaler.kubernetes.io/safe-to-evict'] === 'true';
   return pod.spec.containers.flatMap((container) => {
     const mounts = writableMounts(pod, container);
-    return directoriesOf(pod, container, imageOf(copy, pod, container)).map((directory) => {
+    const ports = [
+      ...(container.ports ?? []).map(({ containerPort }) => containerPort),
+      ...(pod.spec.containers.length === 1 ? workload.targetPorts.map(Number) : []),
+    ];
+    return directoriesOf(pod, container, imageOf(copy, pod, container), ports).map((directory) => {
       const { volume } = mounts.findLast(({ path }) => isWithin(directory, path)) ?? {};
       const isDisposable =
         volume?.persistentVolumeClaim === undefined &&
@@ -80,17 +84,20 @@ function writableMounts({ spec }: Pod, { volumeMounts = [] }: Container) {
     .toSorted((a, b) => a.path.length - b.path.length);
 }
 
-function directoriesOf(pod: Pod, container: Container, image: Image | undefined): string[] {
+function directoriesOf(
+  pod: Pod,
+  container: Container,
+  image: Image | undefined,
+  ports: readonly number[],
+): string[] {
   const mounts = writableMounts(pod, container);
   const claimed = mounts.filter(({ volume }) => volume.persistentVolumeClaim ?? volume.nfs);
-  const { ports = [], env = [], command = [], args = [] } = container;
+  const { env = [], command = [], args = [] } = container;
   const settings = [...env.map(({ value = '' }) => value), ...command, ...args];
   const isStandIn = image?.standInFor !== undefined;
   const usual =
     image?.volumes?.[0] ??
-    (isStandIn
-      ? ports.map((port) => directoryByPort[port.containerPort]).find(Boolean)
-      : undefined);
+    (isStandIn ? ports.map((port) => directoryByPort[port]).find(Boolean) : undefined);
   if (usual === undefined) {
     // A volume that another container mounts too is filled again in each Pod.
     const others = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])]

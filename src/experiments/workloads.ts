@@ -118,6 +118,16 @@ export class Workload {
     );
   }
 
+  /** The TCP ports of its Pods to which Services send requests, by number or name. */
+  get targetPorts(): (number | string)[] {
+    return [...this.cluster.of<Service>('Service').values()]
+      .filter((service) => this.isSelectedBy(service))
+      .flatMap(({ spec }) => spec.ports ?? [])
+      .flatMap(({ protocol, targetPort, port }) =>
+        protocol === 'TCP' ? (targetPort ?? port) : [],
+      );
+  }
+
   get budgets(): PodDisruptionBudget[] {
     return [...this.cluster.of<PodDisruptionBudget>('PodDisruptionBudget').values()].filter(
       ({ metadata, spec }) =>

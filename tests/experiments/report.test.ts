@@ -102,6 +102,14 @@ it("keeps a volume's sub-paths when it offers a claim", () => {
   expect(remedy.commands.join()).not.toContain('subPath');
 });
 
+it("takes a stand-in for a database if only its Service names the database's port", () => {
+  const script = `kubectl create deployment db --image=example/db:1
+kubectl expose deployment db --port=5432`;
+  expect(reportOf(script, ['delete-pod']).findings).toMatchObject([
+    { weakness: 'no-claim', loss: { directory: '/var/lib/postgresql/data' } },
+  ]);
+});
+
 it('names the data that it cannot test', () => {
   const { db } = soundApplication();
   const container = {
