@@ -6,6 +6,9 @@ import { runCommand } from './typing.ts';
 import { isShown, type User } from './user.ts';
 import { readWorld } from './world.ts';
 
+/** An earlier action, such as deploying files, may have agreed to all stand-ins. Then nothing is offered. */
+const withoutAgreement = 'standin --remove --auto; standin --remove --builds';
+
 /** Takes the next level of "I'm stuck", unless that would replace the attempt. */
 export async function askForHelp(user: User): Promise<void> {
   const { page } = user;
@@ -32,7 +35,7 @@ export async function useStandIn(user: User): Promise<void> {
   const { page } = user;
   if ((await readWorld(page)).lessonId !== undefined || (await user.isInDemo()))
     await goToSandbox(user);
-  await runCommand(user, `docker pull jane/${user.newWord()}`);
+  await runCommand(user, `${withoutAgreement}; docker pull jane/${user.newWord()}`);
   const offer = page.locator('[data-message=lacking-images] .offer');
   await user.see('a missing image gets an offer', offer);
   await user.enter('the offer is an input', () => user.click(offer));
@@ -68,7 +71,7 @@ export async function useStandInBuild(user: User): Promise<void> {
     await goToSandbox(user);
   await runCommand(
     user,
-    `standin --remove --builds; echo FROM jane/${user.newWord()} | docker build -q -`,
+    `${withoutAgreement}; echo FROM jane/${user.newWord()} | docker build -q -`,
   );
   const offer = page.locator('[data-message=stand-in-build] .offer');
   await user.see('a failed build gets an offer', offer);
