@@ -103,6 +103,8 @@ export class ConsoleTerminal {
   /** Resolves when `beforeLine` has run for every line so far. Later input waits, to keep its order. */
   #prepared = Promise.resolve();
   #typing: ClickedCommand | undefined;
+  /** The opening of the session to which the last line was sent. */
+  #sentTo: number | undefined;
   /** The line that was entered at the prompt, until the next prompt. */
   #running: { readonly job: ClickedCommand | undefined; output: string } | undefined;
   #prompts: number | undefined;
@@ -130,6 +132,8 @@ export class ConsoleTerminal {
         this.sent = [];
       }
       if (isWhole && heldInputs.dropped.length > 0 && !lifecycle.isResuming) this.sent = [];
+      // A new session never echoes a line that the previous one had not reached.
+      if (isWhole && this.#sentTo !== lifecycle.session.requestId) this.sent = [];
       const hasPrompted = prompts !== this.#prompts && this.feed.isAtPrompt;
       if (this.feed.isAtPrompt) this.#prompts = prompts;
       // After a seek or a new session, the waiting commands no longer apply.
@@ -301,6 +305,7 @@ export class ConsoleTerminal {
     // The output of a command that is typed ahead cannot be told from that of the one before.
     if (this.#running) job?.resolve(undefined);
     if (this.feed.isAtPrompt) this.#running ??= { job, output: '' };
+    this.#sentTo = lifecycle.session.requestId;
     // A shell at its prompt echoes pasted lines one by one, as it reaches them.
     this.sent = [...this.sent, ...(this.feed.isAtPrompt ? lines.slice(0, 1) : lines)];
     this.view?.redraw();
