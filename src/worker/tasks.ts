@@ -8,6 +8,7 @@ import { proposeGoals } from '../lesson/assignment/goals.ts';
 import { openExam, openTasks } from '../lesson/exam/read/from-sources.ts';
 import { openIncident } from '../lesson/incident/open-incident.ts';
 import { unpack } from '../lesson/pack.ts';
+import { parseSubmission } from '../lesson/plan/read-submission.ts';
 
 export const tasks = {
   listActions,
@@ -17,6 +18,7 @@ export const tasks = {
   openExam,
   openTasks,
   openIncident,
+  parseSubmission,
 };
 
 export type Tasks = typeof tasks;

@@ -20,7 +20,7 @@ export function parseExamFile(text: string): ExamFile | SessionProblem | undefin
 }
 
 /** Returns only the known fields. */
-function readExamFile(value: Record<string, unknown>): ExamFile | SessionProblem {
+export function readExamFile(value: Record<string, unknown>): ExamFile | SessionProblem {
   const { version, exam, seed, name, at, isPractice, seconds, release, paper, total } = value;
   if (version !== 1 && version !== '1') {
     const found = typeof version === 'object' ? 'no number' : `${version as number}`.slice(0, 20);
