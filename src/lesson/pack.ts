@@ -10,6 +10,8 @@ import { Findings } from './check/findings.ts';
 import type { CatalogueEntry, LessonModule, Solutions } from './course.ts';
 import { formatIndex, frozenPath, indexFile, readIndex } from './frozen/frozen-index.ts';
 import { moduleOf, solutionsOf } from './page-parts.ts';
+import type { CoursePlan } from './plan/plan.ts';
+import { readPlan } from './plan/read-plan.ts';
 import {
   formatProblem,
   type LessonSource,
@@ -21,9 +23,12 @@ import { allStepsOf } from './results/editions.ts';
 
 export interface LessonPack {
   readonly format: 'kubarium-lessons';
-  /** 2 if it has frozen editions, which a reader of version 1 would ignore. */
-  readonly version: 1 | 2;
-  /** The ids of its lessons, in order. */
+  /** 2 if it has frozen editions, which a reader of version 1 would ignore; 3 with a plan. */
+  readonly version: 1 | 2 | 3;
+  readonly plan?: CoursePlan;
+  /** Only in the teacher's own file of a plan: the fields of `OwnPlan` that a pack lacks. */
+  readonly teacher?: object;
+  /** The ids of its lessons, in order. With a plan, there may be none. */
   readonly lessons: readonly string[];
   /** Texts by their path. A lesson's folder is named after its id. */
   readonly files: Readonly<Record<string, string>>;
@@ -37,7 +42,12 @@ export interface PackedLesson {
 }
 
 export type PackContents<Lesson> =
-  | { readonly lessons: readonly Lesson[] }
+  | {
+      readonly lessons: readonly Lesson[];
+      readonly plan?: CoursePlan;
+      /** The plan may have notes, and changes that the class does not have. */
+      readonly isTeachersFile?: true;
+    }
   | { readonly problem: string };
 
 const maxPackLength = 4 * 2 ** 20;
@@ -74,6 +84,8 @@ export function readPack(text: string): PackContents<LessonSource> {
   if (text.length > maxPackLength) return { problem: 'the limit for a pack is 4 MB' };
   const pack = parsePack(text);
   if (typeof pack === 'string') return { problem: pack };
+  const plan = pack.version === 3 ? readPlan(pack.plan) : undefined;
+  if (plan !== undefined && 'problem' in plan) return plan;
   const lessons: LessonSource[] = [];
   for (const id of new Set(pack.lessons)) {
     const { value: source, problems } = readLesson(readerOfPack(pack), id);
@@ -87,7 +99,8 @@ export function readPack(text: string): PackContents<LessonSource> {
     if (excess !== undefined) return { problem: `${id}: ${excess}` };
     lessons.push(source);
   }
-  return { lessons };
+  if (plan === undefined) return { lessons };
+  return { lessons, plan, ...(pack.teacher !== undefined && { isTeachersFile: true }) };
 }
 
 /** Parses the text of a pack for the page. */
@@ -99,7 +112,17 @@ export function unpack(text: string): PackContents<PackedLesson> {
     solutions: solutionsOf(source),
     entry: catalogueEntryOf(source),
   }));
-  return { lessons };
+  return { ...contents, lessons };
+}
+
+/** Returns the files of each of some lessons of a valid pack, by the lesson's id. */
+export function splitPack(
+  text: string,
+  ids: readonly string[],
+): Record<string, LessonPack['files']> {
+  const pack = parsePack(text);
+  if (typeof pack === 'string') throw new Error(pack);
+  return Object.fromEntries(ids.map((id) => [id, createPack(readerOfPack(pack), [id]).files]));
 }
 
 export const readerOfPack =
@@ -119,10 +142,11 @@ function parsePack(text: string): LessonPack | string {
   }
   if (value?.format !== 'kubarium-lessons') return 'it is not a lesson pack';
   const { version, lessons, files } = value;
-  if (version !== 1 && version !== 2) return 'it is from a newer version of Kubarium';
+  if (version !== 1 && version !== 2 && version !== 3)
+    return 'it is from a newer version of Kubarium';
   const isId = (id: unknown): boolean =>
     typeof id === 'string' && /^[a-z0-9-]{1,63}$/.test(id) && !(id in {});
-  if (!Array.isArray(lessons) || lessons.length === 0 || !lessons.every(isId))
+  if (!Array.isArray(lessons) || (lessons.length === 0 && version !== 3) || !lessons.every(isId))
     return '"lessons" must list the ids of its lessons';
   if (lessons.length > maxLessons) return `the limit for a pack is ${maxLessons} lessons`;
   const texts = typeof files === 'object' && files !== null ? Object.values(files) : [undefined];

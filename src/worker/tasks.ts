@@ -7,7 +7,7 @@ import { checkAssignment } from '../lesson/assignment/check.ts';
 import { proposeGoals } from '../lesson/assignment/goals.ts';
 import { openExam, openTasks } from '../lesson/exam/read/from-sources.ts';
 import { openIncident } from '../lesson/incident/open-incident.ts';
-import { unpack } from '../lesson/pack.ts';
+import { splitPack, unpack } from '../lesson/pack.ts';
 import { parseSubmission } from '../lesson/plan/read-submission.ts';
 
 export const tasks = {
@@ -15,6 +15,7 @@ export const tasks = {
   proposeGoals,
   checkAssignment,
   unpack,
+  splitPack,
   openExam,
   openTasks,
   openIncident,

@@ -105,7 +105,7 @@ describe('a pack', () => {
   const withText = (text) => () => changed('zh-CN.md', '### done\n', `### done\n\n${text}\n`);
 
   it.each([
-    ['a newer version', () => ({ version: 3 }), 'newer version'],
+    ['a newer version', () => ({ version: 4 }), 'newer version'],
     ['an id that is a path', () => ({ lessons: ['../x'] }), 'must list the ids'],
     ['a missing lesson', () => ({ lessons: ['other'] }), 'file not found: other/lesson.yaml'],
     ['files that are no texts', () => ({ files: { a: 1 } }), 'must map paths to texts'],

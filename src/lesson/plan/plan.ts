@@ -65,3 +65,10 @@ export const isWorkOfTask = (task: PlanTask, { lesson, seed }: WorkName): boolea
   task.kind === 'exam'
     ? task.exam === lesson && task.seed === seed
     : task.lesson === lesson || (task.earlier?.includes(lesson) ?? false);
+
+/** Returns the tasks of all weeks, in order, without the retired ones. */
+export const tasksOf = ({ weeks }: CoursePlan): PlanTask[] => weeks.flatMap(({ tasks }) => tasks);
+
+/** Returns the ids of the lessons whose results count for a task, the current one last. */
+export const lessonsOfTask = (task: PlanTask): string[] =>
+  task.kind === 'exam' ? [] : [...(task.earlier ?? []), task.lesson];

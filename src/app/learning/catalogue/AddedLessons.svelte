@@ -6,13 +6,15 @@
   import Entry from './Entry.svelte';
   import Section from './Section.svelte';
 
+  const packs = $derived(library.packs.filter(({ plan }) => plan === undefined));
+
   void library.load();
 </script>
 
-{#if library.packs.length > 0 || library.problems.length > 0}
+{#if packs.length > 0 || library.problems.length > 0}
   <Section id="added" title={packMessages.current.title} about={packMessages.current.about}>
     {#each library.problems as problem, at (at)}<p role="alert">{problem}</p>{/each}
-    {#each library.packs as { key, lessons, file } (key)}
+    {#each packs as { key, lessons, file } (key)}
       <ol class="entries path">
         {#each lessons as { entry }, place (entry.id)}<Entry {entry} number={place + 1} />{/each}
       </ol>

@@ -28,6 +28,7 @@
 
   const added = $derived(
     library.packs
+      .filter(({ plan }) => plan === undefined)
       .flatMap(({ lessons }) => lessons.map(({ entry }) => entry))
       .filter(({ id, kind }) => kind !== 'demo' && kind !== 'sandbox' && !contents.byId.has(id)),
   );

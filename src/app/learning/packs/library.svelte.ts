@@ -1,5 +1,6 @@
-/** The lessons from packs: those stored in this browser, and those published beside the page. */
+/** The lessons and course plans from packs: those stored in this browser, and those published beside the page. */
 import type { PackContents, PackedLesson } from '../../../worker/for-lessons.ts';
+import type { CoursePlan } from '../../../worker/for-plans.ts';
 import { pageOptions } from '../../route/page-options.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 import { packMessages } from './messages.ts';
@@ -9,6 +10,8 @@ import { deletePack, loadPacks, savePack, watchPacks } from './store.ts';
 export interface OpenPack {
   readonly key: string;
   readonly lessons: readonly PackedLesson[];
+  readonly plan?: CoursePlan | undefined;
+  readonly text: string;
   /** The file beside the page that it came from. */
   readonly file?: string | undefined;
 }
@@ -16,12 +19,15 @@ export interface OpenPack {
 /** The largest pack takes a few seconds. */
 const parseTimeoutMs = 60_000;
 
-const parsePack = (text: string): Promise<PackContents<PackedLesson>> =>
+export const parsePack = (text: string): Promise<PackContents<PackedLesson>> =>
   runTask('unpack', [text], parseTimeoutMs).catch((problem: unknown) => ({
     problem: problem instanceof Error ? problem.message : String(problem),
   }));
 
 const idOf = ({ entry }: PackedLesson): string => entry.id;
+
+const keyOf = ({ lessons, plan }: Pick<OpenPack, 'lessons' | 'plan'>): string =>
+  plan === undefined ? lessons.map(idOf).join(',') : `plan:${plan.id}`;
 
 class PackLibrary {
   /** Oldest first. If several packs have a lesson, the newest one's counts. */
@@ -30,6 +36,8 @@ class PackLibrary {
   problems = $state.raw<readonly string[]>([]);
   /** The texts of the packs that this tab has seen in the store, by key. */
   readonly #stored = new Map<string, string>();
+  /** Lessons that are neither stored nor listed, by the name that they were opened with. */
+  readonly #unlisted = new Map<string, Pick<OpenPack, 'text' | 'lessons'>>();
   #following = Promise.resolve();
   #loaded: Promise<void> | undefined;
 
@@ -38,17 +46,37 @@ class PackLibrary {
     return (this.#loaded ??= this.#load());
   }
 
-  find(id: string): PackedLesson | undefined {
-    return this.packs.flatMap(({ lessons }) => lessons).findLast((one) => idOf(one) === id);
+  /** The plans that this browser has received, oldest first, each in its highest revision. */
+  get plans(): CoursePlan[] {
+    return this.packs.flatMap(({ plan }) => plan ?? []);
   }
 
-  /** Returns the lesson that follows one in its pack. */
+  packOfPlan(id: string | undefined): OpenPack | undefined {
+    return this.packs.find(({ plan }) => plan !== undefined && plan.id === id);
+  }
+
+  find(id: string): PackedLesson | undefined {
+    return [...this.#unlisted.values(), ...this.packs]
+      .flatMap(({ lessons }) => lessons)
+      .findLast((one) => idOf(one) === id);
+  }
+
+  /** Lets `find` return a pack's lessons until the page closes, without storing or listing them. */
+  async openLessons(name: string, text: string): Promise<void> {
+    if (this.#unlisted.get(name)?.text === text) return;
+    const contents = await parsePack(text);
+    if ('lessons' in contents) this.#unlisted.set(name, { text, lessons: contents.lessons });
+  }
+
+  /** Returns the lesson that follows one in its pack. A plan has an order of its own. */
   after(id: string): PackedLesson | undefined {
-    const lessons = this.packs.findLast((pack) => pack.lessons.map(idOf).includes(id))?.lessons;
+    const lessons = this.packs.findLast(
+      (pack) => !pack.plan && pack.lessons.map(idOf).includes(id),
+    )?.lessons;
     return lessons?.[lessons.map(idOf).indexOf(id) + 1];
   }
 
-  /** Opens and stores a pack that the user has chosen. */
+  /** Opens and stores a pack that the user has chosen, unless its plan is here in a higher revision. */
   async add(text: string): Promise<PackContents<PackedLesson>> {
     await this.load();
     return await this.#open(text, true);
@@ -60,8 +88,13 @@ class PackLibrary {
     if ([...this.#stored.values()].includes(text)) return true;
     const contents = await parsePack(text);
     if ('problem' in contents) return false;
-    const key = contents.lessons.map(idOf).join(',');
-    const isStored = await savePack({ key, savedAt: Math.min(savedAt, Date.now()), text });
+    const [key, revision] = [keyOf(contents), contents.plan?.revision];
+    const isStored = await savePack({
+      key,
+      savedAt: Math.min(savedAt, Date.now()),
+      text,
+      revision,
+    });
     await this.#follow();
     return isStored;
   }
@@ -114,15 +147,23 @@ class PackLibrary {
   async #open(text: string, isNew: boolean, file?: string): Promise<PackContents<PackedLesson>> {
     const contents = await parsePack(text);
     if ('problem' in contents) return contents;
-    const { lessons } = contents;
+    const { lessons, plan } = contents;
+    const known = this.packOfPlan(plan?.id);
+    if (plan && known?.plan && known.plan.revision > plan.revision) {
+      // A published file that is out of date still leads to its plan.
+      if (file) this.packs = this.packs.map((pack) => (pack === known ? { ...pack, file } : pack));
+      return contents;
+    }
     const ids = lessons.map(idOf);
-    const key = ids.join(',');
+    const key = keyOf(contents);
     const replaced = this.packs.filter((pack) =>
-      pack.lessons.every((one) => ids.includes(idOf(one))),
+      plan || pack.plan ? pack.key === key : pack.lessons.every((one) => ids.includes(idOf(one))),
     );
-    this.packs = [...this.packs.filter((pack) => !replaced.includes(pack)), { key, lessons, file }];
+    const others = this.packs.filter((pack) => !replaced.includes(pack));
+    this.packs = [...others, { key, lessons, plan, text, file }];
     if (!isNew) return contents;
-    if (await savePack({ key, savedAt: Date.now(), text })) this.#stored.set(key, text);
+    const revision = plan?.revision;
+    if (await savePack({ key, savedAt: Date.now(), text, revision })) this.#stored.set(key, text);
     return contents;
   }
 }

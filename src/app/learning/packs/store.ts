@@ -2,11 +2,13 @@
 import { Database } from '../../storage/database.ts';
 
 export interface StoredPack {
-  /** The ids of its lessons, joined by commas. A new version of a pack replaces the old one. */
+  /** The ids of its lessons, joined by commas, or `plan:ID`. A new version of a pack replaces the old one. */
   readonly key: string;
   /** Real ms since 1970. */
   readonly savedAt: number;
   readonly text: string;
+  /** That of its plan. A lower one never replaces a higher one. */
+  readonly revision?: number | undefined;
 }
 
 const database = new Database({
@@ -26,11 +28,13 @@ export async function loadPacks(onError?: () => void): Promise<StoredPack[]> {
 export function savePack(pack: StoredPack): Promise<boolean> {
   const covers = (a: StoredPack, b: StoredPack): boolean =>
     b.key.split(',').every((id) => a.key.split(',').includes(id));
+  const isNewer = (a: StoredPack, b: StoredPack): boolean =>
+    ((a.revision ?? 0) - (b.revision ?? 0) || a.savedAt - b.savedAt) > 0;
   const saved = database.change('packs', async (store) => {
     const all = (await store.getAll()) as StoredPack[];
-    if (all.some((other) => other.savedAt > pack.savedAt && covers(other, pack))) return;
+    if (all.some((other) => isNewer(other, pack) && covers(other, pack))) return;
     for (const other of all) {
-      if (other.savedAt <= pack.savedAt && covers(pack, other)) await store.delete(other.key);
+      if (!isNewer(other, pack) && covers(pack, other)) await store.delete(other.key);
     }
     await store.put(pack);
   });

@@ -13,6 +13,7 @@ export const messages = {
     `The lessons in ${file} cannot be opened: ${problem}`,
   builtInId: (id: string) =>
     `A built-in lesson has the id “${id}”, and is shown instead. Give your lesson another id.`,
+  olderPlan: 'You already have a newer version of this course plan. It is shown instead.',
   link: 'this link',
   damagedLink: 'This link to a lesson is incomplete. Copy all of it, or ask for the file.',
   otherServer: 'the file must be on the same web server as this page',

@@ -34,6 +34,7 @@ export const messages = {
     incidents: 'incidents',
     packs: 'lesson packs',
     assignment: 'assignment draft',
+    plans: 'course plans',
     history: 'command history',
     settings: 'settings',
   },

@@ -31,6 +31,7 @@ export const messages: typeof english = {
     incidents: '值班记录',
     packs: '课程包',
     assignment: '作业草稿',
+    plans: '教学计划',
     history: '命令历史',
     settings: '设置',
   },

@@ -11,6 +11,7 @@ import {
   importRunning,
 } from '../../exams/sitting/transfer.ts';
 import { incidentHistory } from '../../learning/on-call/history.ts';
+import { readOwnPlan } from '../../../worker/for-plans.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
 import { addDrafts, loadDrafts } from '../../session/drafts.ts';
 import { isForeignKey, lessonOfKey } from '../../session/session-keys.ts';
@@ -24,6 +25,7 @@ import { hasWork } from '../../session/work.ts';
 import { adoptPreferences, preferencesIn, settings } from '../../state/settings.svelte.ts';
 import { storageKey } from '../../storage/profile.ts';
 import { parseDraft, storedDraft } from '../../teaching/assignment/stored-draft.ts';
+import { ownPlans } from '../../teaching/plan/own-plans.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { loadPacks } from '../../learning/packs/store.ts';
 import { importHistory, storedHistory } from '../../workspace/console/stored-history.ts';
@@ -89,6 +91,13 @@ export const parts = {
       const isStored = storedDraft.update((own) => (own.title || own.task ? own : draft));
       return isStored && storedDraft.read().title === draft.title;
     },
+  },
+  plans: {
+    export: () => ownPlans.all,
+    import: eachItem(async (json) => {
+      const own = readOwnPlan(json);
+      return own !== undefined && ownPlans.add(own);
+    }),
   },
   history: {
     export: () => storedHistory.read(),

@@ -1,0 +1,4 @@
+/** The values that the page needs for course plans. They load on demand. */
+export * from '../lesson/plan/own-plan.ts';
+export * from '../lesson/plan/plan.ts';
+export { isDay, planLimits } from '../lesson/plan/read-plan.ts';
