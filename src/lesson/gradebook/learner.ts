@@ -7,6 +7,8 @@ export interface ListedLearner {
   readonly name: string;
   readonly id?: string | undefined;
   readonly email?: string | undefined;
+  /** Further identifiers, such as a platform's user name. */
+  readonly otherIds?: readonly string[] | undefined;
 }
 
 /** The clues to who handed in a file. */
