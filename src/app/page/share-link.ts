@@ -1,6 +1,7 @@
 /** Copies a link that contains the whole session to the clipboard. */
 import { setFragment, linkTo } from '../route/address.ts';
 import { copyText } from '../ui/clipboard.ts';
+import { withLinkWarning } from '../ui/link-warning.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { world } from '../state/world.svelte.ts';
@@ -22,7 +23,7 @@ export async function share(): Promise<void> {
   const link = linkTo(fragment);
   const offer = { text: i18n.current.makeFigure, run: () => void makeFigure() };
   const report = (text: string, action?: Notice['action']): void => {
-    showNotice({ text, kind: 'good', offer, ...(action && { action }) });
+    showNotice(withLinkWarning({ text, kind: 'good', offer, ...(action && { action }) }));
   };
   if (await copyText(link)) {
     const { shareCopied, shareFromHere, shareLong } = i18n.current;

@@ -15,6 +15,7 @@ export const manualTopics = {
   presenting: 'teaching.md#present-a-demo',
   figure: 'teaching.md#put-a-live-figure-into-your-notes',
   marks: 'teaching.md#mark-homework',
+  hosting: 'hosting.md',
   class: 'classroom.md',
   board: 'classroom.md#the-board',
   differences: 'simplified.md',

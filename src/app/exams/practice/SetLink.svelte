@@ -3,7 +3,8 @@
   import { setCodeOf } from '../../../worker/for-lessons.ts';
   import { linkTo, navigate } from '../../route/address.ts';
   import { copyText } from '../../ui/clipboard.ts';
-  import { notify } from '../../ui/notices.svelte.ts';
+  import { withLinkWarning } from '../../ui/link-warning.ts';
+  import { showNotice } from '../../ui/notices.svelte.ts';
   import { addressOfSet } from '../sitting/attempts.ts';
   import { messages } from '../sitting/messages.ts';
 
@@ -22,9 +23,10 @@
   /** If the browser refuses, the link can be copied from its address bar. */
   async function copy(event: MouseEvent): Promise<void> {
     event.preventDefault();
-    if (await copyText(linkTo(address))) return notify(words.copied, 'good');
+    if (await copyText(linkTo(address)))
+      return showNotice(withLinkWarning({ text: words.copied, kind: 'good' }));
     navigate(address);
-    notify(words.copyAddress, 'bad');
+    showNotice(withLinkWarning({ text: words.copyAddress, kind: 'bad' }));
   }
 </script>
 

@@ -8,7 +8,8 @@ import { i18n } from '../../locales/i18n.svelte.ts';
 import { linkTo } from '../../route/address.ts';
 import { can } from '../../route/capabilities.ts';
 import { copyText } from '../../ui/clipboard.ts';
-import { notify } from '../../ui/notices.svelte.ts';
+import { withLinkWarning } from '../../ui/link-warning.ts';
+import { showNotice } from '../../ui/notices.svelte.ts';
 import { play } from '../catalogue/state.svelte.ts';
 import { prepareLesson } from '../library/prepare-lesson.ts';
 import { fragmentOfLesson } from '../../route/incident-address.ts';
@@ -35,5 +36,6 @@ export function startRandomIncident(level: IncidentLevel): void {
 export async function copyIncidentLink(id: string): Promise<void> {
   const page = linkTo(can.joinClass ? '?class' : '');
   const isCopied = await copyText(page + (fragmentOfLesson(id) ?? ''));
-  notify(isCopied ? messages.current.linkCopied : i18n.current.shareInAddress, 'good');
+  const text = isCopied ? messages.current.linkCopied : i18n.current.shareInAddress;
+  showNotice(withLinkWarning({ text, kind: 'good' }));
 }

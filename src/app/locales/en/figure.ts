@@ -54,8 +54,6 @@ export const messages = {
     'Pods leave a failed node only after more than five minutes. The speed “explain” shortens the wait.',
   longHistory: (minutes: number) =>
     `Each reader’s browser first replays ${minutes} minutes of history. A figure from a new session starts faster.`,
-  localAddress:
-    'This address works only on this computer. For other readers, make the figure on a hosted page.',
   tooLong:
     'This is too long for a link. Build the cluster in a new session, with fewer commands and files.',
   preview: 'Preview',

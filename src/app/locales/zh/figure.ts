@@ -49,7 +49,6 @@ export const messages: FigureMessages = {
   slowFault: '节点故障五分多钟后，上面的 Pod 才会被驱逐。选择“讲解”速度可以缩短等待。',
   longHistory: (minutes) =>
     `每位读者的浏览器都要先重放 ${minutes} 分钟的历史。用新会话制作的插图启动更快。`,
-  localAddress: '这个地址只能在本机打开。要给其他读者看，请在已部署的页面上制作插图。',
   tooLong: '内容太多，放不进链接。请在新会话中用更少的命令和文件搭建集群。',
   preview: '预览',
   copyCode: '复制 HTML 代码',

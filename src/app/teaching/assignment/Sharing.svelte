@@ -9,6 +9,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';
   import Button from '../../ui/Button.svelte';
+  import LinkWarning from '../../ui/LinkWarning.svelte';
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
 
@@ -78,6 +79,7 @@
       onfocus={(event) => event.currentTarget.select()}
     />
   {/if}
+  {#if pack !== ''}<LinkWarning />{/if}
   <div class="buttons">
     <Button
       variant={pack === '' ? 'strong' : 'outlined'}

@@ -18,13 +18,13 @@
   import { type Figure, figureFragment, iframeCode, sessionAsShown } from './link.ts';
   import { subjectOfKey } from './lookups.ts';
   import { messages } from './messages.ts';
+  import LinkWarning from '../../ui/LinkWarning.svelte';
   import ManualLink from '../../ui/ManualLink.svelte';
 
   let { session, onclose }: { session: SessionFile; onclose: () => void } = $props();
 
   const SPEEDS = [0.25, 0.5, 1, 2, 5, 10, 60];
   const LONG_HISTORY_MINUTES = 15;
-  const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
 
   const views = new Map<MainView, Figure['view']>([
     ['nodes', 'nodes'],
@@ -122,7 +122,7 @@
           {words.tooLong}
         </p>{/if}
       {#if minutes >= LONG_HISTORY_MINUTES}<p class="warning">{words.longHistory(minutes)}</p>{/if}
-      {#if isLocal}<p>{words.localAddress}</p>{/if}
+      <LinkWarning />
     </div>
   </div>
   {#snippet footer()}
