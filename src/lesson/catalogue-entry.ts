@@ -3,6 +3,7 @@ import type { Bilingual, CatalogueEntry, CheatSheetEntry, LessonModule } from '.
 import { sentencesIn } from './plain-text.ts';
 import type { LessonWords, Span, Term } from './words.ts';
 import { addedStepsOf, wordsOfSteps } from './results/editions.ts';
+import { maxPointsOf } from './results/points.ts';
 
 export function catalogueEntryOf(source: LessonModule): CatalogueEntry {
   const { lesson, words } = source;
@@ -19,6 +20,7 @@ export function catalogueEntryOf(source: LessonModule): CatalogueEntry {
     requires: lesson.requires ?? [],
     bullets: isChallenge ? [] : (lesson.bullets ?? []),
     steps: lesson.steps.map(({ id }) => id),
+    ...(lesson.kind === 'assignment' && { maxPoints: maxPointsOf(lesson) }),
     ...(lesson.editions && { editions: lesson.editions }),
     addedSteps: addedStepsOf(lesson),
     terms: isChallenge ? [] : termsOf(source).map(({ en, zh }) => ({ en: en.name, zh: zh.name })),

@@ -106,6 +106,8 @@ export interface CatalogueEntry extends CourseEntry {
   readonly bullets: readonly string[];
   /** The ids of all its steps. */
   readonly steps: readonly string[];
+  /** Set for an assignment. */
+  readonly maxPoints?: number;
   /** The steps of each edition, if one has inserted or retired a step. */
   readonly editions?: readonly (readonly string[])[];
   /** The ids of the steps that were added after its first edition. */

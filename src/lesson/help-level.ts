@@ -16,6 +16,7 @@ export const helpLevelIn = (lesson: Lesson, view: LessonView): HelpLevel =>
 export function helpLevelOf({ kind = 'lesson', steps }: Lesson, step: Step | undefined): HelpLevel {
   if (kind === 'demo' || kind === 'sandbox') return 'automatic';
   if (step === undefined) return 'on-request';
+  if (kind === 'assignment') return step.diagnosis ?? 'on-request';
   const isLastTask = steps.slice(steps.indexOf(step) + 1).every(({ goals }) => goals.length === 0);
   const asksForAnswer = step.goals.some(({ answer }) => answer !== undefined);
   return step.diagnosis ?? (isLastTask || asksForAnswer ? 'on-request' : 'automatic');

@@ -18,9 +18,10 @@ export type PartialObject = Readonly<Record<string, unknown>> & { readonly kind:
 
 /**
  * A lesson has guided steps; a challenge is a broken cluster with only goals; a demo has notes for
- * a presenter; a sandbox has one step without goals; a task belongs to an exam or the daily review.
+ * a presenter; a sandbox has one step without goals; a task belongs to an exam or the daily review;
+ * an assignment is graded by points, and learners get none of its solutions.
  */
-export type LessonKind = 'lesson' | 'challenge' | 'demo' | 'sandbox' | 'task';
+export type LessonKind = 'lesson' | 'challenge' | 'demo' | 'sandbox' | 'task' | 'assignment';
 
 /** The broad area of a lesson or a challenge. */
 export type Topic =
@@ -192,6 +193,8 @@ export interface Condition {
 
 export interface Goal extends Condition {
   readonly id: string;
+  /** In an assignment. Defaults to 1. */
+  readonly points?: number;
   /** The question of a repair's review that it answers. Without it, the goal is about the symptom. */
   readonly about?: 'cause' | 'side-effects';
   /** For `assert`, `error`, `traffic` and `request`: one of the world's clusters. Defaults to the first. */
@@ -276,6 +279,8 @@ export interface Hint {
 /** A question with a fixed answer, asked when its step is solved. */
 export interface Quiz extends OptionOrder {
   readonly id: string;
+  /** In an assignment. Defaults to 1. */
+  readonly points?: number;
   /** Choose one option, choose several, put them in order, or match pairs. */
   readonly type: 'single' | 'multi' | 'order' | 'match';
   readonly options: readonly string[];

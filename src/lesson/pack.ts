@@ -9,6 +9,7 @@ import { checkExpressions } from './check/expressions.ts';
 import { Findings } from './check/findings.ts';
 import type { CatalogueEntry, LessonModule, Solutions } from './course.ts';
 import { formatIndex, frozenPath, indexFile, readIndex } from './frozen/frozen-index.ts';
+import { withLearnerCopies } from './learner-copy.ts';
 import { moduleOf, solutionsOf } from './page-parts.ts';
 import type { CoursePlan } from './plan/plan.ts';
 import { readPlan } from './plan/read-plan.ts';
@@ -59,8 +60,9 @@ const maxStepLength = 40_000;
 /** A pack has challenges in `broken`. */
 const pathInPack = (path: string): string => path.replace(/^challenges\//, 'broken/');
 
-/** Returns a pack with the files that the lessons read. */
-export function createPack(read: ReadFile, ids: readonly string[]): LessonPack {
+/** Returns a pack with the files that the lessons read. Assignments lose their solutions. */
+export function createPack(source: ReadFile, ids: readonly string[]): LessonPack {
+  const read = withLearnerCopies(source, ids);
   const files = new Map<string, string>();
   const recorded: ReadFile = (path) => {
     const bytes = read(path);
@@ -95,6 +97,8 @@ export function readPack(text: string): PackContents<LessonSource> {
     if (first !== undefined)
       return { problem: formatProblem({ ...first, file: pathInPack(first.file) }) };
     if (source === undefined) continue;
+    if (source.lesson.kind === 'assignment' && hasTests(source))
+      return { problem: `${id}: an assignment in a pack cannot have solutions; use "lesson pack"` };
     const excess = excessOf(source);
     if (excess !== undefined) return { problem: `${id}: ${excess}` };
     lessons.push(source);
@@ -153,6 +157,9 @@ function parsePack(text: string): LessonPack | string {
   if (!texts.every((each) => typeof each === 'string')) return '"files" must map paths to texts';
   return value as LessonPack;
 }
+
+const hasTests = ({ proofs }: LessonSource): boolean =>
+  Object.keys({ ...proofs.solutions, ...proofs.rejects }).length > 0;
 
 function excessOf({ lesson, words }: LessonSource): string | undefined {
   if (allStepsOf(lesson).length > maxSteps) return `the limit for a lesson is ${maxSteps} steps`;

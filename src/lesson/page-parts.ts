@@ -5,13 +5,14 @@ import type { LessonSource } from './read/index.ts';
 export const moduleOf = ({ lesson, words, par, proofs }: LessonSource): LessonModule => ({
   lesson,
   words,
-  par,
+  par: lesson.kind === 'assignment' ? {} : par,
   waits: proofs.waits,
   outcomes: proofs.outcomes,
 });
 
-export const solutionsOf = ({ proofs }: LessonSource): Solutions =>
-  Object.values(proofs.solutions).map((solution) =>
+/** Returns none for an assignment. */
+export const solutionsOf = ({ lesson, proofs }: LessonSource): Solutions =>
+  Object.values(lesson.kind === 'assignment' ? {} : proofs.solutions).map((solution) =>
     Object.fromEntries(
       Object.entries(solution).map(([step, actions]) => [
         step,

@@ -38,7 +38,9 @@ writeFileSync(
 );
 
 const lessons = new LessonFolder('lessons');
-const ids = [...lessons.ids('lessons'), ...lessons.ids('challenges')];
+const ids = [...lessons.ids('lessons'), ...lessons.ids('challenges')].filter(
+  (id) => !lessons.nameOf(lessons.locate(id)).startsWith('assignments/'),
+);
 const address = 'https://example.org/r&d/$&/';
 
 function write(name: string, url?: string, packs = new Map<string, string>()): string[] {

@@ -142,7 +142,7 @@ function lessonPage(
 <h1>${title}</h1>
 <p class="summary">${about}</p>
 ${kind === 'challenge' && markup`<p>${text.challengeAbout}</p>`}
-${startButton(page, text.start[kind === 'task' ? 'lesson' : kind], `#lesson=${id}`)}
+${startButton(page, text.start[kind === 'task' || kind === 'assignment' ? 'lesson' : kind], `#lesson=${id}`)}
 ${picture && markup`<img class="picture" src="${rootFrom(page)}${picture.path}" alt="${picture.alt}" width="${picture.width}" height="${picture.height}">`}
 ${recap && markup`<h2>${text.recap}</h2>\n${recap}`}
 ${prerequisites.length > 0 && markup`<h2>${text.requires}</h2>\n<ul>${prerequisites}</ul>`}

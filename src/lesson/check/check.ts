@@ -23,6 +23,7 @@ const minimums = {
   challenge: { solutions: 1, rejects: 2 },
   demo: { solutions: 1, rejects: 0 },
   sandbox: { solutions: 0, rejects: 0 },
+  assignment: { solutions: 1, rejects: 0 },
   task: { solutions: 2, rejects: 2 },
 } as const satisfies Record<LessonKind, unknown>;
 

@@ -16,6 +16,8 @@ export interface StepSnapshot {
   readonly isSolved: boolean;
   /** Goals of this step that are not met. */
   readonly missed: readonly string[];
+  /** In an assignment: the goals and questions of all steps that have earned their points. */
+  readonly earned?: readonly string[];
   /** The goals among those whose request has not been sent, or whose trial has not run. */
   readonly unsent: readonly string[];
   /** The missed goals whose finding has the same wanted and found value. */
@@ -107,6 +109,7 @@ export class LessonEvaluator {
       at,
       isSolved: this.isSolved,
       missed: view.goals.filter(({ isMet }) => !isMet).map(({ id }) => id),
+      ...(view.grade && { earned: view.grade.earned }),
       unsent: view.goals.filter(({ why }) => why?.is === 'unsent').map(({ id }) => id),
       unexplained: view.goals.flatMap(({ id }) =>
         hasEqualSides(this.progress.findingOf(id)) ? id : [],

@@ -78,7 +78,7 @@ function checkDeadEnds(
   cache: PlayCache,
 ): void {
   const { lesson, proofs } = source;
-  if (lesson.kind === 'demo') return;
+  if (lesson.kind === 'demo' || lesson.kind === 'assignment') return;
   const steps = lesson.steps.map(({ goals, predict, questions, open }) => [
     goals,
     predict,

@@ -16,6 +16,7 @@ import type { ForbiddenEffects } from '../review/review.ts';
 
 export interface CompiledGoal {
   readonly id: string;
+  readonly points: Goal['points'];
   readonly about: Goal['about'];
   readonly cluster: string | undefined;
   readonly test: GoalTest;
@@ -52,6 +53,7 @@ export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
       : [];
   return {
     id: goal.id,
+    points: goal.points,
     about: goal.about,
     cluster: goal.cluster,
     test,

@@ -30,6 +30,8 @@ export interface CompiledLesson {
 
 export interface CompiledStep {
   readonly id: string;
+  /** Whether it is a step of an assignment. */
+  readonly isGraded: boolean;
   /** The `until` of its setup. */
   readonly until: CompiledExpression | undefined;
   readonly goals: readonly CompiledGoal[];
@@ -70,7 +72,7 @@ export function compileLesson(lesson: Lesson): CompiledLesson {
     return { name, expr };
   });
   const until = lesson.setup.until === undefined ? undefined : scope.compile(lesson.setup.until);
-  const steps = allStepsOf(lesson).map((step) => compileStep(scope, step));
+  const steps = allStepsOf(lesson).map((step) => compileStep(scope, step, lesson));
   const kinds = new Set(scope.kinds);
   const allGoals = steps.flatMap(({ goals, earlierGoals }) => goals.concat(...earlierGoals));
   for (const goal of allGoals) for (const kind of goal.kinds) kinds.add(kind);
@@ -105,8 +107,9 @@ export function compileLesson(lesson: Lesson): CompiledLesson {
   return result;
 }
 
-const compileStep = (scope: LessonScope, step: Step): CompiledStep => ({
+const compileStep = (scope: LessonScope, step: Step, { kind }: Lesson): CompiledStep => ({
   id: step.id,
+  isGraded: kind === 'assignment',
   until: step.setup?.until === undefined ? undefined : scope.compile(step.setup.until),
   questions: step.questions ?? [],
   goals: step.goals.map((goal) => compileGoal(scope, goal)),

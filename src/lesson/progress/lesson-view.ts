@@ -1,5 +1,6 @@
 /** A learner's progress at one point in history. It contains only ids; the page has the texts. */
 import type { StepCost, Quiz } from '../lesson.ts';
+import type { Grade } from '../../lib/grade.ts';
 import type { SubjectView } from '../subject/subject.ts';
 import type { RequestProblem } from '../../trace/goal-request.ts';
 import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
@@ -18,6 +19,8 @@ export interface LessonView {
   readonly isGivenUp?: true;
   /** Set on a working cluster: the steps that the learner had solved before starting from it. */
   readonly earned?: readonly string[];
+  /** Set in an assignment. */
+  readonly grade?: Grade;
   /** The objects of a setup or a solved step that the learner has deleted, and that are still gone. */
   readonly deleted?: readonly DeletedObject[];
   /** Set if the step forbids some commands, so the console must check each line first. */

@@ -46,6 +46,8 @@ import { VisitorTracker } from '../goals/visitors/visitor-tracker.ts';
 import { allowsVisitors, lockedTargets, countPeriodOf } from '../lesson-visitors.ts';
 import { changeOf } from '../../trace/command-history.ts';
 import { editionAfter, editionOf, lessonInEdition } from '../results/editions.ts';
+import { gradedItemsOf, gradeOf } from '../results/points.ts';
+import { type Grade, gradeKey } from '../../lib/grade.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
@@ -445,6 +447,16 @@ export class Progress {
     return this.buildView(played.map(({ step }) => step.id));
   }
 
+  private get grade(): Grade {
+    const editions = this.steps.map(
+      ({ step }) => [step.id, step.earlierGoals.indexOf(step.goals) + 1] as const,
+    );
+    return gradeOf(
+      gradedItemsOf(this.lesson, Object.fromEntries(editions)),
+      this.steps.flatMap(({ step, earned }) => earned.map((id) => gradeKey(step.id, id))),
+    );
+  }
+
   private invalidateView(): void {
     this.cachedView = undefined;
     this.revision += 1;
@@ -486,6 +498,7 @@ export class Progress {
       ...(current?.isShown === true ? { isShown: true } : {}),
       ...(current?.isGivenUp === true && { isGivenUp: true }),
       ...(restored && { earned }),
+      ...(this.lesson.kind === 'assignment' && { grade: this.grade }),
       ...(deleted.length > 0 && { deleted }),
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),
       ...(visitors.length > 0 && { visitors }),

@@ -1,6 +1,8 @@
 /** Tracks which goals of a step are active, and when all are met at the same time. */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { CompiledGoal } from '../goals/compiled-goal.ts';
+import type { CompiledStep } from '../goals/compiled.ts';
+import { BestMoment } from './best-moment.ts';
 import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { GoalProgress } from './goal-progress.ts';
 import type { GoalView } from '../lesson.ts';
@@ -20,13 +22,16 @@ export class StepGoals {
   readonly requests: StepRequests | undefined;
   /** Set if the step has goals with a `trial`. */
   readonly trials: StepTrials | undefined;
+  /** Set in an assignment. */
+  readonly bestMoment: BestMoment | undefined;
   private readonly all: readonly GoalProgress[];
   /** The active goals. A goal becomes active once each goal that it needs has been met. */
   private readonly active = new Set<GoalProgress>();
   private readonly wasMet = new Set<string>();
 
-  constructor(goals: readonly CompiledGoal[], context: GoalContext) {
+  constructor({ goals, isGraded }: CompiledStep, context: GoalContext) {
     this.all = goals.map((goal) => new GoalProgress(goal, context));
+    if (isGraded) this.bestMoment = new BestMoment(this.all);
     if (goals.some(({ test }) => test.type === 'request'))
       this.requests = new StepRequests(this.all, this.active, context.state);
     if (this.all.some(({ isTrial }) => isTrial))
@@ -127,6 +132,7 @@ export class StepGoals {
     }
     this.requests?.update(now);
     this.trials?.update(now);
+    this.bestMoment?.update();
     if (this.all.length > 0 && this.all.every(({ isMet }) => isMet)) this.solvedAt = now;
   }
 }

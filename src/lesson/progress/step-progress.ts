@@ -55,7 +55,7 @@ export class StepProgress {
     this.questionProgress = new Map(
       step.questions.map((each) => [each.id, new QuizProgress(each)]),
     );
-    this.stepGoals = new StepGoals(step.goals, context);
+    this.stepGoals = new StepGoals(step, context);
     this.scene = new StepScene(step.scene, begunAt, context);
     this.evaluate(begunAt);
   }
@@ -158,7 +158,8 @@ export class StepProgress {
   answerQuestion(now: Ms, id: string, answer: readonly string[]): boolean {
     const question = this.questionProgress.get(id);
     if (question === undefined) return false;
-    if (!question.isRight) question.submit(answer);
+    const isFinal = this.step.isGraded ? question.view.tries > 0 : question.isRight;
+    if (!isFinal) question.submit(answer);
     if ([...this.questionProgress.values()].every(({ isRight }) => isRight))
       this.answeredAt ??= now;
     this.recordCost();
@@ -195,6 +196,12 @@ export class StepProgress {
     this.recordCost();
     if (this.solvedAt === undefined && this.automaticHints.advanceTo(now)) isChanged = true;
     return isChanged;
+  }
+
+  /** In an assignment: the ids of the goals and questions whose points count. */
+  get earned(): readonly string[] {
+    const right = this.questions.flatMap(({ id, isRight }) => (isRight ? id : []));
+    return [...(this.stepGoals.bestMoment?.earned ?? []), ...right];
   }
 
   get goals(): readonly GoalView[] {

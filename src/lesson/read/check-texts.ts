@@ -7,7 +7,9 @@ import type { WordsFile } from './words-file.ts';
 /** Returns the required texts: the heading of each, by its key in the language file's `places`. */
 function requiredTexts(lesson: Lesson, hasRecap: boolean): Map<string, string> {
   if (lesson.kind === 'sandbox') return new Map([['sandbox', '## sandbox']]);
-  const all = new Map<string, string>(hasRecap ? [] : [['end', '## end']]);
+  // Learners can read all texts of an assignment in its pack, so it needs no explanations.
+  const isExplained = lesson.kind !== 'assignment';
+  const all = new Map<string, string>(hasRecap || !isExplained ? [] : [['end', '## end']]);
   for (const {
     id: step,
     predict,
@@ -34,13 +36,13 @@ function requiredTexts(lesson: Lesson, hasRecap: boolean): Map<string, string> {
       for (const option of choicesOf(each)) {
         all.set(`${step}/choice/${prefix}${option}`, `- ${option}: …`);
       }
-      for (const option of needsFeedback(each) ? each.options : []) {
+      for (const option of isExplained && needsFeedback(each) ? each.options : []) {
         all.set(`${step}/feedback/${prefix}${option}`, `> …" below "- ${option}: …`);
       }
     }
     for (const { id } of camera) all.set(`${step}/cue/${id}`, `### cue ${id}`);
     if (lesson.kind === 'demo') all.set(`${step}/notes/${step}`, `### notes ${step}`);
-    all.set(`${step}/done`, '### done');
+    if (isExplained) all.set(`${step}/done`, '### done');
   }
   return all;
 }
@@ -56,7 +58,7 @@ function optionalTexts(lesson: Lesson): Set<string> {
     questions = [],
     camera = [],
   } of lesson.steps) {
-    all.add(`${step}/notes/${step}`);
+    all.add(`${step}/notes/${step}`).add(`${step}/done`);
     for (const { id } of goals.concat(...earlierGoals))
       all.add(`${step}/fail/${id}`).add(`${step}/notes/${id}`);
     for (const { id } of camera) all.add(`${step}/notes/${id}`);

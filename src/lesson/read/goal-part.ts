@@ -9,6 +9,7 @@ import type {
   Traffic,
 } from '../lesson.ts';
 import type { YamlPart } from './yaml-part.ts';
+import { readPoints } from './assignment-rules.ts';
 import { readRequest } from './request-part.ts';
 import { readSetupRun } from './setup-part.ts';
 import { readAbout, readForbidden } from './review-part.ts';
@@ -49,7 +50,7 @@ const acceptsTrial: readonly (keyof Condition)[] = ['assert', 'error', 'cel', 'r
 export function readGoal(part: YamlPart): Goal {
   const fields = part.fields(
     ['id'],
-    [...names, 'until', 'holdFor', 'needs', 'cluster', 'about', 'trial'],
+    [...names, 'until', 'holdFor', 'needs', 'cluster', 'about', 'trial', 'points'],
   );
   const id = fields.id.id();
   const given = names.filter((name) => fields[name] !== undefined);
@@ -74,6 +75,7 @@ export function readGoal(part: YamlPart): Goal {
   }
   return {
     id,
+    ...readPoints(fields.points),
     ...readAbout(fields),
     ...(cluster === undefined ? {} : { cluster: cluster.text() }),
     ...(value === undefined ? {} : { [name]: conditions[name](value) }),

@@ -1,6 +1,8 @@
 /** Parses `lesson.yaml`: the steps, their goals, and the solutions that test them. */
 import { type ControlGroup, controlGroups } from '../../lib/controls.ts';
 import type { Lesson, LessonKind } from '../lesson.ts';
+import { maxPointsOf } from '../results/points.ts';
+import { checkGradingKeys } from './assignment-rules.ts';
 import type { SourceLocation, Problems } from './problems.ts';
 import { type Proofs, readRejects, readSolutions, readWaivers } from './proofs.ts';
 import { readSetup } from './setup-part.ts';
@@ -54,11 +56,15 @@ export function readLessonFile(
   places.set('id', fields.id.place);
   if (fields.format.count() !== 1) fields.format.report('format must be 1');
   const kind = fields.kind && readKind(fields.kind);
+  // The learners' copy of an assignment has no solutions. The checker asks for them.
+  const required = kind === 'assignment' ? ['steps'] : ['steps', 'solutions'];
   for (const key of tasks) {
     if (kind === 'sandbox') fields[key]?.report(`a sandbox cannot have "${key}"`);
-    else if (key !== 'rejects' && fields[key] === undefined)
+    else if (required.includes(key) && fields[key] === undefined)
       whole.report(`the file needs "${key}"`);
   }
+  for (const step of fields.steps?.isList() ? fields.steps.items() : [])
+    checkGradingKeys(kind, step);
   const steps = fields.steps?.items().map((part) => readStep(part, places, readBeside)) ?? [];
   if (steps.length === 0) fields.steps?.report('a lesson needs at least one step');
   const editionProblem = findEditionProblem(steps.map(({ step }) => step));
@@ -94,7 +100,10 @@ export function readLessonFile(
     for (const [name, { place }] of part.entries()) places.set(`${key}/${name}`, place);
   }
   if (fields.subject) places.set('/subject', fields.subject.place);
-  const [solution] = Object.values(proofs.solutions);
+  if (kind === 'assignment' && problems.found.length === 0 && maxPointsOf(lesson) === 0)
+    fields.steps?.report('an assignment needs at least one point');
+  // An assignment looks the same with and without its solutions.
+  const [solution] = kind === 'assignment' ? [] : Object.values(proofs.solutions);
   const stepParts = steps.map(({ viewParts }) => viewParts);
   return {
     lesson: { ...lesson, steps: withSubjects(lesson, fields, stepParts, solution) },
@@ -104,7 +113,13 @@ export function readLessonFile(
   };
 }
 
-const kinds: readonly string[] = ['lesson', 'challenge', 'demo', 'sandbox'] satisfies LessonKind[];
+const kinds: readonly string[] = [
+  'lesson',
+  'challenge',
+  'demo',
+  'sandbox',
+  'assignment',
+] satisfies LessonKind[];
 
 function readKind(part: YamlPart): LessonKind {
   const kind = part.text();

@@ -1,5 +1,7 @@
 /** Parses a quiz in `lesson.yaml`. The form of the answer depends on the type. */
 import type { Quiz } from '../lesson.ts';
+import { answerDigest } from './answer-digest.ts';
+import { readPoints } from './assignment-rules.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 const types: readonly string[] = ['single', 'multi', 'order', 'match'] satisfies Quiz['type'][];
@@ -9,7 +11,7 @@ const types: readonly string[] = ['single', 'multi', 'order', 'match'] satisfies
  * order and needs no options; `type: match` has pairs: `answer: {left: right}`.
  */
 export function readQuiz(part: YamlPart): Quiz {
-  const fields = part.fields(['id', 'answer'], ['type', 'options', 'ordered']);
+  const fields = part.fields(['id', 'answer'], ['type', 'options', 'ordered', 'points']);
   const id = fields.id.id();
   const given = fields.type?.text() ?? 'single';
   if (!types.includes(given)) {
@@ -33,9 +35,20 @@ export function readQuiz(part: YamlPart): Quiz {
   }
   const all = options?.items().map((each) => each.id()) ?? [];
   if (all.length < 2) (options ?? part).report('a quiz needs at least two options');
-  const unknown = right.find((each) => !all.includes(each));
+  const chosen = right.map(
+    (written) => all.find((option) => answerDigest(id, all, option) === written) ?? written,
+  );
+  const unknown = chosen.find((each) => !all.includes(each));
   if (unknown !== undefined) answer.report(`"${unknown}" is not one of the options`);
-  return { id, type, options: all, answer: right, displayOrder: all, ...readOrdered(ordered) };
+  return {
+    id,
+    type,
+    options: all,
+    answer: chosen,
+    displayOrder: all,
+    ...readOrdered(ordered),
+    ...readPoints(fields.points),
+  };
 }
 
 /** Parses the key `ordered` of a quiz or a prediction. */

@@ -1,4 +1,5 @@
 /** Compares the steps that a lesson's result lists with those that its replay solves. */
+import { type Grade, gradeKey } from '../../lib/grade.ts';
 import type { CommandDifference } from '../../lib/session-difference.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson } from '../lesson.ts';
@@ -12,10 +13,15 @@ import {
   isInEdition,
   newestGoalEdition,
 } from './editions.ts';
-import { resultOf } from './result.ts';
+import { type GradedItem, gradedItemsOfSession, gradeOf } from './points.ts';
+import { type LessonResult, resultOf } from './result.ts';
 
 export interface LessonReplay {
   readonly solved: readonly string[];
+  /** Set for an assignment. */
+  readonly grade?: Grade | undefined;
+  /** The last step that was begun, with its unmet goals. */
+  readonly stoppedAt?: { readonly step: string; readonly goals: readonly string[] } | undefined;
   /** The ids of the unmet goals of the steps that only the result calls solved, by step. */
   readonly unmetGoals?: ReadonlyMap<string, readonly string[]>;
   /** Whether the replay reached the recorded hash. Undefined if the session has none. */
@@ -51,6 +57,7 @@ export function compareResult(
       newest: newestGoalEdition(step),
     })),
   );
+  const items = gradedItemsOfSession(session, lesson);
   const laterSteps =
     lesson && edition > editionOf(lesson) ? [...stored].filter((id) => !stepOf(id)) : [];
   return {
@@ -69,5 +76,32 @@ export function compareResult(
       counted: Number(counted.has(id)),
       goals: replay?.unmetGoals?.get(id) ?? [],
     })),
+    ...(items && comparePoints(items, result, replay)),
+  };
+}
+
+/** Compares an assignment by the points of each step. */
+function comparePoints(
+  items: readonly GradedItem[],
+  result: LessonResult | undefined,
+  replay: LessonReplay | undefined,
+): Pick<MarkComparison, 'isGraded' | 'stored' | 'counted' | 'differences'> {
+  const claimed = result?.grade?.earned ?? [];
+  const confirmed = replay ? (replay.grade?.earned ?? []) : claimed;
+  const steps = [...new Set(items.map(({ step }) => step))].map((id) => {
+    const own = items.filter(({ step }) => step === id);
+    const differs = (key: string): boolean => claimed.includes(key) !== confirmed.includes(key);
+    return {
+      id,
+      stored: gradeOf(own, claimed).points,
+      counted: gradeOf(own, confirmed).points,
+      goals: own.flatMap(({ goal }) => (differs(gradeKey(id, goal)) ? goal : [])),
+    };
+  });
+  return {
+    isGraded: true,
+    stored: result && gradeOf(items, claimed).points,
+    counted: gradeOf(items, confirmed).points,
+    differences: result ? steps.filter(({ stored, counted }) => stored !== counted) : [],
   };
 }

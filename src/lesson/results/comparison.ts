@@ -12,6 +12,8 @@ export interface MarkComparison extends EditionComparison {
   readonly stored: number | undefined;
   /** The steps or points that this release gives. */
   readonly counted: number;
+  /** Set for an assignment, whose marks are points. */
+  readonly isGraded?: true;
   readonly isReplayed: boolean;
   /** Set if a replay ended with an error, or at its time limit. */
   readonly hasReplayFailed?: boolean;

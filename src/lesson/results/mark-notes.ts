@@ -120,12 +120,12 @@ function describeConditions({ conditions }: MarkComparison, words: MarkNoteWords
 const isGain = ({ stored, counted }: MarkDifference): boolean => counted > stored;
 
 function describeDifferences(
-  { differences, paperVerdict }: MarkComparison,
+  { differences, paperVerdict, isGraded }: MarkComparison,
   words: MarkNoteWords,
 ): string[] {
   const nameOf = ({ id, goals }: MarkDifference): string =>
     goals.length === 0 ? id : words.withGoals(id, shortList(goals));
-  if (paperVerdict !== undefined)
+  if (paperVerdict !== undefined || isGraded)
     return differences.map((task) => words.taskPoints(nameOf(task), task.stored, task.counted));
   return [
     ...about(differences.filter((step) => !isGain(step)).map(nameOf), words.lostSteps),

@@ -5,6 +5,8 @@ import { type MarkComparison, markStatusOf } from './comparison.ts';
 import { allStepsOf, editionOf, editionOfSession, stepsOfEdition } from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
+import { gradeKey } from '../../lib/grade.ts';
+import { type GradedItem, gradedItemsOfSession, gradeOf } from './points.ts';
 import { resultOf } from './result.ts';
 import { hasGivenUp, ownMoves } from '../../session/own-work.ts';
 
@@ -15,6 +17,13 @@ export interface Mark {
   readonly steps: number | undefined;
   /** The steps that are not solved. */
   readonly missing: readonly string[];
+  /** An assignment's points. Any other lesson has one for each step. `maxPoints` is 0 if the lesson is unknown. */
+  readonly score: { readonly points: number; readonly maxPoints: number };
+  /**
+   * The goals and questions of an assignment that earned nothing. For any other lesson, after a
+   * replay: the unmet goals of the step where the learner stopped, each with 0 points.
+   */
+  readonly missed: readonly GradedItem[];
   /** Whether the learner gave up an incident before solving it. */
   readonly isGivenUp: boolean;
   readonly comparison: MarkComparison;
@@ -39,8 +48,18 @@ export function markOf(
   const newest = lesson && editionOf(lesson);
   const edition = result?.edition ?? (lesson ? editionOfSession(session, lesson) : 1);
   const steps = lesson && stepsOfEdition(lesson, edition);
+  const solved = (steps ?? reached).filter((step) => reached.includes(step)).length;
+  const items = gradedItemsOfSession(session, lesson);
+  const { earned = [] } = (replayed ? replay?.grade : result?.grade) ?? {};
+  // Only the lesson can tell that a file's grade is that of an assignment.
+  const grade = items ? gradeOf(items, earned) : lesson ? undefined : result?.grade;
+  const { step = '', goals = [] } = (replayed && replay?.stoppedAt) ?? {};
   return {
-    solved: (steps ?? reached).filter((step) => reached.includes(step)).length,
+    solved,
+    score: { points: grade?.points ?? solved, maxPoints: grade?.maxPoints ?? steps?.length ?? 0 },
+    missed:
+      items?.filter((item) => !earned.includes(gradeKey(item.step, item.goal))) ??
+      (reached.includes(step) ? [] : goals.map((goal) => ({ step, goal, points: 0 }))),
     steps: steps?.length,
     missing: steps?.filter((step) => !reached.includes(step)) ?? [],
     isGivenUp: reached.length === 0 && hasGivenUp(session),

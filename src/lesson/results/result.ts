@@ -2,6 +2,7 @@
  * The result that a learner hands in: the session and the learner's name. The steps that it lists
  * are only a claim, which a replay verifies.
  */
+import { type Grade, parseGrade } from '../../lib/grade.ts';
 import { isObject } from '../../lib/json.ts';
 import { currentRelease, firstRelease, isReleaseName } from '../../lib/release.ts';
 import { isStepCounts } from '../../lib/step-score.ts';
@@ -16,6 +17,8 @@ export interface LessonResult {
   readonly at: string;
   /** Steps that were solved, by id. */
   readonly reached: readonly string[];
+  /** Set for an assignment. */
+  readonly grade?: Grade | undefined;
   /** The edition of the lesson that was taken. Defaults to 1. */
   readonly edition?: number;
   /** The number of steps of each edition, by which a class's server ranks results. No mark uses it. */
@@ -62,10 +65,12 @@ export function resultOf(session: unknown): LessonResult | undefined {
   const { result } = session as { readonly result?: Partial<LessonResult> };
   if (typeof result !== 'object' || result === null) return undefined;
   const { name, at, reached, edition = 1, stepCounts, release, goalEditions } = result;
+  const grade = parseGrade(result.grade);
   return {
     name: typeof name === 'string' ? name : '',
     at: typeof at === 'string' ? at : '',
     reached: Array.isArray(reached) ? reached.filter((id) => typeof id === 'string') : [],
+    ...(grade && { grade }),
     edition: Number.isInteger(edition) && edition > 1 ? edition : 1,
     ...(isStepCounts(stepCounts) && { stepCounts }),
     release: isReleaseName(release) ? release : firstRelease,

@@ -45,8 +45,8 @@ function needsWholeCluster(
   { goals, faults = [] }: Step,
 ): boolean {
   const { setup, fleet, clusters, hasBorg } = worldByName(world.name) ?? {};
-  if (kind !== 'lesson' || setup !== 'kubeadm' || (fleet ?? clusters ?? hasBorg) !== undefined)
-    return true;
+  const isGuided = kind === 'lesson' || kind === 'assignment';
+  if (!isGuided || setup !== 'kubeadm' || (fleet ?? clusters ?? hasBorg) !== undefined) return true;
   // A picture would give an answer away, or lack the object to click.
   if (goals.some(({ answer }) => answer) || faults.some((each) => 'fault' in each)) return true;
   const variables = variablesOf(goals, [], names);

@@ -15,6 +15,9 @@ import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
 import { Learner } from '../../lesson/check/learner.ts';
 import { runTrials, type TriedStep } from '../../lesson/trial/run-trials.ts';
+import { allStepsOf } from '../../lesson/results/editions.ts';
+import { gradedItemsOfSession, gradeOf } from '../../lesson/results/points.ts';
+import { type Grade, gradeKey } from '../../lib/grade.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 
 /** Replays a session. It solves no step if it is from another world or incident. */
@@ -63,7 +66,33 @@ export function replayResult(
         view.goals.flatMap(({ id, isMet }) => (isMet ? [] : id)),
       );
   }
-  return { solved, unmetGoals, isHistorySame, firstDifference: findFirstDifference(migrated) };
+  const { step, goals = [], grade } = engine.lesson?.view ?? {};
+  return {
+    solved,
+    grade: grade && withoutTrials(grade, disproved, session, lesson),
+    stoppedAt: step
+      ? { step, goals: goals.flatMap(({ id, isMet }) => (isMet ? [] : id)) }
+      : undefined,
+    unmetGoals,
+    isHistorySame,
+    firstDifference: findFirstDifference(migrated),
+  };
+}
+
+/** Returns a grade without the points of the goals that these steps test by a trial. */
+function withoutTrials(
+  grade: Grade,
+  steps: readonly string[],
+  session: SessionFile,
+  lesson: Lesson,
+): Grade {
+  const lost = allStepsOf(lesson)
+    .filter(({ id }) => steps.includes(id))
+    .flatMap(({ id, goals, earlierGoals = [] }) =>
+      goals.concat(...earlierGoals).flatMap((goal) => (goal.trial ? gradeKey(id, goal.id) : [])),
+    );
+  const earned = grade.earned.filter((key) => !lost.includes(key));
+  return gradeOf(gradedItemsOfSession(session, lesson) ?? [], earned);
 }
 
 /** Runs again the last trial of each step in which the session says that one met a goal. Returns the steps where it fails. */

@@ -15,7 +15,7 @@ export async function runPairGate(
   cache: PlayCache,
 ): Promise<CheckOutcome> {
   const { value: source } = readLesson(folder.read, id);
-  if (source === undefined) return { problems: [] };
+  if (source === undefined || source.lesson.kind === 'assignment') return { problems: [] };
   const { lesson, proofs, words } = source;
   const key = digest('pairs', lesson, proofs, words.en, step);
   if (cache.find(key).length > 0) return { problems: [] };

@@ -2,7 +2,7 @@ import type { CheckOutcome } from '../../../lesson/check/findings.ts';
 import { isOwnWork } from '../../../lesson/check/house-rules.ts';
 import { digest, type PlayCache } from '../../../lesson/check/play-cache.ts';
 import { lastTaskOf } from '../../../lesson/check/play-habits.ts';
-import { solutionsOf } from '../../../lesson/page-parts.ts';
+import { firstSolution } from '../../../lesson/check/attempts.ts';
 import { readLesson } from '../../../lesson/read/index.ts';
 import type { LessonFolder } from '../folder.ts';
 import { checkSubjects, explanationLengths } from './check-subjects.ts';
@@ -25,7 +25,7 @@ export async function runSubjectGate(
   const key = digest(
     'subjects',
     { ...lesson, steps },
-    solutionsOf(source)[0],
+    firstSolution(source),
     proofs.waits,
     Object.keys(proofs.waivers),
     step,

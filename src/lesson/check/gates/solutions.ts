@@ -103,6 +103,11 @@ function checkStepSolved(
     findings.report('G2', own, `step "${id}" is solved by waiting`, undefined, playthrough);
     return false;
   }
+  const free = at('read')?.earned?.find((key) => key.startsWith(`${id}/`));
+  if (free !== undefined) {
+    findings.report('G2', own, `"${free}" earns points by waiting`, undefined, playthrough);
+    return false;
+  }
   if (at('read')?.isOpen === false) {
     const cause =
       'this is already true when the step starts, so the learner cannot make a prediction';
