@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
+import { type PageFileList, pageFileList } from '../src/lib/page-file-list.ts';
 
 /** Adds the service worker to the build. It runs on the written files, whose bytes are final. */
 export function offline(source: string): Plugin {
@@ -11,7 +12,8 @@ export function offline(source: string): Plugin {
     writeBundle({ dir }) {
       const { name, config } = this.environment;
       if (name !== 'client' || !dir) return;
-      addServiceWorker(dir, join(config.root, source));
+      const id = addServiceWorker(dir, join(config.root, source));
+      addFileList(dir, id);
       // Apps that were installed from 1.1.0 or earlier know this address. The offline copy does not.
       copyFileSync(join(config.publicDir, 'manifest.json'), join(dir, 'manifest.webmanifest'));
     },
@@ -21,8 +23,8 @@ export function offline(source: string): Plugin {
 /** The page is verified by its id. A host edits the two JSON files, so they must come from the web server. */
 const unlisted = /^(index\.html|sw\.js|(packs|bug-reports)\.json)$|\.(map|br|gz)$|(^|\/)\./;
 
-/** Writes `sw.js` with the hashes of a folder's files, and gives it and the page the same build id. */
-export function addServiceWorker(folder: string, source: string): void {
+/** Writes `sw.js` with the hashes of a folder's files, and gives it and the page the same build id, which it returns. */
+export function addServiceWorker(folder: string, source: string): string {
   const hashes: Record<string, string> = {};
   for (const name of listFiles(folder).filter((each) => !unlisted.test(each)))
     hashes[name] = name.endsWith('.html')
@@ -34,6 +36,16 @@ export function addServiceWorker(folder: string, source: string): void {
   writeFileSync(join(folder, 'index.html'), withId(page, id));
   const script = worker.replace('__BUILD__', () => JSON.stringify({ id, hashes }));
   writeFileSync(join(folder, 'sw.js'), script);
+  return id;
+}
+
+/** Lists the files that the page copies into a SCORM package. */
+function addFileList(folder: string, id: string): void {
+  const sizes = listFiles(folder)
+    .filter((name) => name === 'index.html' || name === 'sw.js' || !unlisted.test(name))
+    .map((name) => [name, statSync(join(folder, name)).size] as const);
+  const list: PageFileList = { id, sizes: Object.fromEntries(sizes) };
+  writeFileSync(join(folder, pageFileList), JSON.stringify(list));
 }
 
 /** Adds an id at the end of a page, so that a truncated page lacks it. */

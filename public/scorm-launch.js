@@ -1,15 +1,20 @@
 /**
- * The script of a SCORM 1.2 package's launch pages (src/cli/lesson/scorm). It shows one lesson or exam
- * in a frame, and passes its progress to the learning management system (LMS). It follows ADL's "The
- * SCORM Run-Time Environment", version 1.2.
+ * The script of a SCORM 1.2 package's launch pages (src/lesson/scorm). It shows one lesson, exam or
+ * course plan in a frame, and passes its progress to the learning management system (LMS). It follows
+ * ADL's "The SCORM Run-Time Environment", version 1.2.
  */
 (() => {
-  const { lesson, steps: stepList, lang, seed, setCode } = document.body.dataset;
+  const { lesson, steps: stepList, lang, seed, tasks, setCode, plan } = document.body.dataset;
+  /** The score of a full mark. With 0, no score is reported. */
+  const maxScore = Number(document.body.dataset.maxScore ?? 100);
   /** The steps of each edition of the lesson, the newest first. */
   const editions = stepList.split('|').map((each) => each.split(' '));
   const steps = editions.flat();
   const isExam = 'exam' in document.body.dataset;
-  const fragment = `#${isExam ? 'exam' : 'lesson'}=${lesson}${seed ? `&seed=${seed}` : ''}`;
+  const isGraded = 'graded' in document.body.dataset;
+  const isPlanPage = lesson === undefined;
+  const draw = (seed ? `&seed=${seed}` : '') + (tasks ? `&tasks=${tasks}` : '');
+  const fragment = isPlanPage ? `#plan=${plan}` : `#${isExam ? 'exam' : 'lesson'}=${lesson}${draw}`;
   const maxSuspendData = 4096;
   const saveEveryMs = 30_000;
 
@@ -89,21 +94,21 @@
   const startedAt = performance.now();
   const hasCredit =
     get('cmi.core.credit') !== 'no-credit' && !/review|browse/.test(get('cmi.core.lesson_mode'));
-  const earlierScore = Number(get('cmi.core.score.raw')) || 0;
   const wasCompleted = /^(completed|passed)$/.test(get('cmi.core.lesson_status'));
 
-  /** An exam's best percentage, and its status. Undefined before the first hand-in. */
-  let best = /^(passed|failed|completed)$/.test(get('cmi.core.lesson_status'))
-    ? { percent: earlierScore, status: get('cmi.core.lesson_status') }
-    : undefined;
+  // suspend_data has the format's version, the solved steps, and the latest session or attempt that
+  // fitted. Its revision shows whether another computer has saved since this one did.
+  const stored = /^1;([^;]*);(\d+);(.*)$/.exec(get('cmi.suspend_data')) ?? ['', '', '0', ''];
+  /** The best percentage. A plan's items list it after the solved steps, because their full score may change. */
+  let percent = Number(plan ? /%([\d.]+)/.exec(stored[1])?.[1] : get('cmi.core.score.raw')) || 0;
+
+  /** An exam's best status. Undefined before the first hand-in. */
+  let examStatus = /^(passed|failed|completed)$/.exec(get('cmi.core.lesson_status'))?.[0];
   /** Whether the exam that was reviewed last was taken in practice mode. */
   let wasPractice = false;
   /** Whether that exam had another seed or other tasks than the package assigns. */
   let wasOtherDraw = false;
 
-  // suspend_data has the format's version, the solved steps, and the latest session or attempt that
-  // fitted. Its revision shows whether another computer has saved since this one did.
-  const stored = /^1;([^;]*);(\d+);(.*)$/.exec(get('cmi.suspend_data')) ?? ['', '', '0', ''];
   const solved = new Set(stored[1].split(',').filter((step) => steps.includes(step)));
   const shareOf = (ids) => ids.filter((id) => solved.has(id)).length / ids.length;
   /** Returns the newest edition that starts with the solved steps; after work in several, the furthest. */
@@ -136,15 +141,18 @@
    */
   function findRegistration() {
     if (stored[0] !== '') return /@\w+/.exec(stored[1])?.[0] ?? '';
-    const isResumed = get('cmi.core.entry') === 'resume' || step !== '' || earlierScore > 0;
+    const isResumed = get('cmi.core.entry') === 'resume' || step !== '' || percent > 0;
     return remembered(lastKey) ?? (isResumed ? '' : `@${Math.random().toString(36).slice(2, 10)}`);
   }
 
-  const registration = findRegistration();
-  remembered(lastKey, registration);
+  // The items of a plan share one profile, so that its page can hand in the work on all of them.
+  const registration = plan ? `@${plan}` : findRegistration();
+  if (!plan) remembered(lastKey, registration);
   const profile = student + registration;
-  const suspendData = (session, number) =>
-    `1;${[...solved, registration].filter(Boolean).join(',')};${number};${session}`;
+  function suspendData(session, number) {
+    const notes = [...solved, plan ? `%${percent}` : registration];
+    return `1;${notes.filter(Boolean).join(',')};${number};${session}`;
+  }
 
   /** Returns the revision that this browser saved last, after storing a new one if given. */
   const ownRevision = (next) => Number(remembered(`kubarium.scorm/${profile}/${lesson}`, next));
@@ -159,7 +167,7 @@
     if (!isSaved) say(isExam ? words.examUnsaved : words.unsaved);
     else if (!hasCredit) say(words.noCredit);
     else if (wasOtherDraw) say(words.otherDraw, words.openAssigned, openAssigned);
-    else if (isExam) say(wasPractice ? words.practice : best && words.best(best.percent));
+    else if (isExam) say(wasPractice ? words.practice : examStatus && words.best(Math.floor(percent)));
     else if (phase !== 'running') say(undefined);
     else if (shown.lesson !== lesson)
       say(words.elsewhere, words.back, () => void ask({ kubarium: 'open', lesson }));
@@ -186,16 +194,14 @@
     const answers = [set('cmi.core.session_time', timespanOf(performance.now() - startedAt))];
     // After any other exit, an LMS may start the next launch without the stored data.
     set('cmi.core.exit', 'suspend');
-    if (hasCredit && isExam) answers.push(...setExamScore());
+    if (hasCredit && isPlanPage) answers.push(set('cmi.core.lesson_status', 'completed'));
+    else if (hasCredit && isExam) answers.push(...setExamScore());
     else if (hasCredit) {
       const share = shareOf(takenSteps());
-      const score = Math.max(earlierScore, Math.round(100 * share));
-      const status = share === 1 ? 'completed' : 'incomplete';
-      // An LMS need not support these two.
-      set('cmi.core.score.min', 0);
-      set('cmi.core.score.max', 100);
+      if (!isGraded) percent = Math.max(percent, round(100 * share));
+      const status = (isGraded ? percent === 100 : share === 1) ? 'completed' : 'incomplete';
       answers.push(
-        set('cmi.core.score.raw', score),
+        setScore(),
         wasCompleted || set('cmi.core.lesson_status', status),
         set('cmi.core.lesson_location', step),
         set('cmi.suspend_data', suspendData(fits(packedSession) ? packedSession : '', revision)),
@@ -205,36 +211,42 @@
     showStatus();
   }
 
-  /** An exam has no score until it is handed in. */
-  function setExamScore() {
-    const isKept = set('cmi.suspend_data', suspendData(packedSession, revision));
-    if (best === undefined) return [isKept, set('cmi.core.lesson_status', 'incomplete')];
+  /** A plan's scores are added up, so they keep two decimals. */
+  const round = (score) => Number(score.toFixed(plan ? 2 : 0));
+
+  function setScore() {
+    if (maxScore === 0) return true;
+    // An LMS need not support these two.
     set('cmi.core.score.min', 0);
-    set('cmi.core.score.max', 100);
-    return [
-      isKept,
-      set('cmi.core.score.raw', best.percent),
-      set('cmi.core.lesson_status', best.status),
-    ];
+    set('cmi.core.score.max', maxScore);
+    return set('cmi.core.score.raw', round((percent * maxScore) / 100));
   }
 
-  function onExamResult({ percent, isPassed, isPractice, ...drawn }) {
+  /** An exam has no score until it is handed in. */
+  const setExamScore = () => [
+    set('cmi.suspend_data', suspendData(packedSession, revision)),
+    examStatus === undefined || setScore(),
+    set('cmi.core.lesson_status', examStatus ?? 'incomplete'),
+  ];
+
+  function onExamResult({ isPassed, isPractice, ...result }) {
     wasPractice = isPractice;
-    wasOtherDraw = seed !== undefined && (drawn.seed !== Number(seed) || drawn.setCode !== setCode);
+    wasOtherDraw =
+      (seed !== undefined && result.seed !== Number(seed)) ||
+      (setCode !== undefined && result.setCode !== setCode);
     if (!isPractice && !wasOtherDraw) {
-      const verdict = isPassed || best?.status === 'passed' ? 'passed' : 'failed';
-      best = {
-        percent: Math.max(percent, best?.percent ?? 0),
-        // A practice set has no pass mark.
-        status: drawn.setCode === undefined ? verdict : 'completed',
-      };
+      const verdict = isPassed || examStatus === 'passed' ? 'passed' : 'failed';
+      const exact = round((100 * result.points) / result.maxPoints);
+      percent = Math.max(percent, plan ? exact : result.percent);
+      // A practice set has no pass mark.
+      examStatus = result.setCode === undefined ? verdict : 'completed';
     }
     report();
   }
 
   /** Whether a session fits into suspend_data, also after all steps have been added. */
   const fits = (session) =>
-    session.length + stepList.length + registration.length + 16 <= maxSuspendData;
+    session.length + stepList.length + registration.length + 24 <= maxSuspendData;
 
   const convert = (data, stream) => new Response(new Blob([data]).stream().pipeThrough(stream));
 
@@ -333,6 +345,8 @@
     if (isExam) saveAttempt(true);
     else if (shown.lesson === lesson) {
       for (const id of shown.solved) if (steps.includes(id)) solved.add(id);
+      if (isGraded && shown.score?.maxPoints > 0)
+        percent = Math.max(percent, round((100 * shown.score.points) / shown.score.maxPoints));
       // SCORM 1.2 has no status for giving up an incident, so the location says it.
       const isGivenUp = solved.size === 0 && (shown.isGivenUp || step === 'gave up');
       step = isGivenUp ? 'gave up' : (shown.step ?? step);
@@ -342,7 +356,7 @@
   }
 
   addEventListener('message', ({ source, origin, data }) => {
-    if (source !== frame.contentWindow || origin !== location.origin) return;
+    if (source !== frame.contentWindow || origin !== location.origin || isPlanPage) return;
     if (data.kubarium === 'done' || data.kubarium === 'refused') {
       waiting.get(data.id)?.();
       waiting.delete(data.id);

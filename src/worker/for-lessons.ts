@@ -100,6 +100,7 @@ export {
 } from '../lesson/results/result-row.ts';
 export { SetGroups } from '../lesson/results/set-groups.ts';
 export { parseInterruption } from '../session/interruption.ts';
+export type { PackageSubject, ScormPackage } from '../lesson/scorm/package-files.ts';
 export type { Tasks } from './tasks.ts';
 export type { Marker } from './sessions/marker.ts';
 export type { Tester } from './experiments/tester.ts';

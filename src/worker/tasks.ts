@@ -9,6 +9,7 @@ import { openExam, openTasks } from '../lesson/exam/read/from-sources.ts';
 import { openIncident } from '../lesson/incident/open-incident.ts';
 import { splitPack, unpack } from '../lesson/pack.ts';
 import { parseSubmission } from '../lesson/plan/read-submission.ts';
+import { createScormPackage } from '../lesson/scorm/package-files.ts';
 
 export const tasks = {
   listActions,
@@ -20,6 +21,7 @@ export const tasks = {
   openTasks,
   openIncident,
   parseSubmission,
+  createScormPackage,
 };
 
 export type Tasks = typeof tasks;

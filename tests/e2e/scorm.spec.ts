@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { pressNext } from './lesson-panel.ts';
-import { scormFiles } from '../../src/cli/lesson/scorm/write-package.ts';
+import { scormFiles } from '../../src/cli/lesson/scorm-package.ts';
 import { collectErrors } from './page.ts';
 
 const launchPage = 'launch-what-is-kubernetes.html';

@@ -43,5 +43,5 @@ export async function hasNewerRelease(): Promise<boolean> {
 }
 
 /** Returns the id that build/offline.ts wrote into a page. */
-const buildOf = (page: Document): string | undefined =>
+export const buildOf = (page: Document): string | undefined =>
   page.querySelector('template[data-build]')?.getAttribute('data-build') ?? undefined;

@@ -111,7 +111,7 @@ async function scorm(
   ids: readonly string[],
 ): Promise<number> {
   if (ids.length === 0) throw new UsageError('usage: kubarium lesson scorm ID... --out FILE');
-  const { writeScormPackage } = await import('../lesson/scorm/write-package.ts');
+  const { writeScormPackage } = await import('../lesson/scorm-package.ts');
   return writeScormPackage(ids, textFlag(args, 'out') ?? `${ids[0]}.scorm.zip`, {
     bugAddress: bugAddressFlag(args),
     built: builtPage(),

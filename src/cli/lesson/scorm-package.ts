@@ -2,23 +2,23 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
-import { setCodeOfExam } from '../../../lesson/exam/exam-mark.ts';
-import { examFile, readExam, readExamEntry, valueOf } from '../../../lesson/exam/read/read-exam.ts';
-import { bugAddressFile, formatBugAddressFile } from '../../../lib/bug-address.ts';
-import { UsageError } from '../../command.ts';
-import { isCompressedCopy } from '../../compression/copies.ts';
-import { describeSystemError } from '../../files.ts';
-import { packLessons, warnOfBuiltInId } from '../author/pack.ts';
-import { loadLesson } from '../author/playthrough.ts';
-import { LessonFolder } from '../folder.ts';
+import { setCodeOfExam } from '../../lesson/exam/exam-mark.ts';
+import { examFile, readExam, readExamEntry, valueOf } from '../../lesson/exam/read/read-exam.ts';
+import { UsageError } from '../command.ts';
+import { isCompressedCopy } from '../compression/copies.ts';
+import { describeSystemError } from '../files.ts';
+import { packLessons, warnOfBuiltInId } from './author/pack.ts';
+import { loadLesson } from './author/playthrough.ts';
+import { LessonFolder } from './folder.ts';
+import { isLanguage, languageCodes, lessonLanguageFor } from '../../lib/languages.ts';
+import { launchScript } from '../../lesson/scorm/documents.ts';
 import {
-  launchFileOf,
-  launchPageOf,
-  launchScript,
-  manifestOf,
-  type ScormLesson,
-} from './documents.ts';
-import { isLanguage, languageCodes, lessonLanguageFor } from '../../../lib/languages.ts';
+  itemOfLesson,
+  outlineOfItems,
+  type ScormItem,
+  type ScormOutline,
+} from '../../lesson/scorm/outline.ts';
+import { packageFiles } from '../../lesson/scorm/package-files.ts';
 
 export interface ScormOptions {
   /** The folder of the built page. */
@@ -32,9 +32,6 @@ export interface ScormOptions {
   readonly seed?: number | undefined;
   readonly bugAddress?: string | undefined;
 }
-
-const manifestFile = 'imsmanifest.xml';
-const packFile = 'lessons.json';
 
 export function writeScormPackage(
   ids: readonly string[],
@@ -58,54 +55,62 @@ export function writeScormPackage(
 /** Returns the package's files by path. */
 export function scormFiles(
   requested: readonly string[],
-  { built, bundled, folder, language, seed, bugAddress }: ScormOptions,
+  options: ScormOptions,
 ): Record<string, Uint8Array> {
+  const { built, language, seed, bugAddress } = options;
   if (language !== undefined && !isLanguage(language))
     throw new UsageError(`--lang must be ${languageCodes.join(' or ')}`);
   if (seed !== undefined && !/^\d{1,9}$/.test(String(seed)))
     throw new UsageError('--seed must be a whole number of at most nine digits');
+  const { outline, pack } = contentsOfIds(requested, options);
+  const page = readPageFiles(built);
+  const own = packageFiles(outline, { pageFiles: Object.keys(page), pack, language, bugAddress });
+  const bytes = Object.fromEntries(Object.entries(own).map(([path, text]) => [path, strToU8(text)]));
+  // The manifest comes first in the zip, and the package's files replace the page's.
+  return { ...bytes, ...page, ...bytes };
+}
+
+interface Contents {
+  readonly outline: ScormOutline;
+  readonly pack: string | undefined;
+}
+
+function contentsOfIds(
+  requested: readonly string[],
+  { bundled, folder, language, seed }: ScormOptions,
+): Contents {
   const ids = [...new Set(requested.map((id) => id.replace(/^exams\//, '')))];
   const builtIn = new LessonFolder(bundled);
   const isBuiltIn = (id: string): boolean =>
     builtIn.has(id) || existsSync(join(bundled, examFile(id)));
-  const lessons = ids.map((id): ScormLesson => {
+  const items = ids.map((id): ScormItem => {
     if (existsSync(join(bundled, examFile(id)))) {
       const { title } = valueOf(readExamEntry(builtIn.read, id));
       const drawn =
         seed === undefined
           ? {}
           : { seed, setCode: setCodeOfExam(valueOf(readExam(builtIn.read, id, seed))) };
-      return { id, title: title[lessonLanguageFor(language)], steps: [], isExam: true, ...drawn };
+      return { id, title: title[lessonLanguageFor(language)], lesson: id, isExam: true, ...drawn };
     }
     if (existsSync(join(folder, examFile(id))))
       throw new UsageError(`${id} is not a built-in exam, and a package cannot add exams`, 1);
-    const { lesson, words } = loadLesson(isBuiltIn(id) ? bundled : folder, id);
+    const source = loadLesson(isBuiltIn(id) ? bundled : folder, id);
+    const { lesson } = source;
     if (lesson.kind === 'demo' || lesson.kind === 'sandbox')
       throw new UsageError(`${id} is a ${lesson.kind}, and has no score to report`, 1);
-    return {
-      id,
-      title: words[lessonLanguageFor(language)].title,
-      steps: lesson.steps.map((step) => step.id),
-      editions: lesson.editions,
-    };
+    return itemOfLesson(source, lessonLanguageFor(language));
   });
-  if (seed !== undefined && !lessons.some(({ isExam }) => isExam))
+  if (seed !== undefined && !items.some(({ isExam }) => isExam))
     throw new UsageError('in a package, --seed is only for mock exams and practice sets');
-  const page = pageFiles(built);
-  page[bugAddressFile] = strToU8(formatBugAddressFile(bugAddress));
   const own = ids.filter((id) => !isBuiltIn(id));
-  page['packs.json'] = strToU8(JSON.stringify(own.length > 0 ? [packFile] : []));
-  if (own.length > 0) page[packFile] = strToU8(packLessons(folder, own));
-  const launchPages = lessons.map((lesson): [string, Uint8Array] => [
-    launchFileOf(lesson),
-    strToU8(launchPageOf(lesson, language)),
-  ]);
-  const manifest = strToU8(manifestOf(lessons, Object.keys(page)));
-  return { [manifestFile]: manifest, ...Object.fromEntries(launchPages), ...page };
+  return {
+    outline: outlineOfItems(items),
+    pack: own.length > 0 ? packLessons(folder, own) : undefined,
+  };
 }
 
 /** Returns the page's files without source maps and compressed copies, because platforms limit an upload's size. */
-function pageFiles(built: string): Record<string, Uint8Array> {
+function readPageFiles(built: string): Record<string, Uint8Array> {
   const paths = readdirSync(built, { recursive: true, encoding: 'utf8' })
     .filter((path) => !path.endsWith('.map') && !isCompressedCopy(path))
     .filter((path) => statSync(join(built, path)).isFile())

@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strFromU8 } from 'fflate';
 import { afterAll, expect, it } from 'vitest';
-import { manifestOf } from './documents.ts';
-import { scormFiles, writeScormPackage } from './write-package.ts';
+import { scormFiles, writeScormPackage } from './scorm-package.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'kubarium-scorm-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -61,11 +60,6 @@ it('gives exams and practice sets the seed, and refuses one that has no effect',
 it('packs the address for bug reports', () => {
   const files = scormFiles(['your-first-pod'], { ...options, bugAddress: 'it@example.org' });
   expect(JSON.parse(strFromU8(files['bug-reports.json']))).toEqual({ address: 'it@example.org' });
-});
-
-it('keeps a title as text', () => {
-  const manifest = manifestOf([{ id: 'a', title: '<b> & \u0001', steps: [] }], []);
-  expect(manifest).toContain('<title>&#60;b&#62; &#38;  </title>');
 });
 
 it('does not overwrite another file', () => {
