@@ -345,8 +345,8 @@
     if (isExam) saveAttempt(true);
     else if (shown.lesson === lesson) {
       for (const id of shown.solved) if (steps.includes(id)) solved.add(id);
-      if (isGraded && shown.score?.maxPoints > 0)
-        percent = Math.max(percent, round((100 * shown.score.points) / shown.score.maxPoints));
+      if (isGraded && shown.grade?.maxPoints > 0)
+        percent = Math.max(percent, round((100 * shown.grade.points) / shown.grade.maxPoints));
       // SCORM 1.2 has no status for giving up an incident, so the location says it.
       const isGivenUp = solved.size === 0 && (shown.isGivenUp || step === 'gave up');
       step = isGivenUp ? 'gave up' : (shown.step ?? step);

@@ -52,7 +52,7 @@ const lessonDetails = `  new        create a small lesson that works
   coverage   print the concepts and exam topics that the lessons cover
   freeze     record today's goals, so that later edits do not change stored marks
   pack       write lessons into one file for a class
-  scorm      write lessons, mock exams or practice sets into a package for a learning platform
+  scorm      write lessons, exams or a course plan into a package for a learning platform
   results    list the marks in learners' files; --verify replays them
 docs/lesson-recipes.md has examples, and explains the usual findings of check.
 lessons/FORMAT.md describes every option.
@@ -178,7 +178,7 @@ export const usages = {
       'lesson preview ID [--port P]',
       'lesson freeze RELEASE',
       'lesson pack ID... [--out FILE]',
-      `lesson scorm ID... [--out FILE] [--seed N] [--lang ${languageCodes.join('|')}] [--bug-reports ADDRESS]`,
+      `lesson scorm ID...|PLAN.json [--out FILE] [--seed N] [--lang ${languageCodes.join('|')}] [--bug-reports ADDRESS]`,
       'lesson record SESSION',
       'lesson sync [ID...] [--accept]',
       'lesson results FILE... [--verify] [--csv [NAME.csv]]',

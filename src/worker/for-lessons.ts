@@ -117,5 +117,3 @@ export { helpLevelIn } from '../lesson/help-level.ts';
 export { incidentPhase } from '../lesson/incident/phase.ts';
 export type { Difference, RepairReview, SideEffect } from '../lesson/review/review.ts';
 export type { Reviewed } from '../lesson/review/reviewed-task.ts';
-export type { ReadSubmission, SubmittedWork } from '../lesson/plan/read-submission.ts';
-export * from '../lesson/plan/submission.ts';

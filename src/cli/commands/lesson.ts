@@ -81,7 +81,7 @@ export async function run(args: ParsedArguments): Promise<number> {
       if (ids.length === 0) throw new UsageError('usage: kubarium lesson pack ID... --out FILE');
       return writePack(folder, ids, textFlag(args, 'out') ?? `${id}.lessons.json`);
     case 'scorm':
-      return await scorm(args, folder, ids);
+      return await scorm(args, folder, id.endsWith('.json') ? requested : ids);
     case 'results':
       return await results(args, folder, requested);
     case 'preview':
@@ -110,9 +110,9 @@ async function scorm(
   folder: string,
   ids: readonly string[],
 ): Promise<number> {
-  if (ids.length === 0) throw new UsageError('usage: kubarium lesson scorm ID... --out FILE');
+  if (ids.length === 0) throw new UsageError('usage: kubarium lesson scorm ID...|PLAN.json --out FILE');
   const { writeScormPackage } = await import('../lesson/scorm-package.ts');
-  return writeScormPackage(ids, textFlag(args, 'out') ?? `${ids[0]}.scorm.zip`, {
+  return writeScormPackage(ids, textFlag(args, 'out') ?? `${basename(ids[0] ?? '', '.json')}.scorm.zip`, {
     bugAddress: bugAddressFlag(args),
     built: builtPage(),
     bundled: bundledLessons(),

@@ -1,4 +1,4 @@
-/** `lesson scorm`: writes lessons, exams and the page as a SCORM 1.2 package, for a learning platform. */
+/** `lesson scorm`: writes lessons and exams, or a course plan, with the page as a SCORM 1.2 package, for a learning platform. */
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
@@ -11,10 +11,15 @@ import { packLessons, warnOfBuiltInId } from './author/pack.ts';
 import { loadLesson } from './author/playthrough.ts';
 import { LessonFolder } from './folder.ts';
 import { isLanguage, languageCodes, lessonLanguageFor } from '../../lib/languages.ts';
+import type { ExamEntry } from '../../lesson/exam/exam.ts';
+import { readPack } from '../../lesson/pack.ts';
+import { tasksOf } from '../../lesson/plan/plan.ts';
+import type { ReadFile } from '../../lesson/read/index.ts';
 import { launchScript } from '../../lesson/scorm/documents.ts';
 import {
   itemOfLesson,
   outlineOfItems,
+  outlineOfPlan,
   type ScormItem,
   type ScormOutline,
 } from '../../lesson/scorm/outline.ts';
@@ -62,7 +67,11 @@ export function scormFiles(
     throw new UsageError(`--lang must be ${languageCodes.join(' or ')}`);
   if (seed !== undefined && !/^\d{1,9}$/.test(String(seed)))
     throw new UsageError('--seed must be a whole number of at most nine digits');
-  const { outline, pack } = contentsOfIds(requested, options);
+  const planFile = requested.find(isPlanFile);
+  if (planFile !== undefined && (requested.length > 1 || seed !== undefined))
+    throw new UsageError("a plan's file has all tasks and seeds: name no other, and omit --seed");
+  const { outline, pack } =
+    planFile === undefined ? contentsOfIds(requested, options) : contentsOfPlan(planFile, options);
   const page = readPageFiles(built);
   const own = packageFiles(outline, { pageFiles: Object.keys(page), pack, language, bugAddress });
   const bytes = Object.fromEntries(Object.entries(own).map(([path, text]) => [path, strToU8(text)]));
@@ -73,6 +82,42 @@ export function scormFiles(
 interface Contents {
   readonly outline: ScormOutline;
   readonly pack: string | undefined;
+}
+
+const isPlanFile = (argument: string): boolean => /\.json$/i.test(argument);
+
+function contentsOfPlan(file: string, { bundled }: ScormOptions): Contents {
+  const pack = readPlanText(file);
+  const contents = readPack(pack);
+  if ('problem' in contents) throw new UsageError(`cannot open ${file}: ${contents.problem}`, 1);
+  const { plan, lessons: own, isTeachersFile } = contents;
+  if (plan === undefined) throw new UsageError(`${file} has lessons, but no course plan`, 1);
+  if (isTeachersFile)
+    throw new UsageError(`${file} is the teacher's copy, with notes: use the file for learners`, 1);
+  const { read } = new LessonFolder(bundled);
+  const tasks = [...tasksOf(plan), ...plan.retired];
+  const lessons = tasks.flatMap((task) =>
+    task.kind === 'exam'
+      ? []
+      : (own.find(({ lesson }) => lesson.id === task.lesson) ?? loadLesson(bundled, task.lesson)),
+  );
+  const exams = tasks.flatMap((task) =>
+    task.kind === 'exam' ? loadExamEntry(read, task.exam) : [],
+  );
+  return { outline: outlineOfPlan(plan, { lessons, exams }), pack };
+}
+
+function loadExamEntry(read: ReadFile, id: string): ExamEntry {
+  if (read(examFile(id)) === undefined) throw new UsageError(`there is no exam "${id}"`, 1);
+  return valueOf(readExamEntry(read, id));
+}
+
+function readPlanText(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch (problem) {
+    throw new UsageError(`cannot read ${file}: ${describeSystemError(problem)}`, 1);
+  }
 }
 
 function contentsOfIds(

@@ -8,7 +8,7 @@ import type { LessonLanguage } from '../../lib/languages.ts';
 import type { LessonModule } from '../course.ts';
 import { setCodeOf } from '../exam/draw.ts';
 import type { ExamEntry } from '../exam/exam.ts';
-import type { CoursePlan, PlanTask } from '../plan/plan.ts';
+import { type CoursePlan, type PlanTask, tasksOf } from '../plan/plan.ts';
 
 export interface ScormOutline {
   readonly id: string;
@@ -68,7 +68,7 @@ export const itemOfLesson = (
   title: words[language].title,
   lesson: lesson.id,
   editions: lesson.editions ?? [lesson.steps.map(({ id }) => id)],
-  ...((lesson.kind as string) === 'assignment' && { isGraded: true }),
+  ...(lesson.kind === 'assignment' && { isGraded: true }),
 });
 
 /** Returns the outline of a package in which each item reports a percentage. */
@@ -84,8 +84,8 @@ export interface PlanGrade {
   readonly max: number;
 }
 
-export function gradeOf({ weeks }: CoursePlan): PlanGrade {
-  const points = weeks.flatMap(({ tasks }) => tasks).reduce((sum, task) => sum + task.points, 0);
+export function gradeOf(plan: CoursePlan): PlanGrade {
+  const points = tasksOf(plan).reduce((sum, task) => sum + task.points, 0);
   return { points, max: Math.min(maxScore, points) };
 }
 

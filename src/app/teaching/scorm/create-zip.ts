@@ -1,6 +1,7 @@
 /** Makes the SCORM package of a course plan or an assignment from the page's own files. */
 import { strToU8, Zip, ZipDeflate } from 'fflate';
 import type { PackageSubject, ScormPackage } from '../../../worker/for-lessons.ts';
+import { tasksOf } from '../../../worker/for-plans.ts';
 import { loadLesson } from '../../learning/library/lessons.ts';
 import { examEntries } from '../../learning/practice/library.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
@@ -63,7 +64,7 @@ async function subjectOf({ pack, firstId }: ScormSource): Promise<PackageSubject
     const [lesson] = packed as [(typeof packed)[number]];
     return { lesson, language: i18n.lessonLanguage, firstId: firstId ?? lesson.lesson.id };
   }
-  const tasks = [...plan.weeks.flatMap((week) => week.tasks), ...plan.retired];
+  const tasks = [...tasksOf(plan), ...plan.retired];
   const ids = new Set(tasks.flatMap((task) => (task.kind === 'exam' ? [] : [task.lesson])));
   const lessons = [...ids].map(
     async (id) =>
