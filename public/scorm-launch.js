@@ -167,7 +167,8 @@
     if (!isSaved) say(isExam ? words.examUnsaved : words.unsaved);
     else if (!hasCredit) say(words.noCredit);
     else if (wasOtherDraw) say(words.otherDraw, words.openAssigned, openAssigned);
-    else if (isExam) say(wasPractice ? words.practice : examStatus && words.best(Math.floor(percent)));
+    else if (isExam)
+      say(wasPractice ? words.practice : examStatus && words.best(Math.floor(percent)));
     else if (phase !== 'running') say(undefined);
     else if (shown.lesson !== lesson)
       say(words.elsewhere, words.back, () => void ask({ kubarium: 'open', lesson }));

@@ -110,16 +110,21 @@ async function scorm(
   folder: string,
   ids: readonly string[],
 ): Promise<number> {
-  if (ids.length === 0) throw new UsageError('usage: kubarium lesson scorm ID...|PLAN.json --out FILE');
+  if (ids.length === 0)
+    throw new UsageError('usage: kubarium lesson scorm ID...|PLAN.json --out FILE');
   const { writeScormPackage } = await import('../lesson/scorm-package.ts');
-  return writeScormPackage(ids, textFlag(args, 'out') ?? `${basename(ids[0] ?? '', '.json')}.scorm.zip`, {
-    bugAddress: bugAddressFlag(args),
-    built: builtPage(),
-    bundled: bundledLessons(),
-    folder,
-    language: textFlag(args, 'lang'),
-    seed: 'seed' in args.flags ? numberFlag(args, 'seed', 1) : undefined,
-  });
+  return writeScormPackage(
+    ids,
+    textFlag(args, 'out') ?? `${basename(ids[0] ?? '', '.json')}.scorm.zip`,
+    {
+      bugAddress: bugAddressFlag(args),
+      built: builtPage(),
+      bundled: bundledLessons(),
+      folder,
+      language: textFlag(args, 'lang'),
+      seed: 'seed' in args.flags ? numberFlag(args, 'seed', 1) : undefined,
+    },
+  );
 }
 
 async function results(

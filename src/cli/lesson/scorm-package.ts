@@ -74,7 +74,9 @@ export function scormFiles(
     planFile === undefined ? contentsOfIds(requested, options) : contentsOfPlan(planFile, options);
   const page = readPageFiles(built);
   const own = packageFiles(outline, { pageFiles: Object.keys(page), pack, language, bugAddress });
-  const bytes = Object.fromEntries(Object.entries(own).map(([path, text]) => [path, strToU8(text)]));
+  const bytes = Object.fromEntries(
+    Object.entries(own).map(([path, text]) => [path, strToU8(text)]),
+  );
   // The manifest comes first in the zip, and the package's files replace the page's.
   return { ...bytes, ...page, ...bytes };
 }

@@ -19,7 +19,8 @@ export const messages = {
   invalid: (problem: string) => `The package cannot be made: ${problem}`,
   noLesson: (id: string) =>
     `The lesson “${id}” could not be loaded. Check your connection, and try again.`,
-  offline: (file: string) => `${file} could not be downloaded. Check your connection, and try again.`,
+  offline: (file: string) =>
+    `${file} could not be downloaded. Check your connection, and try again.`,
   status: (file: string, code: number) =>
     `The web server answered with status ${code} for ${file}. Ask the site’s administrator to upload all of Kubarium’s files.`,
   changed: (file: string) =>

@@ -5,7 +5,8 @@ export const messages: typeof english = {
   title: '用于 Moodle 等学习平台的课件包',
   working: '正在把 Kubarium 的文件复制到课件包中…',
   saved: (file, megabytes) => `已保存 ${file}（${megabytes} MB）。`,
-  upload: '在课程中添加“SCORM 课件”活动，直接上传 zip 文件，不要解压。在其他平台上请选择 SCORM 1.2。',
+  upload:
+    '在课程中添加“SCORM 课件”活动，直接上传 zip 文件，不要解压。在其他平台上请选择 SCORM 1.2。',
   sumGrade: (max) => `在“成绩”设置中，把“评分方法”设为“总分”（Sum grade），把“最高分”设为 ${max}。`,
   scaled: (points) => `Moodle 的最高分不能超过 100，所以计划的 ${points} 分已按比例折算为 100 分。`,
   replace: '修改之后，请重新下载课件包，并在同一个活动中替换文件。Moodle 会保留学生的成绩。',

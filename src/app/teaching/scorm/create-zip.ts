@@ -45,7 +45,11 @@ export async function createScormZip(
     add(path, bytes);
     onProgress(share);
   }, signal);
-  const options = { pageFiles: paths.toSorted(), pack: source.pack, bugAddress: bugAddress()?.text };
+  const options = {
+    pageFiles: paths.toSorted(),
+    pack: source.pack,
+    bugAddress: bugAddress()?.text,
+  };
   const { files, grade } = await runTask('createScormPackage', [subject, options], taskTimeoutMs);
   for (const [path, text] of Object.entries(files)) add(path, strToU8(text));
   zip.end();
