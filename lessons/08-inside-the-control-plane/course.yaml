@@ -7,4 +7,6 @@ lessons:
   - api-request
   - how-the-scheduler-decides
   - how-a-controller-works
+demos:
+  - control-plane-demo
 builtIn: true

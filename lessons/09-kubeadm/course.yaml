@@ -13,5 +13,7 @@ lessons:
   - kubeadm-configuration
   - kubernetes-on-rocky-linux
   - two-out-of-three
+demos:
+  - kubeadm-demo
 # Its lessons must also pass gates G13 and G14.
 builtIn: true

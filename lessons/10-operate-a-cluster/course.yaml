@@ -10,4 +10,6 @@ lessons:
   - etcd-backup
   - ha-control-plane
   - multi-cluster
+demos:
+  - operations-demo
 builtIn: true

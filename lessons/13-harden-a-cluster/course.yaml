@@ -9,4 +9,6 @@ lessons:
   - trusted-registries
   - least-privilege-token
   - confine-a-container
+demos:
+  - hardening-demo
 builtIn: true

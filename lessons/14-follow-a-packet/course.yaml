@@ -8,4 +8,6 @@ lessons:
   - packet-between-nodes
   - packet-through-a-service
   - packet-from-outside
+demos:
+  - packet-demo
 builtIn: true

@@ -1,0 +1,3 @@
+# Prints the readable text that etcd has for the Secret db.
+ssh control-plane "cd /etc/kubernetes/pki/etcd
+  etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/default/db" | strings -n 8
