@@ -11,4 +11,6 @@ lessons:
   - borg-and-kubernetes
   - borg-cell-restart
   - cloud-native
+demos:
+  - containers-demo
 builtIn: true

@@ -10,4 +10,6 @@ lessons:
   - logs-and-events
   - exec-and-debug
   - edit-yaml-with-vim
+demos:
+  - kubectl-demo
 builtIn: true

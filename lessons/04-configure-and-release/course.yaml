@@ -14,4 +14,6 @@ lessons:
   - helm
   - deploy-your-own-application
   - gitops
+demos:
+  - configuration-demo
 builtIn: true

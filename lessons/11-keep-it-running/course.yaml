@@ -9,4 +9,6 @@ lessons:
   - survive-a-node-failure
   - liveness-probe-outage
   - traffic-spike
+demos:
+  - availability-demo
 builtIn: true

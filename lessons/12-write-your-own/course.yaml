@@ -8,4 +8,6 @@ lessons:
   - own-controller
   - own-scheduler
   - own-webhook
+demos:
+  - controller-demo
 builtIn: true

@@ -1,0 +1,2 @@
+title: Tea
+port: 8080
