@@ -92,9 +92,10 @@ it.each([
   expect(read(input)).toEqual(expected);
 });
 
-it('gives a learner the same key after a spreadsheet has dropped the leading zeros', () => {
+it('gives a learner the same key after a spreadsheet has formatted the number', () => {
   const keyOf = (text) => readClassList(strToU8(text)).learners[0].key;
-  expect(keyOf('Name,ID\nAda,007001')).toBe(keyOf('ID,Name\n7001,Ada Lovelace'));
+  for (const number of ['007001', '7001.0', '"7,001"', '7.001'])
+    expect(keyOf(`Name,ID\nAda,${number}`)).toBe(keyOf('ID,Name\n7001,Ada Lovelace'));
 });
 
 it.each([

@@ -48,5 +48,10 @@ export function plainId(id: string): string {
     .normalize('NFKC')
     .toLowerCase()
     .replaceAll(/[\s#\p{Cf}]/gu, '');
-  return plain.includes('@') ? plain : plain.replaceAll('-', '').replace(/^0+(?=\d+$)/, '');
+  if (plain.includes('@')) return plain;
+  // A spreadsheet may format a student number as 2,027,001 or 2027001.0.
+  const whole = /^[\d.,]+$/.test(plain)
+    ? plain.replace(/[.,]0{1,2}$/, '').replaceAll(/[.,]/g, '')
+    : plain;
+  return whole.replaceAll('-', '').replace(/^0+(?=\d+$)/, '');
 }
