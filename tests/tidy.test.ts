@@ -61,6 +61,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
     'worker/editor-yaml',
     'worker/fault-syntax',
     'worker/for-lessons',
+    'worker/for-marks',
     'worker/for-plans',
     'worker/saved',
     'worker/download-file',

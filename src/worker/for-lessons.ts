@@ -99,6 +99,13 @@ export {
   withFailedReplay,
 } from '../lesson/results/result-row.ts';
 export { SetGroups } from '../lesson/results/set-groups.ts';
+export {
+  type HelpUsed,
+  mergeHelp,
+  parseHelpUsed,
+  type StepHelp,
+} from '../lesson/results/help-used.ts';
+export { upTo } from '../session/session-up-to.ts';
 export { parseInterruption } from '../session/interruption.ts';
 export type { PackageSubject, ScormPackage } from '../lesson/scorm/package-files.ts';
 export type { Tasks } from './tasks.ts';

@@ -115,6 +115,10 @@ export class Progress {
     return this.preparing ? undefined : this.steps.at(-1);
   }
 
+  get begunSteps(): readonly StepProgress[] {
+    return this.steps;
+  }
+
   /** The step whose subject is shown: the last that began, unless that keeps an earlier one's. */
   get picturedStep(): StepProgress | undefined {
     return (

@@ -2,13 +2,16 @@
 import type { SessionFile } from '../../session/session-file.ts';
 import { compareResult, type LessonReplay } from './compare-result.ts';
 import { type MarkComparison, markStatusOf } from './comparison.ts';
-import { allStepsOf, editionOf, editionOfSession, stepsOfEdition } from './editions.ts';
+import { allStepsOf, editionOf, editionOfSession, goalEditionsOf, stepsOfEdition } from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
 import { gradeKey } from '../../lib/grade.ts';
 import { type GradedItem, gradedItemsOfSession, gradeOf } from './points.ts';
 import { resultOf } from './result.ts';
 import { hasGivenUp, ownMoves } from '../../session/own-work.ts';
+import type { StepRecord } from '../struggle/step-record.ts';
+import { type HelpReport, helpReportOf } from './help-used.ts';
+import type { MarkReview } from './mark-review.ts';
 
 export interface Mark {
   /** The number of solved steps. */
@@ -33,6 +36,11 @@ export interface Mark {
   readonly questions: { readonly answered: number; readonly right: number } | undefined;
   /** The option that the learner guessed, by prediction. */
   readonly guesses: ReadonlyMap<string, string>;
+  readonly help: HelpReport;
+  /** What happened in each step that the learner reached. Undefined without a replay. */
+  readonly records: readonly StepRecord[] | undefined;
+  /** Absent until the work has been reviewed, and if it has nothing to review. */
+  readonly review?: MarkReview | undefined;
 }
 
 /** Without a replay, and for a mark that is not verified, the file's own claim counts. */
@@ -54,6 +62,8 @@ export function markOf(
   // Only the lesson can tell that a file's grade is that of an assignment.
   const grade = items ? gradeOf(items, earned) : lesson ? undefined : result?.grade;
   const { step = '', goals = [] } = (replayed && replay?.stoppedAt) ?? {};
+  const known = lesson ? allStepsOf(lesson).map(({ id }) => id) : Object.keys(result?.help ?? {});
+  const begun = Object.keys(goalEditionsOf(session)).filter((id) => known.includes(id));
   return {
     solved,
     score: { points: grade?.points ?? solved, maxPoints: grade?.maxPoints ?? steps?.length ?? 0 },
@@ -67,6 +77,8 @@ export function markOf(
     earlierEdition: edition < (newest ?? 0) ? edition : undefined,
     questions: lesson && gradeFirstAnswers(session, lesson),
     guesses: firstGuesses(session),
+    help: helpReportOf(result?.help, known, begun),
+    records: replay?.records,
   };
 }
 

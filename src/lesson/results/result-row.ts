@@ -4,6 +4,8 @@ import { currentRelease } from '../../lib/release.ts';
 import type { ExamMark } from '../exam/exam-mark.ts';
 import { exams } from '../exams-data.ts';
 import { type MarkStatus, markStatusOf } from './comparison.ts';
+import { describeHelp } from './describe-help.ts';
+import { describeMarkReview } from './mark-review.ts';
 import { englishMarkNotes, markNotes, type MarkNoteWords, shortList } from './mark-notes.ts';
 import type { Mark } from './marks.ts';
 import { SetGroups } from './set-groups.ts';
@@ -60,7 +62,7 @@ export function statusOfRow({ mark, exam }: ResultRow): MarkStatus | undefined {
 export const setGroupsOf = (rows: readonly ResultRow[]): SetGroups =>
   new SetGroups(rows.map(({ exam }) => exam?.setCode));
 
-/** If there are exams among the rows, their columns follow those of lessons. Releases come last. */
+/** If there are exams among the rows, their columns follow those of lessons. Releases, help and the review come last. */
 export function marksCsv(rows: readonly ResultRow[]): string {
   const marks = rows.flatMap(({ exam }) => exam ?? []);
   const hasExams = marks.length > 0;
@@ -74,6 +76,7 @@ export function marksCsv(rows: readonly ResultRow[]): string {
       ...(hasSets ? ['Set'] : []),
       ...domains,
       ...releaseHeader,
+      ...['Help used (not verified)', 'Review'],
     ],
     ...rows.map((row) => {
       const points = row.exam && domainColumns(row.exam);
@@ -83,6 +86,8 @@ export function marksCsv(rows: readonly ResultRow[]): string {
         ...(hasSets ? [row.exam?.setCode] : []),
         ...domains.map((name) => points?.get(name)),
         ...releaseCells(row),
+        row.mark && describeHelp(row.mark.help).join('; '),
+        row.mark?.review && describeMarkReview(row.mark.review),
       ];
     }),
   ]);

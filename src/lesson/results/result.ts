@@ -9,6 +9,7 @@ import { isStepCounts } from '../../lib/step-score.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson } from '../lesson.ts';
 import { editionOfSession, goalEditionsOf, stepCountsOf } from './editions.ts';
+import { type HelpUsed, parseHelpUsed } from './help-used.ts';
 
 export interface LessonResult {
   /** The name that the learner entered; may be empty. */
@@ -27,6 +28,8 @@ export interface LessonResult {
   readonly release?: string;
   /** The edition of the goals of each step that was begun, by step. */
   readonly goalEditions?: Readonly<Record<string, number>>;
+  /** Releases up to 1.1.0 did not record it. */
+  readonly help?: HelpUsed | undefined;
 }
 
 export interface ResultFile extends SessionFile {
@@ -66,6 +69,7 @@ export function resultOf(session: unknown): LessonResult | undefined {
   if (typeof result !== 'object' || result === null) return undefined;
   const { name, at, reached, edition = 1, stepCounts, release, goalEditions } = result;
   const grade = parseGrade(result.grade);
+  const help = parseHelpUsed(result.help);
   return {
     name: typeof name === 'string' ? name : '',
     at: typeof at === 'string' ? at : '',
@@ -73,6 +77,7 @@ export function resultOf(session: unknown): LessonResult | undefined {
     ...(grade && { grade }),
     edition: Number.isInteger(edition) && edition > 1 ? edition : 1,
     ...(isStepCounts(stepCounts) && { stepCounts }),
+    ...(help && { help }),
     release: isReleaseName(release) ? release : firstRelease,
     goalEditions: Object.fromEntries(
       Object.entries(isObject(goalEditions) ? goalEditions : {}).filter(([, each]) =>

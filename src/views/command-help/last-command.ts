@@ -21,7 +21,7 @@ const maxLine = 2000;
 const maxOutput = 20_000;
 // oxlint-disable-next-line no-control-regex
 const escapes = /\x1b\[[0-9;?]*[A-Za-z]|\r/g;
-const errorLine =
+export const errorLine =
   /^(error\b|unknown |FATA|E: |The .* (is invalid|was refused)|No help topic|Failed to |Unit .* found|(-?bash|(\/bin\/)?sh|sudo|ssh|curl|wget|docker|cat|ls|grep): )/im;
 /** The end of an inner shell. Its errors have been explained at its own prompts. */
 const innerShell = /[$#] (exit\b.*|logout|)\n|^Connection to \S+ closed/m;

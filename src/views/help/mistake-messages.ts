@@ -8,7 +8,7 @@ import { isStated, statedText } from './spoilers.ts';
 import { hasOnlyFollowedTask } from './task-commands.ts';
 
 /** Whether a finding names something that the learner set in this step, and got wrong. */
-const isMistake = (finding: Finding | undefined): boolean =>
+export const isMistake = (finding: Finding | undefined): boolean =>
   finding?.isOwn === true &&
   (finding.is !== 'value' || !/^(false)?$/.test(finding.actual) || finding.misplaced !== undefined);
 

@@ -30,6 +30,8 @@ import type { RepairReview } from '../../lesson/review/review.ts';
 import type { Reviewed } from '../../lesson/review/reviewed-task.ts';
 import { Learner } from '../../lesson/check/learner.ts';
 import { runTrials, type TriedStep } from '../../lesson/trial/run-trials.ts';
+import type { MarkReview } from '../../lesson/results/mark-review.ts';
+import { reviewResult } from './review-result.ts';
 import { reviewSession } from './review-session.ts';
 
 export interface HandedInFile {
@@ -51,6 +53,8 @@ export interface Marker {
   readMark(bytes: Uint8Array, lesson: Lesson): Mark;
   /** Replays a file that `read` has accepted. */
   verify(bytes: Uint8Array, lesson: Lesson): Mark;
+  /** Reviews the work in a file, whose mark is from `verify`. */
+  reviewResult(bytes: Uint8Array, mark: Mark, solved: SolvedLesson): MarkReview | undefined;
   /** Replays a stored session, and returns the ids of the steps that it solves. */
   solvedSteps(session: SessionFile, lesson: Lesson): readonly string[];
   /** Validates the file of an exam. Returns undefined if it is another kind of file. */
@@ -82,6 +86,8 @@ export function createMarker(descriptions: () => Descriptions): Marker {
       const session = accepted(sessionIn(bytes));
       return markOf(session, lesson, replayResult(session, lesson, descriptions));
     },
+    reviewResult: (bytes, mark, solved) =>
+      reviewResult(accepted(sessionIn(bytes)), mark, solved, descriptions),
     solvedSteps: (stored, lesson) => verifySolvedSteps(reopen(stored), lesson, descriptions),
     judge: (stored, task) => judgeSession(reopen(stored), task, descriptions),
     review: (stored, reviewed) => reviewSession(reopen(stored), reviewed, descriptions),

@@ -24,7 +24,8 @@ export interface ReplayListener {
 export function beginningOf({ lesson }: SessionFile, task: Task): Beginning | undefined {
   const { kind = 'lesson', steps } = task.module.lesson;
   const all = lesson?.moves.flatMap(({ at, move }) => (move.do === 'begin' ? { ...move, at } : []));
-  return kind === 'lesson' ? all?.findLast(({ step }) => step === steps[0]?.id) : all?.[0];
+  const hasSteps = kind === 'lesson' || kind === 'assignment';
+  return hasSteps ? all?.findLast(({ step }) => step === steps[0]?.id) : all?.[0];
 }
 
 /** @param listen is called for each replay, since a migration may need several. */

@@ -4,7 +4,7 @@ import { withEarlierValues } from '../../lesson/earlier-values.ts';
 import { type Task, type TaskGoal, taskInEdition } from '../../lesson/exam/exam.ts';
 import type { TaskJudge } from '../../lesson/exam/judge.ts';
 import { compareStates } from '../../lesson/review/compare.ts';
-import { type Relapse, type RepairReview, verdictOf } from '../../lesson/review/review.ts';
+import { type Relapse, type RepairReview, safeguardRules, verdictOf } from '../../lesson/review/review.ts';
 import {
   asTask,
   type PlayedSolution,
@@ -12,6 +12,7 @@ import {
   type Reviewed,
 } from '../../lesson/review/reviewed-task.ts';
 import { without } from '../../lesson/review/pod-rules.ts';
+import { findSideEffects } from '../../lesson/review/side-effects.ts';
 import { probeRestarts, rebootMachines } from '../../lesson/review/trials.ts';
 import { captureWorld, changedMachines, type WorldState } from '../../lesson/review/world-state.ts';
 import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
@@ -30,11 +31,12 @@ interface Examination {
   readonly rebooted: readonly string[];
 }
 
+/** @param solution is `none` for a graded assignment. Only a removed safeguard is then a side effect. */
 export function reviewSession(
   session: SessionFile,
   reviewed: Reviewed,
   descriptions: () => Descriptions,
-  solution: PlayedSolution = playOwnSolution(reviewed),
+  solution: PlayedSolution | 'none' = playOwnSolution(reviewed),
 ): RepairReview {
   const current = asTask(reviewed);
   const task = withEarlierValues(
@@ -50,10 +52,17 @@ export function reviewSession(
   );
   // A test that the task's own solution fails too says nothing about the learner's.
   const expected =
-    relapses.length > 0 ? examine(solution.session, current, descriptions, rebooted).relapses : [];
+    relapses.length > 0 && solution !== 'none' ? examine(solution.session, current, descriptions, rebooted).relapses : [];
   const own = new Map(relapses.map((each) => [JSON.stringify(each), each]));
   for (const each of expected) own.delete(JSON.stringify(each));
-  const comparison = compareStates({ start, end, healthy: solution.healthy }, isRepair);
+  const comparison =
+    solution === 'none'
+      ? {
+          sideEffects: findSideEffects(start.cluster, end.cluster, safeguardRules),
+          leftBroken: [],
+          differences: [],
+        }
+      : compareStates({ start, end, healthy: solution.healthy }, isRepair);
   const missedAbout = (about: TaskGoal['about']): string[] =>
     goals.flatMap((goal) => (goal.about === about && missed.includes(goal.id) ? goal.id : []));
   const isSymptomGone = missedAbout(undefined).length === 0;

@@ -11,6 +11,7 @@ import { mergeEntries } from '../../session/timeline-entry.ts';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
 import { findFirstDifference } from './first-difference.ts';
+import { StepRecorder } from './step-recorder.ts';
 import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
 import { Learner } from '../../lesson/check/learner.ts';
@@ -30,10 +31,10 @@ export function replayResult(
   const definition = worldByName(session.world);
   if (definition === undefined || !isOfLesson) return { solved: [] };
   if (parseIncidentId(lesson.id) && !isIncidentIntact(session, lesson)) return { solved: [] };
-  const migrated = migrateSession(
-    session,
-    (history) => new InlineEngine({ ...history, descriptions, lesson }),
-  );
+  const migrated = migrateSession(session, (history) => {
+    const opened = new InlineEngine({ ...history, descriptions, lesson });
+    return Object.assign(opened, { steps: new StepRecorder(opened) });
+  });
   const { engine, session: played, isHistorySame } = migrated;
   const last = mergeEntries(session.inputs, session.lesson?.moves).at(-1);
   engine.advance(Math.max(session.until, last?.at ?? 0), unlimited);
@@ -74,6 +75,7 @@ export function replayResult(
       ? { step, goals: goals.flatMap(({ id, isMet }) => (isMet ? [] : id)) }
       : undefined,
     unmetGoals,
+    records: engine.steps.records(session, lesson),
     isHistorySame,
     firstDifference: findFirstDifference(migrated),
   };

@@ -9,8 +9,7 @@
     type TaskName,
     type TaskScore,
     taskStep,
-    withEarlierValues,
-  } from '../../../worker/for-lessons.ts';
+    withEarlierValues, upTo } from '../../../worker/for-lessons.ts';
   import type { SessionFile } from '../../../worker/protocol.ts';
   import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
   import DiagnosisNote from '../../learning/diagnosis/DiagnosisNote.svelte';
@@ -41,7 +40,6 @@
   import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
   import Button from '../../ui/Button.svelte';
   import SessionReview from '../../learning/review/SessionReview.svelte';
-  import { upTo } from '../../learning/review/session-up-to.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 

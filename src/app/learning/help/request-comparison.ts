@@ -1,9 +1,8 @@
 /** Compares the open session with a solution, in a worker. */
-import type { Comparison } from '../../../worker/for-lessons.ts';
+import { type Comparison, upTo } from '../../../worker/for-lessons.ts';
 import { world } from '../../state/world.svelte.ts';
 import { loadLesson, loadSolutions } from '../library/lessons.ts';
 import { TaskWorker } from '../../state/connection/task-worker.ts';
-import { upTo } from '../review/session-up-to.ts';
 
 const LIMIT_SECONDS = 120;
 

@@ -23,6 +23,7 @@ import {
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { lifecycle, PLAYING_LAG_MS } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { noteHelp } from '../help/note-help.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from '../../state/navigation.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
@@ -328,6 +329,7 @@ class OpenLesson {
   askForHint(): void {
     const { step = '' } = this.view ?? {};
     this.#hints = { ...this.#hints, [step]: [...this.hints, ...this.nextHints.slice(0, 1)] };
+    if (this.hints.length > 0) noteHelp({ hint: this.hints.length });
   }
 
   /** The ids of the diagnoses that were requested in this step, the latest last. */
@@ -338,6 +340,7 @@ class OpenLesson {
   addDiagnosis(id: string): void {
     const others = this.diagnoses.filter((each) => each !== id);
     this.#diagnoses = { ...this.#diagnoses, [this.stepKey]: [...others, id] };
+    noteHelp({ cause: others.length + 1 });
   }
 
   skip(): void {
@@ -379,6 +382,7 @@ class OpenLesson {
 
   async #begin(step: string): Promise<void> {
     this.isPreparing = true;
+    noteHelp({}, step);
     this.#closePrediction();
     await world.move({ do: 'begin', step });
     // The update with the new step follows the move, unless its setup was interrupted.

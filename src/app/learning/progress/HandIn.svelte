@@ -68,6 +68,7 @@
   <p role="status" class:quiet={savedAs === undefined}>
     {savedAs === undefined ? messages.current.handInAbout : messages.current.handInSaved(savedAs)}
   </p>
+  <p class="quiet">{messages.current.handInHelp}</p>
 </Dialog>
 
 <style>

@@ -6,6 +6,7 @@ import type { AddedDrill } from '../daily/added-drills.ts';
 import type { Card } from '../daily/cards.ts';
 import { reviews } from '../daily/reviews.svelte.ts';
 import type { Round } from '../daily/stored-reviews.ts';
+import { usedHelp } from '../help/used-help.ts';
 import { incidentHistory } from '../on-call/history.ts';
 import { parseStrings } from '../../storage/stored-value.ts';
 import { markFinished, finishedIds, forgetFinished } from './finished.svelte.ts';
@@ -103,6 +104,7 @@ export const progress = {
       clearLessons(() => true),
       reviews.reset(),
       incidentHistory.reset(),
+      usedHelp.reset(),
       resetFollowedPath(),
     ];
     return () => restores.forEach((restore) => restore());

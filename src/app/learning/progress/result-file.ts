@@ -4,6 +4,7 @@ import type { CountedSession, ResultFile } from '../../../worker/protocol.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { world } from '../../state/world.svelte.ts';
+import { usedHelp } from '../help/used-help.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
 import { bestResultOf, isBetter } from './best-results.ts';
 
@@ -64,6 +65,7 @@ export async function createResult(
       at: at.toISOString(),
       reached,
       ...resultVersions(session, lesson),
+      help: usedHelp.of(lesson.id),
       ...(edition !== undefined && { edition }),
       ...(release !== undefined && { release }),
     },

@@ -9,6 +9,7 @@ import { saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { showNotice, notify } from '../../ui/notices.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
+import { noteHelp } from '../help/note-help.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { messages as lessonMessages } from '../lesson/messages.ts';
 import { messages } from './messages.ts';
@@ -57,10 +58,12 @@ class Restore {
 
   async start(): Promise<void> {
     const { branch, isPlaying } = world.playback;
+    const step = world.lesson?.step;
     const solutions = await fetchSolutions();
     if (solutions === undefined || this.phase !== 'asking') return;
     const outcome = await this.build(solutions);
     if (outcome.is === 'failed') this.phase = 'failed';
+    if (outcome.is === 'ready' || outcome.is === 'moved') noteHelp({ restore: 1 }, step);
     if (outcome.is === 'moved') await this.#openMoved(outcome);
     if (outcome.is !== 'ready') return;
     this.#last = outcome;

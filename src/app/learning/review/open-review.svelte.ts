@@ -1,10 +1,9 @@
 /** The review of the open challenge, incident or last task. The panel and the report show the same one. */
-import type { RepairReview } from '../../../worker/for-lessons.ts';
+import { type RepairReview, upTo } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { world } from '../../state/world.svelte.ts';
 import { loadLesson, loadSolutions } from '../library/lessons.ts';
 import { requestReview } from './request-review.ts';
-import { upTo } from './session-up-to.ts';
 
 class OpenReview {
   #latest = $state.raw<{ key: string; review: Promise<RepairReview> }>();

@@ -173,6 +173,7 @@ export const messages = {
   handIn: 'Hand in',
   handInAbout:
     'Give the file to your teacher. It records what you did in this lesson, and each solved step counts. You can continue, and hand in again.',
+  handInHelp: 'It also lists the help that you asked for, such as hints and Show me.',
   handInSaved: (file: string) => `Saved as ${file}. Give this file to your teacher.`,
   viewCertificate: 'View certificate',
   certificate: 'Certificate',

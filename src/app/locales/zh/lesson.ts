@@ -155,6 +155,7 @@ export const messages: LessonMessages = {
   handIn: '交作业',
   handInAbout:
     '请把文件交给老师。文件记录了你在这一课的操作，完成的每一步都会计分。之后你还可以继续学习，再交一次。',
+  handInHelp: '文件还会列出你用过的帮助，例如提示和“演示答案”。',
   handInSaved: (file) => `已保存为 ${file}。请把这个文件交给老师。`,
   viewCertificate: '查看证书',
   certificate: '结课证书',

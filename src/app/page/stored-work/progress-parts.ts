@@ -10,6 +10,7 @@ import {
   importResult,
   importRunning,
 } from '../../exams/sitting/transfer.ts';
+import { usedHelp } from '../../learning/help/used-help.ts';
 import { incidentHistory } from '../../learning/on-call/history.ts';
 import { readOwnPlan } from '../../../worker/for-plans.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
@@ -79,6 +80,7 @@ export const parts = {
   },
   exams: { export: exportResults, import: eachItem(importResult) },
   runningExams: { export: exportRunning, import: eachItem(importRunning) },
+  help: { export: usedHelp.export, import: async (json) => usedHelp.import(json) },
   incidents: {
     export: () => incidentHistory.all,
     import: async (json) => incidentHistory.import(json),

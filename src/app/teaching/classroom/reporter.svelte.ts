@@ -1,6 +1,7 @@
 /** Watches a member's page, and sends their progress and their work until the server has them. */
 import { classTimes } from '../../../lib/classroom.ts';
 import { watchResults } from '../../exams/sitting/attempts.ts';
+import { usedHelp } from '../../learning/help/used-help.ts';
 import { navigation } from '../../state/navigation.svelte.ts';
 import { keeper, saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -157,7 +158,7 @@ class Reporter {
     const inputs = model.ticks.filter(({ kind }) => kind === 'input' || kind === 'fault').length;
     const answers = [lesson?.prediction?.answer, lesson?.quiz, lesson?.questions];
     const work = [lesson?.step, lesson?.steps, lesson?.isGivenUp, answers, playback.branch, inputs];
-    return JSON.stringify([work, this.#isLeader && transcript.length]);
+    return JSON.stringify([work, usedHelp.of(lesson?.id ?? ''), this.#isLeader && transcript.length]);
   }
 
   async #queueOpenSession(name: string): Promise<void> {

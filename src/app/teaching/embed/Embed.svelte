@@ -18,6 +18,8 @@
   import { profile } from '../../storage/profile.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { examListeners, type ExamResult } from '../../exams/review/exam-result.ts';
+  import { resultOf } from '../../../worker/for-lessons.ts';
+  import { usedHelp } from '../../learning/help/used-help.ts';
   import { fetchLesson, missingLesson } from '../../learning/library/fetch-lesson.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
   import { isRefusal, lessonOf, parseSession } from '../../session/check.ts';
@@ -94,7 +96,7 @@
     switch (asked.do) {
       case 'open':
         if (pageOptions.isReview && asked.session !== undefined)
-          return openReviewed(asked.lesson, asked.session);
+          return openReviewed(asked.lesson, asked.session, asked.at);
         if ((await fetchLesson(asked.lesson)) === undefined) return noLesson(asked.lesson);
         if (asked.session !== undefined) return openSaved(asked.lesson, asked.session);
         await openLesson(asked.lesson, { isAnew: asked.isAnew });
@@ -138,10 +140,13 @@
     };
   });
 
-  /** Opens the file of a lesson or an exam. The teacher sees the cluster as it was handed in. */
-  async function openReviewed(name: string, text: string): Promise<undefined> {
+  /** Opens the file of a lesson or an exam. The teacher sees the cluster as it was handed in, or at a time. */
+  async function openReviewed(name: string, text: string, at?: number): Promise<undefined> {
     await sessionParts.current.openFileText(text, name);
     world.pause();
+    if (at === undefined) return;
+    await lifecycle.until(() => !lifecycle.isOpening);
+    await world.director?.seek(Math.min(at, world.playback.until));
   }
 
   /** Continues a lesson from the text of a file. Returns the reason if it is refused. */
@@ -149,6 +154,7 @@
     const session = parseSession(text);
     if (isRefusal(session)) return `the session cannot be opened: ${session.detail}`;
     if (lessonOf(session) !== lesson) return 'the session is from another lesson';
+    usedHelp.add(lesson, resultOf(session)?.help);
     await openLesson(lesson, { saved: session });
     closeCatalogue();
     return undefined;

@@ -13,6 +13,8 @@ export type EmbedCommand =
       readonly lesson: string;
       readonly isAnew: boolean;
       readonly session?: string;
+      /** For the marks page's frame: the simulated ms to show. */
+      readonly at?: number;
     }
   | { readonly do: 'run'; readonly command: string }
   | { readonly do: 'look'; readonly language?: Language; readonly theme?: Theme }
@@ -49,6 +51,7 @@ export function parseEmbedCommand(data: unknown): EmbedCommand | EmbedRefusal | 
     lesson,
     anew,
     session,
+    at,
     name,
     command,
     language,
@@ -59,7 +62,7 @@ export function parseEmbedCommand(data: unknown): EmbedCommand | EmbedRefusal | 
       if (session !== undefined && typeof session !== 'string')
         return { why: '"session" must be the text of a result file or a session file' };
       return typeof lesson === 'string' && lesson !== ''
-        ? { do: 'open', lesson, isAnew: anew === true, ...(session !== undefined && { session }) }
+        ? { do: 'open', lesson, isAnew: anew === true, ...(session !== undefined && { session }), ...(Number.isFinite(at) && { at: Number(at) }) }
         : { why: '"open" needs the id of a lesson: {kubarium: "open", lesson: "your-first-pod"}' };
     case 'run':
       return readCommand(command);

@@ -15,7 +15,14 @@
   import type { MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
 
-  let { entry, onclose }: { entry: MarkEntry; onclose: () => void } = $props();
+  interface Props {
+    entry: MarkEntry;
+    /** The simulated ms to show. Defaults to the end. */
+    at?: number | undefined;
+    onclose: () => void;
+  }
+
+  let { entry, at, onclose }: Props = $props();
 
   let dialog: Dialog;
   let frame: HTMLIFrameElement;
@@ -31,7 +38,7 @@
     if (source !== frame.contentWindow || data.kubarium !== 'ready') return;
     const session = await readFileText(entry.source.file);
     if (session === undefined) return dialog.close();
-    source?.postMessage({ kubarium: 'open', lesson: row.lesson, session });
+    source?.postMessage({ kubarium: 'open', lesson: row.lesson, session, at });
     isReady = true;
   }
 

@@ -96,6 +96,11 @@ export class AutomaticHints {
       }));
   }
 
+  /** The hints that have appeared in this step, each with the first time. */
+  get appeared(): { readonly id: string; readonly at: Ms }[] {
+    return this.hints.flatMap(({ id, firstShownAt: at }) => (at === undefined ? [] : { id, at }));
+  }
+
   /** Records an entry before evaluation. */
   handleEntry(entry: TraceEntry): void {
     if (this.hints.length === 0) return;

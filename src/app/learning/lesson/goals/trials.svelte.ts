@@ -4,7 +4,7 @@ import { lifecycle } from '../../../state/lifecycle.svelte.ts';
 import { shownMoment } from '../../../state/live-query.svelte.ts';
 import { world } from '../../../state/world.svelte.ts';
 import { TaskWorker } from '../../../state/connection/task-worker.ts';
-import { upTo } from '../../review/session-up-to.ts';
+import { upTo } from '../../../../worker/for-lessons.ts';
 import { lesson } from '../lesson.svelte.ts';
 
 const LIMIT_SECONDS = 300;

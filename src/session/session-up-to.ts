@@ -1,4 +1,4 @@
-import type { SessionFile } from '../../../worker/protocol.ts';
+import type { SessionFile } from './session-file.ts';
 
 /** Returns a session that ends at a time. It has no record, since that belongs to the history's end. */
 export const upTo = (

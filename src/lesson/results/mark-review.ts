@@ -1,0 +1,37 @@
+/** The review of handed-in work. It is a second, slower replay, and changes no mark. */
+import { isLastTask } from '../last-tasks.ts';
+import type { Lesson } from '../lesson.ts';
+import type { RepairReview } from '../review/review.ts';
+import type { StepRecord } from '../struggle/step-record.ts';
+
+/** `failed` also stands for a review that took too long. */
+export type MarkReview = ReviewedWork | 'failed';
+
+interface ReviewedWork extends RepairReview {
+  readonly step: string;
+  /** Without one, the review only tests whether the work lasts, and whether it removed a safeguard. */
+  readonly hasSolution: boolean;
+}
+
+/** Returns the solved step that gets a review: that of a challenge or an incident, or a last task. */
+export function reviewedStepOf(
+  { records = [], missing }: { readonly records: readonly StepRecord[] | undefined; readonly missing: readonly string[] },
+  { steps }: Lesson,
+): StepRecord | undefined {
+  return records.findLast(
+    ({ step, solvedAt }) =>
+      solvedAt !== undefined && !missing.includes(step) && isLastTask(steps, step),
+  );
+}
+
+export const englishVerdicts: Readonly<Record<RepairReview['verdict'], string>> = {
+  unrepaired: 'the repair is not complete',
+  workaround: 'the cause remains',
+  'not-lasting': 'does not last',
+  'side-effects': 'has side effects',
+  clean: 'no problems found',
+};
+
+/** Describes a review for the terminal and the CSV file. */
+export const describeMarkReview = (review: MarkReview): string =>
+  review === 'failed' ? 'failed or took too long' : englishVerdicts[review.verdict];

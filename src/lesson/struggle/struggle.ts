@@ -1,0 +1,174 @@
+/** Counts, for each step of a class's lessons, the learners who reached it, solved it, needed help or made a mistake. */
+import type { LessonModule } from '../course.ts';
+import type { Step } from '../lesson.ts';
+import { allStepsOf, editionOf } from '../results/editions.ts';
+import { type HelpKind, kindsIn } from '../results/help-used.ts';
+import type { Mark } from '../results/marks.ts';
+import type { ResultRow } from '../results/result-row.ts';
+import type { ReviewVerdict } from '../review/review.ts';
+import { type CommandError, knownCommandOf } from './command-errors.ts';
+import type { StepRecord } from './step-record.ts';
+
+export interface MarkedWork {
+  readonly row: ResultRow;
+  readonly module?: LessonModule | undefined;
+  /** Tells learners apart. Defaults to the name in the file. */
+  readonly learner?: string | undefined;
+}
+
+/** One thing that went wrong. It has only ids of the lesson and of Kubarium, and never a learner's text. */
+export type StepProblem =
+  | { readonly is: 'prediction'; readonly option: string }
+  | { readonly is: 'quiz'; readonly quiz: string; readonly answer: readonly string[] }
+  | { readonly is: 'missed' | 'answer' | 'setting' | 'lost'; readonly goal: string }
+  | { readonly is: 'hint'; readonly hint: string }
+  | { readonly is: 'command'; readonly error: CommandError; readonly command: string | undefined }
+  | { readonly is: 'review'; readonly verdict: ReviewVerdict }
+  | { readonly is: 'help'; readonly kind: HelpKind };
+
+/** A learner's moment with a problem. Without a time, it is the end of their session. */
+export interface Example<Work> {
+  readonly work: Work;
+  readonly at: number | undefined;
+  /** The command that failed. */
+  readonly line?: string | undefined;
+}
+
+export interface CountedProblem<Work> {
+  readonly problem: StepProblem;
+  /** One for each learner. */
+  readonly examples: readonly Example<Work>[];
+}
+
+/** All numbers count learners. */
+export interface StepStruggle<Work> {
+  readonly step: Step;
+  /** From 1. Undefined for a step that only an earlier edition has. */
+  readonly number: number | undefined;
+  readonly reached: number;
+  readonly solved: number;
+  readonly helped: number;
+  /** Those who reached it, and whose files do not say whether they used help. */
+  readonly unrecorded: number;
+  /** Those who made a mistake. A wrong prediction is none: a lesson expects it. */
+  readonly mistaken: number;
+  /** Those who reached it, and did not solve it or needed help. */
+  readonly struggled: number;
+  /** The most common first. */
+  readonly problems: readonly CountedProblem<Work>[];
+}
+
+export interface LessonStruggle<Work> {
+  readonly module: LessonModule;
+  readonly edition: number;
+  readonly learners: number;
+  readonly steps: readonly StepStruggle<Work>[];
+}
+
+/** Returns the lessons in the order of their first result. Only replayed results count. */
+export function strugglesOf<Work extends MarkedWork>(all: readonly Work[]): LessonStruggle<Work>[] {
+  const lessons = new Map<string, { module: LessonModule; learners: Map<string, Work[]> }>();
+  for (const work of all) {
+    const { row, module, learner = row.name?.trim().toLowerCase() || row.file } = work;
+    if (module === undefined || row.mark?.records === undefined) continue;
+    const group = lessons.get(module.lesson.id) ?? { module, learners: new Map<string, Work[]>() };
+    lessons.set(module.lesson.id, group);
+    group.learners.set(learner, [...(group.learners.get(learner) ?? []), work]);
+  }
+  return [...lessons.values()].map(({ module, learners }) => ({
+    module,
+    edition: editionOf(module.lesson),
+    learners: learners.size,
+    steps: allStepsOf(module.lesson)
+      .map((step) => countStep(step, module, [...learners.values()]))
+      .filter(({ number, reached }) => number !== undefined || reached > 0),
+  }));
+}
+
+/** Puts the step first that most learners struggled with, and then the one with most mistakes. */
+export const byStruggle = (a: StepStruggle<unknown>, b: StepStruggle<unknown>): number =>
+  b.struggled - a.struggled || a.solved - a.reached - (b.solved - b.reached) || b.mistaken - a.mistaken;
+
+export const isTrouble = ({ struggled, mistaken }: StepStruggle<unknown>): boolean =>
+  struggled + mistaken > 0;
+
+/** @param learners the files of each learner. What any of them shows counts once. */
+function countStep<Work extends MarkedWork>(
+  step: Step,
+  module: LessonModule,
+  learners: readonly (readonly Work[])[],
+): StepStruggle<Work> {
+  const counts = { reached: 0, solved: 0, helped: 0, unrecorded: 0, mistaken: 0, struggled: 0 };
+  const counted = new Map<string, { problem: StepProblem; examples: Example<Work>[] }>();
+  for (const files of learners) {
+    const attempts = files.flatMap((work) => {
+      const { mark } = work.row;
+      const record = mark?.records?.find((each) => each.step === step.id);
+      return mark && record ? { work, mark, record } : [];
+    });
+    if (attempts.length === 0) continue;
+    const isSolved = attempts.some(({ mark }) => !mark.missing.includes(step.id));
+    const own = new Map<string, StepProblem>();
+    for (const { work, mark, record } of attempts) {
+      for (const { problem, at, line } of problemsIn(record, mark, step, module)) {
+        const key = JSON.stringify(problem);
+        if (own.has(key) || (isSolved && problem.is === 'missed')) continue;
+        own.set(key, problem);
+        const entry = counted.get(key) ?? { problem, examples: [] };
+        counted.set(key, entry);
+        entry.examples.push({ work, at, line });
+      }
+    }
+    const kinds = [...own.values()].map(({ is }) => is);
+    const isHelped = kinds.includes('help');
+    const isUnrecorded = attempts.every(({ mark }) => mark.help.unrecorded.includes(step.id));
+    counts.reached += 1;
+    counts.solved += Number(isSolved);
+    counts.helped += Number(isHelped);
+    counts.unrecorded += Number(isUnrecorded && !isHelped);
+    counts.mistaken += Number(kinds.some((is) => !['help', 'prediction', 'missed'].includes(is)));
+    counts.struggled += Number(isHelped || !isSolved);
+  }
+  return {
+    step,
+    number: module.lesson.steps.indexOf(step) + 1 || undefined,
+    ...counts,
+    // The order must not tell which file came first.
+    problems: [...counted]
+      .sort(([a, one], [b, other]) => other.examples.length - one.examples.length || (a < b ? -1 : 1))
+      .map(([, entry]) => entry),
+  };
+}
+
+interface Occurrence {
+  readonly problem: StepProblem;
+  readonly at: number | undefined;
+  readonly line?: string;
+}
+
+function* problemsIn(
+  { guess, mistakes, solvedAt }: StepRecord,
+  { missed, help, review, isGivenUp }: Mark,
+  { id }: Step,
+  { outcomes }: LessonModule,
+): Generator<Occurrence> {
+  const right = outcomes?.[id] ?? guess?.outcome;
+  if (guess && right !== undefined && guess.option !== right)
+    yield { problem: { is: 'prediction', option: guess.option }, at: guess.at };
+  for (const { at, ...mistake } of mistakes) {
+    if (mistake.is !== 'command') yield { problem: mistake, at };
+    else {
+      const { error, line } = mistake;
+      yield { problem: { is: 'command', error, command: knownCommandOf(line) }, at, line };
+    }
+  }
+  for (const { step, goal } of missed)
+    if (step === id && !mistakes.some((each) => each.is === 'quiz' && each.quiz === goal))
+      yield { problem: { is: 'missed', goal }, at: undefined };
+  if (typeof review === 'object' && review.step === id && review.verdict !== 'clean')
+    yield { problem: { is: 'review', verdict: review.verdict }, at: solvedAt };
+  const used = help.used.find(({ step }) => step === id)?.help;
+  // The session itself shows that the learner gave up, also in a file of an earlier release.
+  for (const kind of kindsIn({ ...used, ...(isGivenUp && { 'give-up': 1 }) }))
+    yield { problem: { is: 'help', kind }, at: solvedAt };
+}
