@@ -15,7 +15,10 @@ interface ReviewedWork extends RepairReview {
 
 /** Returns the solved step that gets a review: that of a challenge or an incident, or a last task. */
 export function reviewedStepOf(
-  { records = [], missing }: { readonly records: readonly StepRecord[] | undefined; readonly missing: readonly string[] },
+  {
+    records = [],
+    missing,
+  }: { readonly records: readonly StepRecord[] | undefined; readonly missing: readonly string[] },
   { steps }: Lesson,
 ): StepRecord | undefined {
   return records.findLast(

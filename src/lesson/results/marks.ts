@@ -2,7 +2,13 @@
 import type { SessionFile } from '../../session/session-file.ts';
 import { compareResult, type LessonReplay } from './compare-result.ts';
 import { type MarkComparison, markStatusOf } from './comparison.ts';
-import { allStepsOf, editionOf, editionOfSession, goalEditionsOf, stepsOfEdition } from './editions.ts';
+import {
+  allStepsOf,
+  editionOf,
+  editionOfSession,
+  goalEditionsOf,
+  stepsOfEdition,
+} from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
 import { gradeKey } from '../../lib/grade.ts';

@@ -35,7 +35,8 @@ export const commandErrorOf = (output: string): CommandError =>
 /** The programs that a table names. Any other word may be a learner's own. */
 const programs = /^(kubectl|docker|helm|kubeadm|crictl|etcdctl|systemctl|curl|ssh|minikube)$/;
 
-const kubectlVerbs = `annotate apply auth autoscale config cordon cp create debug delete describe diff
+const kubectlVerbs =
+  `annotate apply auth autoscale config cordon cp create debug delete describe diff
   drain edit exec explain expose get label logs patch port-forward replace rollout run scale set taint
   top uncordon wait`.split(/\s+/);
 

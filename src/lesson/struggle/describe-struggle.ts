@@ -110,7 +110,12 @@ export function describeProblem(
       return { kind, question: sentenceOf(question), text };
     }
     case 'hint':
-      return { kind, text: sentencesIn(stepWords?.hints[problem.hint] ?? []).map(sentenceOf).join(' ') };
+      return {
+        kind,
+        text: sentencesIn(stepWords?.hints[problem.hint] ?? [])
+          .map(sentenceOf)
+          .join(' '),
+      };
     case 'command': {
       const error = words.errors[problem.error];
       return { kind, text: problem.command ? words.failed(problem.command, error) : error };

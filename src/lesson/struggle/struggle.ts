@@ -87,7 +87,9 @@ export function strugglesOf<Work extends MarkedWork>(all: readonly Work[]): Less
 
 /** Puts the step first that most learners struggled with, and then the one with most mistakes. */
 export const byStruggle = (a: StepStruggle<unknown>, b: StepStruggle<unknown>): number =>
-  b.struggled - a.struggled || a.solved - a.reached - (b.solved - b.reached) || b.mistaken - a.mistaken;
+  b.struggled - a.struggled ||
+  a.solved - a.reached - (b.solved - b.reached) ||
+  b.mistaken - a.mistaken;
 
 export const isTrouble = ({ struggled, mistaken }: StepStruggle<unknown>): boolean =>
   struggled + mistaken > 0;
@@ -135,7 +137,9 @@ function countStep<Work extends MarkedWork>(
     ...counts,
     // The order must not tell which file came first.
     problems: [...counted]
-      .sort(([a, one], [b, other]) => other.examples.length - one.examples.length || (a < b ? -1 : 1))
+      .sort(
+        ([a, one], [b, other]) => other.examples.length - one.examples.length || (a < b ? -1 : 1),
+      )
       .map(([, entry]) => entry),
   };
 }

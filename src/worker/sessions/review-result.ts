@@ -4,7 +4,12 @@ import type { SolvedLesson } from '../../lesson/comparison/solved-step.ts';
 import { type MarkReview, reviewedStepOf } from '../../lesson/results/mark-review.ts';
 import type { Mark } from '../../lesson/results/marks.ts';
 import type { RepairReview, ReviewVerdict } from '../../lesson/review/review.ts';
-import { lastTaskOf, type PlayedSolution, playOwnSolution, type Reviewed } from '../../lesson/review/reviewed-task.ts';
+import {
+  lastTaskOf,
+  type PlayedSolution,
+  playOwnSolution,
+  type Reviewed,
+} from '../../lesson/review/reviewed-task.ts';
 import { currentRelease } from '../../lib/release.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { upTo } from '../../session/session-up-to.ts';

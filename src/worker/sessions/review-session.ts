@@ -4,7 +4,12 @@ import { withEarlierValues } from '../../lesson/earlier-values.ts';
 import { type Task, type TaskGoal, taskInEdition } from '../../lesson/exam/exam.ts';
 import type { TaskJudge } from '../../lesson/exam/judge.ts';
 import { compareStates } from '../../lesson/review/compare.ts';
-import { type Relapse, type RepairReview, safeguardRules, verdictOf } from '../../lesson/review/review.ts';
+import {
+  type Relapse,
+  type RepairReview,
+  safeguardRules,
+  verdictOf,
+} from '../../lesson/review/review.ts';
 import {
   asTask,
   type PlayedSolution,
@@ -52,7 +57,9 @@ export function reviewSession(
   );
   // A test that the task's own solution fails too says nothing about the learner's.
   const expected =
-    relapses.length > 0 && solution !== 'none' ? examine(solution.session, current, descriptions, rebooted).relapses : [];
+    relapses.length > 0 && solution !== 'none'
+      ? examine(solution.session, current, descriptions, rebooted).relapses
+      : [];
   const own = new Map(relapses.map((each) => [JSON.stringify(each), each]));
   for (const each of expected) own.delete(JSON.stringify(each));
   const comparison =

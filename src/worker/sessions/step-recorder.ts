@@ -122,7 +122,9 @@ export class StepRecorder {
       if (!begun.has(id)) return [];
       const isOwn = step !== undefined && step.begunAt >= ownFrom && !step.isShown;
       const { answer: option, outcome } = step?.prediction ?? {};
-      const guesses = own.filter(({ move }) => move.do === 'answer' && move.prediction === predict?.id);
+      const guesses = own.filter(
+        ({ move }) => move.do === 'answer' && move.prediction === predict?.id,
+      );
       const guess = guesses.findLast(
         ({ move }) =>
           move.do === 'answer' &&
@@ -169,7 +171,8 @@ export class StepRecorder {
             at <= (step.solvedAt ?? Infinity),
         );
         const wrongAt = this.settings.get(step)?.get(goal);
-        if (first && (later.length > 0 || !isMet)) return [{ is: 'answer', goal, ...timeOf(first) }];
+        if (first && (later.length > 0 || !isMet))
+          return [{ is: 'answer', goal, ...timeOf(first) }];
         if (brokenAt !== undefined) return [{ is: 'lost', goal, at: brokenAt }];
         return wrongAt === undefined ? [] : [{ is: 'setting', goal, at: wrongAt }];
       }),

@@ -9,7 +9,9 @@
     type TaskName,
     type TaskScore,
     taskStep,
-    withEarlierValues, upTo } from '../../../worker/for-lessons.ts';
+    withEarlierValues,
+    upTo,
+  } from '../../../worker/for-lessons.ts';
   import type { SessionFile } from '../../../worker/protocol.ts';
   import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
   import DiagnosisNote from '../../learning/diagnosis/DiagnosisNote.svelte';

@@ -25,7 +25,10 @@ const helpIn = (all: ByLesson, lesson: string): HelpUsed | undefined =>
 function addAll(added: ByLesson): void {
   if (!can.useStorage) return;
   stored.update((all) => {
-    const merged = Object.entries(added).map(([id, help]) => [id, mergeHelp(helpIn(all, id), help)]);
+    const merged = Object.entries(added).map(([id, help]) => [
+      id,
+      mergeHelp(helpIn(all, id), help),
+    ]);
     const next: ByLesson = { ...all, ...Object.fromEntries(merged) };
     return JSON.stringify(next) === JSON.stringify(all) ? all : next;
   });

@@ -16,7 +16,8 @@ export const messages = {
     waiting: 'Not reviewed yet.',
     failed: 'The review failed or took too long.',
   },
-  withoutSolution: 'Without a solution, it only tests whether the work lasts and keeps its safeguards.',
+  withoutSolution:
+    'Without a solution, it only tests whether the work lasts and keeps its safeguards.',
   title: 'Where did the class struggle?',
   empty: 'Add your learners’ files. Each step appears here when they have been verified.',
   hardest: 'Hardest steps',
@@ -40,8 +41,7 @@ export const messages = {
   replayOf: (name: string, problem: string) => `Replay ${name}: ${problem}`,
   nextLearner: 'Another learner',
   download: 'Export without names',
-  downloadAbout:
-    'For a lesson’s author. It has no typed text, and nothing is sent.',
+  downloadAbout: 'For a lesson’s author. It has no typed text, and nothing is sent.',
   counting:
     'All numbers count learners. Help is reported by their browsers, and not verified. Work that a learner undid by going back is not in their file.',
 };

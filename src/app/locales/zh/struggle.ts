@@ -86,7 +86,13 @@ export const messages: typeof english = {
   mistakesAbout: (mistaken, reached) => `${reached} 人中有 ${mistaken} 人出过错`,
   noTrouble: '所有人都完成了做到的每一步，也没有用帮助或出错的记录。',
   learners: (count) => `${count} 人`,
-  columns: { step: '步骤', reached: '做到', solved: '完成', helped: '用了帮助', mistaken: '出过错' },
+  columns: {
+    step: '步骤',
+    reached: '做到',
+    solved: '完成',
+    helped: '用了帮助',
+    mistaken: '出过错',
+  },
   legend: { unsolved: '未完成', helped: '借助帮助完成', solved: '完成' },
   unrecorded: (count) => `${count} 人未记录`,
   noProblems: '这一步没有人预测错误、出错或使用帮助。',
@@ -95,8 +101,6 @@ export const messages: typeof english = {
   replayOf: (name, problem) => `回放 ${name}：${problem}`,
   nextLearner: '换一位学生',
   download: '匿名导出',
-  downloadAbout:
-    '供课程作者参考。不含学生输入的文字，也不会自动发送。',
-  counting:
-    '所有数字都是人数。帮助由学生的浏览器报告，未经验证。学生回退后撤销的操作不在文件里。',
+  downloadAbout: '供课程作者参考。不含学生输入的文字，也不会自动发送。',
+  counting: '所有数字都是人数。帮助由学生的浏览器报告，未经验证。学生回退后撤销的操作不在文件里。',
 };

@@ -158,7 +158,11 @@ class Reporter {
     const inputs = model.ticks.filter(({ kind }) => kind === 'input' || kind === 'fault').length;
     const answers = [lesson?.prediction?.answer, lesson?.quiz, lesson?.questions];
     const work = [lesson?.step, lesson?.steps, lesson?.isGivenUp, answers, playback.branch, inputs];
-    return JSON.stringify([work, usedHelp.of(lesson?.id ?? ''), this.#isLeader && transcript.length]);
+    return JSON.stringify([
+      work,
+      usedHelp.of(lesson?.id ?? ''),
+      this.#isLeader && transcript.length,
+    ]);
   }
 
   async #queueOpenSession(name: string): Promise<void> {

@@ -62,7 +62,13 @@ export function parseEmbedCommand(data: unknown): EmbedCommand | EmbedRefusal | 
       if (session !== undefined && typeof session !== 'string')
         return { why: '"session" must be the text of a result file or a session file' };
       return typeof lesson === 'string' && lesson !== ''
-        ? { do: 'open', lesson, isAnew: anew === true, ...(session !== undefined && { session }), ...(Number.isFinite(at) && { at: Number(at) }) }
+        ? {
+            do: 'open',
+            lesson,
+            isAnew: anew === true,
+            ...(session !== undefined && { session }),
+            ...(Number.isFinite(at) && { at: Number(at) }),
+          }
         : { why: '"open" needs the id of a lesson: {kubarium: "open", lesson: "your-first-pod"}' };
     case 'run':
       return readCommand(command);
