@@ -22,14 +22,15 @@ import {
 import { replayResult } from '../../worker/sessions/verify-result.ts';
 import { UsageError } from '../command.ts';
 import { descriptions } from '../descriptions.ts';
-import { describeSystemError, readText } from '../files.ts';
+import { describeSystemError } from '../files.ts';
 import { readerOf } from '../lesson/folder.ts';
-import { announceLongReplay, readSessionFile, sessionInText } from '../open-world.ts';
+import { announceLongReplay, sessionInText } from '../open-world.ts';
 import { examFileIn, examOf, judgeExam } from './exam-results.ts';
 import { expandPattern } from './expand-patterns.ts';
 import { separatePacks } from './packs.ts';
 import { rowFormatter, tableCells, tableHeader } from './table.ts';
 import { withinTimeLimit } from './time-limit.ts';
+import { WorkFiles } from './work-files.ts';
 
 export interface ResultsOptions {
   /** The folders in which lessons are looked up, in order. */
@@ -51,7 +52,8 @@ export async function printResults(
   for (const [id, { file }] of packed) console.error(`found the lesson ${id} in ${oneLine(file)}`);
   const marker = new Marker(folders, files.length > 1, (id) => packed.get(id)?.lesson);
   const claims: ResultRow[] = [];
-  for (const file of files) claims.push(await marker.read(file));
+  for (const path of files)
+    for (const file of await marker.files.namesIn(path)) claims.push(await marker.read(file));
 
   const sets = setGroupsOf(claims);
   const format = rowFormatter([tableHeader, ...claims.map((claim) => tableCells(claim, sets))]);
@@ -96,6 +98,7 @@ async function writeCsv(file: string, text: string): Promise<void> {
 /** Marks the files of one class. Whatever goes wrong with a file only affects its own row. */
 class Marker {
   readonly copies = new CopyGroups<string>();
+  readonly files = new WorkFiles();
   private readonly folders: readonly string[];
   private readonly hasTimeLimit: boolean;
   private readonly fromPack: (id: string) => Lesson | undefined;
@@ -112,7 +115,7 @@ class Marker {
   /** Returns what a file claims. */
   async read(file: string): Promise<ResultRow> {
     try {
-      const text = await readText(file);
+      const text = await this.files.textOf(file);
       const examFile = examFileIn(file, text);
       if (examFile !== undefined) return this.readExam(file, examFile);
       const session = sessionInText(file, text);
@@ -145,7 +148,7 @@ class Marker {
           `${file}: unknown lesson "${sanitize(id)}" in ${where}; if it is from a pack, add the pack to the files`,
         );
       }
-      const session = await readSessionFile(file);
+      const session = sessionInText(file, await this.files.textOf(file));
       announceLongReplay(oneLine(file), session);
       const replay = (): LessonReplay => replayResult(session, lesson, descriptions);
       const replayed = this.hasTimeLimit ? withinTimeLimit(file, replay) : replay();
@@ -170,7 +173,7 @@ class Marker {
 
   private async verifyExam(claim: ResultRow): Promise<ResultRow> {
     const { file } = claim;
-    const handedIn = examFileIn(file, await readText(file));
+    const handedIn = examFileIn(file, await this.files.textOf(file));
     if (handedIn === undefined) throw new UsageError(`${file} has changed while it was marked`);
     const exam = examOf(file, handedIn, this.folders);
     const scores = judgeExam(file, handedIn, exam, this.hasTimeLimit);

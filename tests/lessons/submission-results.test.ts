@@ -1,0 +1,37 @@
+/** Submissions of a course plan in `lesson results`. */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { printedResults } from './printed-results.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'kubarium-submission-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const stored = (name) =>
+  JSON.parse(readFileSync(`tests/sessions/681b9d90/formats/${name}`, 'utf8'));
+const submission = (work) => ({
+  format: 'kubarium-submission',
+  version: 1,
+  plan: { id: 'term', revision: 1, title: 'Term' },
+  name: 'Ada',
+  at: '2027-03-01T09:30:00.000Z',
+  work,
+});
+
+it('gives each result a row, and verifies those beside a damaged one', async () => {
+  const files = {
+    'pack.json': stored('assignment.pack.json'),
+    'ada.json': submission([{ lesson: { id: 'rbac' } }, stored('assignment.result.json')]),
+    'empty.json': submission([]),
+    'newer.json': { ...submission([]), version: 2 },
+  };
+  const { code, csv, errors } = await printedResults(folder, files, { isVerified: true });
+  expect(code).toBe(1);
+  expect(csv[2]).toMatch(/"assignment-eaa907b1595b",1,1,100,"yes".*"ada.json#assignment-eaa/);
+  expect(errors.slice(1, 4)).toEqual([
+    expect.stringContaining('ada.json#rbac'),
+    'empty.json is a submission without any work',
+    expect.stringContaining('newer version'),
+  ]);
+});
