@@ -181,7 +181,7 @@ export const usages = {
       `lesson scorm ID...|PLAN.json [--out FILE] [--seed N] [--lang ${languageCodes.join('|')}] [--bug-reports ADDRESS]`,
       'lesson record SESSION',
       'lesson sync [ID...] [--accept]',
-      'lesson results FILE... [--verify] [--csv [NAME.csv]]',
+      'lesson results FILE... [--verify] [--csv [NAME.csv]] [--struggles NAME.csv]',
     ].join('\n  kubarium '),
     about:
       'Create, check and preview lessons (see docs/lessons.md), or summarize the result files that learners submit.',
@@ -197,6 +197,7 @@ export const usages = {
       accept: true,
       verify: true,
       csv: true,
+      struggles: 'a CSV file for the counts of each step, without names',
       out: 'a file to write',
       lang: languageCodes.join(' or '),
       port: 'a port',

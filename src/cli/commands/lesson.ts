@@ -137,10 +137,15 @@ async function results(
   const named = isCsv ? requested.find((file) => /\.csv$/i.test(file)) : undefined;
   const files = requested.filter((file) => file !== named);
   if (files.length === 0) throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
+  const struggles = textFlag(args, 'struggles');
+  // A shell may have put a learner's file here.
+  if (struggles !== undefined && !/\.csv$/i.test(struggles))
+    throw new UsageError('--struggles needs the name of a file that ends in .csv');
   const { printResults } = await import('../lesson-results/results.ts');
   return await printResults(files, {
     folders: [folder, bundledLessons()],
-    isVerified: args.flags['verify'] === true,
+    isVerified: args.flags['verify'] === true || struggles !== undefined,
+    struggles,
     csv: isCsv ? (named ?? (process.stdout.isTTY ? 'results.csv' : '-')) : undefined,
   });
 }

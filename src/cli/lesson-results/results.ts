@@ -5,9 +5,15 @@ import { needsAttention } from '../../lesson/results/comparison.ts';
 import { CopyGroups, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
 import { examMarkOf, typedLinesOfExam, unjudgedTasks } from '../../lesson/exam/exam-mark.ts';
-import type { Lesson } from '../../lesson/lesson.ts';
-import { markOf } from '../../lesson/results/marks.ts';
-import { readLesson } from '../../lesson/read/index.ts';
+import type { LessonModule } from '../../lesson/course.ts';
+import { moduleOf, solutionsOf } from '../../lesson/page-parts.ts';
+import type { MarkReview } from '../../lesson/results/mark-review.ts';
+import { type Mark, markOf } from '../../lesson/results/marks.ts';
+import { strugglesOf } from '../../lesson/struggle/struggle.ts';
+import { struggleCsv } from '../../lesson/struggle/struggle-csv.ts';
+import type { SessionFile } from '../../session/session-file.ts';
+import { reviewResult } from '../../worker/sessions/review-result.ts';
+import { type LessonSource, readLesson } from '../../lesson/read/index.ts';
 import { resultOf } from '../../lesson/results/result.ts';
 import {
   comparisonNote,
@@ -38,6 +44,8 @@ export interface ResultsOptions {
   readonly isVerified: boolean;
   /** The CSV file to write. With `-`, CSV is printed instead of the table. */
   readonly csv?: string | undefined;
+  /** The CSV file for the counts of each step. It needs `isVerified`. */
+  readonly struggles?: string | undefined;
 }
 
 /**
@@ -46,11 +54,11 @@ export interface ResultsOptions {
  */
 export async function printResults(
   paths: readonly string[],
-  { folders, isVerified, csv }: ResultsOptions,
+  { folders, isVerified, csv, struggles }: ResultsOptions,
 ): Promise<number> {
   const { files, packed } = separatePacks(paths.flatMap(expandPattern));
   for (const [id, { file }] of packed) console.error(`found the lesson ${id} in ${oneLine(file)}`);
-  const marker = new Marker(folders, files.length > 1, (id) => packed.get(id)?.lesson);
+  const marker = new Marker(folders, files.length > 1, (id) => packed.get(id)?.source);
   const claims: ResultRow[] = [];
   for (const path of files)
     for (const file of await marker.files.namesIn(path)) claims.push(await marker.read(file));
@@ -74,6 +82,10 @@ export async function printResults(
   const problems = rows.flatMap(problemsOf);
   for (const problem of problems) console.error(problem);
   if (csv !== undefined) await writeCsv(csv, marksCsv(rows));
+  if (struggles !== undefined) {
+    const works = rows.map((row) => ({ row, module: marker.moduleOf(row.lesson ?? '') }));
+    await writeCsv(struggles, struggleCsv(strugglesOf(works)));
+  }
   return problems.length === 0 ? 0 : 1;
 }
 
@@ -101,8 +113,8 @@ class Marker {
   readonly files = new WorkFiles();
   private readonly folders: readonly string[];
   private readonly hasTimeLimit: boolean;
-  private readonly fromPack: (id: string) => Lesson | undefined;
-  private readonly lessons = new Map<string, Lesson | undefined>();
+  private readonly fromPack: (id: string) => LessonSource | undefined;
+  private readonly lessons = new Map<string, LessonSource | undefined>();
   /** The exam files that were saved before all their tasks were judged. */
   private readonly unjudged = new Set<string>();
 
@@ -123,7 +135,7 @@ class Marker {
       if (lesson === undefined) throw new UsageError(`${file} is a session without a lesson`);
       const { name, at } = resultOf(session) ?? {};
       this.copies.add(file, lesson, typedLinesOf(session));
-      const mark = markOf(session, this.lessonOf(lesson));
+      const mark = markOf(session, this.sourceOf(lesson)?.lesson);
       return { file, name, lesson, at, mark };
     } catch (problem) {
       return withError({ file }, problem);
@@ -140,8 +152,8 @@ class Marker {
     const { file, lesson: id = '' } = claim;
     try {
       if (claim.exam !== undefined) return await this.verifyExam(claim);
-      const lesson = this.lessonOf(id);
-      if (lesson === undefined) {
+      const source = this.sourceOf(id);
+      if (source === undefined) {
         const where = this.folders.join(' or ');
         return withProblem(
           claim,
@@ -150,12 +162,18 @@ class Marker {
       }
       const session = sessionInText(file, await this.files.textOf(file));
       announceLongReplay(oneLine(file), session);
-      const replay = (): LessonReplay => replayResult(session, lesson, descriptions);
+      const replay = (): LessonReplay => replayResult(session, source.lesson, descriptions);
       const replayed = this.hasTimeLimit ? withinTimeLimit(file, replay) : replay();
-      return { ...claim, mark: markOf(session, lesson, replayed) };
+      const mark = markOf(session, source.lesson, replayed);
+      return { ...claim, mark: { ...mark, review: reviewOf(file, session, mark, source) } };
     } catch (problem) {
       return withError(claim, problem);
     }
+  }
+
+  moduleOf(id: string): LessonModule | undefined {
+    const source = this.sourceOf(id);
+    return source && moduleOf(source);
   }
 
   private readExam(file: string, handedIn: ExamFile): ResultRow {
@@ -180,16 +198,28 @@ class Marker {
     return { ...claim, exam: examMarkOf(handedIn, exam, scores) };
   }
 
-  private lessonOf(id: string): Lesson | undefined {
+  private sourceOf(id: string): LessonSource | undefined {
     // The id comes from a learner's file, and becomes part of a path.
     if (!this.lessons.has(id) && /^[\w-]+$/.test(id)) {
       const found = this.folders.map((folder) => readLesson(readerOf(folder), id).value);
-      this.lessons.set(
-        id,
-        found.find((source) => source !== undefined)?.lesson ?? this.fromPack(id),
-      );
+      this.lessons.set(id, found.find((source) => source !== undefined) ?? this.fromPack(id));
     }
     return this.lessons.get(id);
+  }
+}
+
+/** A review has a time limit of its own, and its failure leaves the mark as it is. */
+function reviewOf(
+  file: string,
+  session: SessionFile,
+  mark: Mark,
+  source: LessonSource,
+): MarkReview | undefined {
+  const solved = { module: moduleOf(source), solutions: solutionsOf(source) };
+  try {
+    return withinTimeLimit(file, () => reviewResult(session, mark, solved, descriptions));
+  } catch {
+    return 'failed';
   }
 }
 

@@ -1,5 +1,7 @@
 /** Formats the marks as a table for the terminal. */
 import type { ExamMark } from '../../lesson/exam/exam-mark.ts';
+import { describeHelp } from '../../lesson/results/describe-help.ts';
+import { describeMarkReview } from '../../lesson/results/mark-review.ts';
 import {
   domainsOf,
   minutesUsed,
@@ -23,6 +25,8 @@ export function tableCells(row: ResultRow, sets: SetGroups): string[] {
     status === 'unverified' && 'NOT VERIFIED',
     exam && describeExam(exam),
     notesOf(row, sets),
+    mark?.review && `review: ${describeMarkReview(mark.review)}`,
+    mark?.help.used.length && `help (not verified): ${describeHelp(mark.help).join('; ')}`,
   ]
     .filter((note) => note)
     .join('; ');
