@@ -1,7 +1,7 @@
 format: 1
 id: open-all-night
 kind: demo
-minutes: 7
+minutes: 10
 topic: workloads
 difficulty: beginner
 world:
@@ -59,8 +59,27 @@ steps:
       - id: as-before
         cel: 'wanted == "nginx:1.31" && size(pods) == 3 && serving == 3'
       - {id: never-closed, always: 'serving >= 3'}
+  - id: recreate
+    edition: 2
+    setup: {}
+    subject: {show: replicas, of: deploy/web, fields: [rollout], numbers: [template, stuck]}
+    predict:
+      id: with-recreate
+      done: 'wanted == "nginx:1.81"'
+      after: 20s
+      options:
+        nothing: 'serving == 0'
+        less: 'serving > 0 && serving < 3'
+        the-page: 'serving == 3'
+      answer: nothing
+    goals:
+      - id: site-is-down
+        cel: 'serving == 0 && pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))'
 solutions:
   shown:
     new-version: ['kubectl set image deployment/web nginx=nginx:1.31']
     two-digits-swapped: ['kubectl set image deployment/web nginx=nginx:1.81', {wait: 20s}, 'kubectl get pods']
     never-mind: ['kubectl rollout undo deployment/web', 'kubectl rollout history deployment/web']
+    recreate:
+      - "kubectl patch deployment web -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'"
+      - 'kubectl set image deployment/web nginx=nginx:1.81'

@@ -1,7 +1,7 @@
 format: 1
 id: one-goes-one-comes
 kind: demo
-minutes: 8
+minutes: 10
 topic: workloads
 difficulty: beginner
 world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
@@ -64,9 +64,25 @@ steps:
     goals:
       - id: counted-again
         cel: 'size(pods) == 3 && pods.all(p, !(p.metadata.name in start.po) && p.status.containerStatuses.exists(c, c.ready))'
+  - id: delete-the-deployment
+    edition: 2
+    setup: {}
+    subject: {show: replicas, of: deploy/web, fields: [deployment, replicaset], numbers: [deployment-deleted, collected]}
+    predict:
+      id: what-returns
+      done: '!("web" in deploy)'
+      after: 10s
+      options:
+        everything: '"web" in deploy'
+        only-pods: '!("web" in deploy) && size(pods) > 0'
+        nothing: '!("web" in deploy) && size(pods) == 0'
+      answer: nothing
+    goals:
+      - {id: all-gone, cel: '!("web" in deploy) && size(pods) == 0'}
 solutions:
   shown:
     three-please: ['kubectl create deployment web --image=nginx --replicas=3']
     one-has-to-go: ['kubectl delete pod {web}']
     only-the-program: [{do: kill-container, pod: '{web}', container: nginx}, {wait: 3s}, 'kubectl get pods']
     who-counts: ['kubectl delete replicaset {counter}']
+    delete-the-deployment: ['kubectl delete deployment web']

@@ -15,9 +15,10 @@ steps:
     goals:
       - {id: reports-runs, outline: pod/reports, cel: 'po["reports"].status.phase == "Running"'}
   - id: score
-    subject: {show: scheduling, of: pod/shop}
+    subject: {show: placement, of: pod/shop, path: fit, fields: [requests, verdicts], numbers: []}
+    diagram: {show: scheduling, of: pod/shop}
     goals:
-      - {id: shop-runs, cel: 'po["shop"].status.phase == "Running" && po["shop"].spec.nodeName != first'}
+      - {id: shop-runs, outline: pod/shop, cel: 'po["shop"].status.phase == "Running" && po["shop"].spec.nodeName != first'}
   - id: requests-and-use
     subject: {show: placement, of: pod/search, path: fit, fields: [requests, usage, verdicts], numbers: []}
     diagram: {show: scheduling, of: pod/search}
@@ -63,4 +64,4 @@ solutions:
     requests-and-use: ['kubectl apply -f search.yaml', {wait: 2s}, 'kubectl events --for pod/search']
     make-room: ['kubectl delete pod shop']
     taint: ['kubectl taint node {first} team=finance:NoSchedule', 'kubectl apply -f cache.yaml']
-    toleration: ['kubectl apply -f batch.yaml', {wait: 3s}, 'kubectl get pods -o wide']
+    toleration: ['kubectl apply -f batch.yaml', {wait: 3s}]

@@ -40,13 +40,16 @@ steps:
       - {id: new-pod, cel: 'size(pods) == 1 && pods.all(p, !(p.metadata.name in start.po) && p.status.phase == "Running")'}
     wait: 15s
   - id: add-a-claim
-    subject: {show: volume, of: pvc/notes}
+    subject: {of: [deploy/notes, pvc/notes, pv], fields: [pods, node, mounts, status.phase], numbers: []}
+    diagram: {show: volume, of: pvc/notes}
     goals:
       - id: claim-is-mounted
+        outline: pvc/notes
         cel: 'pvc["notes"].status.phase == "Bound" && size(pods) == 1 && pods.all(p, p.status.phase == "Running" && p.spec.volumes.exists(v, has(v.persistentVolumeClaim)))'
     wait: 20s
   - id: replace-it-again
-    subject: {show: volume, of: pvc/notes}
+    subject: {of: [deploy/notes, pvc/notes, pv], fields: [pods, node, mounts, status.phase], numbers: []}
+    diagram: {show: volume, of: pvc/notes}
     goals:
       - id: file-survives
         cel: 'containers.exists(c, c.namespace == "default" && !(c.pod in start.po) && "/data/todo.txt" in c.files)'
@@ -68,12 +71,14 @@ steps:
         holdFor: 5s
     wait: 15s
   - id: node-returns
-    subject: {show: volume, of: pvc/notes}
+    subject: {show: placement, of: deploy/notes, path: fit, fields: [verdicts], numbers: []}
+    diagram: {show: volume, of: pvc/notes}
     goals:
       - {id: file-is-back, cel: 'containers.exists(c, c.namespace == "default" && "/data/todo.txt" in c.files)'}
     wait: 20s
   - id: delete-the-claim
-    subject: {show: volume, of: pvc/notes}
+    subject: {of: [deploy/notes, pvc/notes, pv], fields: [spec.persistentVolumeReclaimPolicy], numbers: []}
+    diagram: {show: volume, of: pvc/notes}
     goals:
       - {id: volume-is-gone, cel: 'size(persistentvolumes) == 0'}
     wait: 30s
@@ -82,7 +87,7 @@ solutions:
     write-a-file:
       - "kubectl exec deploy/notes -- sh -c 'mkdir /data; echo Buy milk > /data/todo.txt; cat /data/todo.txt'"
     replace-the-pod: ['kubectl delete pod -l app=notes', {wait: 3s}, 'kubectl exec deploy/notes -- cat /data/todo.txt']
-    add-a-claim: ['kubectl apply -f with-claim.yaml', {wait: 8s}, 'kubectl get pvc']
+    add-a-claim: ['kubectl apply -f with-claim.yaml', {wait: 8s}]
     replace-it-again:
       - "kubectl exec deploy/notes -- sh -c 'echo Buy milk > /data/todo.txt'"
       - 'kubectl delete pod -l app=notes'

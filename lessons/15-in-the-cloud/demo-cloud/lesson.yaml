@@ -1,7 +1,7 @@
 format: 1
 id: cloud-demo
 kind: demo
-minutes: 5
+minutes: 10
 topic: cluster
 difficulty: beginner
 world: {name: cloud, seed: 1, version: 1.37, random: by-purpose}
@@ -44,6 +44,30 @@ steps:
     camera:
       - {cue: waiting, when: 'has(pool.spec.autoscaling.scaleDownUnneededTime)', speed: 10}
     wait: 3m
+  - id: a-load-balancer
+    subject: {show: cloud, path: provider, of: [deploy/notes, pvc/notes, svc/notes], fields: [pool, disks, load-balancer], numbers: []}
+    goals:
+      - {id: has-address, cel: 'size(svc["notes"].status.loadBalancer.ingress) > 0'}
+    wait: 1m
+  - id: what-still-costs
+    subject: {show: cloud, path: provider, of: [deploy/notes, pvc/notes, svc/notes], fields: [pool, disks, load-balancer], numbers: []}
+    predict:
+      id: still-billed
+      done: '!("notes" in deploy)'
+      after: 10s
+      options:
+        neither: '!("notes" in svc) && size(persistentvolumes) == 0'
+        disk: '!("notes" in svc) && size(persistentvolumes) > 0'
+        both: '"notes" in svc && size(persistentvolumes) > 0'
+      ordered: true
+      answer: both
+    goals:
+      - {id: pod-is-gone, cel: '!("notes" in deploy) && size(pods) == 0'}
+  - id: stop-paying
+    subject: {show: cloud, path: provider, of: [pvc/notes, svc/notes], fields: [pool, disks, load-balancer], numbers: []}
+    goals:
+      - {id: nothing-left, cel: '!("notes" in svc) && size(persistentvolumes) == 0'}
+    wait: 1m
 solutions:
   shown:
     a-disk:
@@ -53,3 +77,6 @@ solutions:
     the-disk-moves: ['kubectl drain {home} --ignore-daemonsets --delete-emptydir-data']
     the-file-is-there: ['kubectl exec deploy/notes -- cat /data/todo.txt']
     a-node-leaves: ['nodepool autoscale --min 3 --max 6 --scale-down-unneeded-time 2m --scale-down-delay-after-add 2m']
+    a-load-balancer: ['kubectl expose deployment notes --port=80 --type=LoadBalancer']
+    what-still-costs: ['kubectl delete deployment notes']
+    stop-paying: ['kubectl delete service/notes pvc/notes']
