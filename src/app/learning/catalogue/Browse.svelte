@@ -24,7 +24,7 @@
   import { messages } from './messages.ts';
   import { latestRelease, minorOf } from '../../../lib/kubernetes/releases.ts';
 
-  const { courses, challenges, demos, sandboxes } = contents;
+  const { courses, challenges, sandboxes } = contents;
   const today = challengeOfTheDay(challenges, new Date());
   const next = $derived(nextLessonStep(currentSituation())?.entry);
   const solved = $derived(challenges.filter(({ id }) => learner.isFinished(id)).length);
@@ -37,7 +37,7 @@
 
 <AddedLessons />
 
-{#each courses as { id, title, lessons }, at (id)}
+{#each courses as { id, title, lessons, demos }, at (id)}
   {@const ticks = lessons.map((lesson) => learner.isFinished(lesson.id))}
   <Section
     id="course-{id}"
@@ -52,6 +52,14 @@
       {messages.current.minutes(totalMinutes(lessons))}
     {/snippet}
     <CourseLessons {lessons} {next} />
+    {#if demos.length > 0}
+      <ul class="entries pairs">
+        {#each demos as entry (entry.id)}<Entry
+            {entry}
+            overline={messages.current.courseDemo}
+          />{/each}
+      </ul>
+    {/if}
   </Section>
 {/each}
 
@@ -116,7 +124,10 @@
     {/if}
   {/snippet}
   <ul class="entries pairs">
-    {#each demos as entry (entry.id)}<Entry {entry} />{/each}
+    {#each courses as { id, title, demos }, at (id)}
+      {@const overline = `${messages.current.course(at + 1)} · ${title[i18n.lessonLanguage]}`}
+      {#each demos as entry (entry.id)}<Entry {entry} {overline} />{/each}
+    {/each}
   </ul>
 </Section>
 

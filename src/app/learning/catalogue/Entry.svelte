@@ -1,11 +1,12 @@
 <script lang="ts">
   /** A lesson, challenge, demo or sandbox in a list. All of it is one link; its prerequisites are others. */
   import type { CatalogueEntry } from '../../../worker/protocol.ts';
-  import { addressOfLesson } from '../../route/address.ts';
+  import { addressOfHandout, addressOfLesson } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Badges from './Badges.svelte';
+  import CatalogueIcon from './CatalogueIcon.svelte';
   import Highlighted from './Highlighted.svelte';
   import type { QueryWord } from './match.ts';
   import Matches from './Matches.svelte';
@@ -21,12 +22,22 @@
     number?: number | undefined;
     /** Marks the lesson to continue with. */
     isNext?: boolean;
+    /** A small line above the title, such as a demo's course. */
+    overline?: string;
     query?: readonly QueryWord[];
     matches?: readonly Match[];
     onopen?: (() => void) | undefined;
   }
 
-  let { entry, number, isNext = false, query = [], matches = [], onopen }: Props = $props();
+  let {
+    entry,
+    number,
+    isNext = false,
+    overline,
+    query = [],
+    matches = [],
+    onopen,
+  }: Props = $props();
 
   const ICONS = {
     lesson: 'book',
@@ -48,6 +59,7 @@
     {:else}{number}{/if}
   </span>
   <div class="what">
+    {#if overline}<p class="overline">{overline}</p>{/if}
     <div class="line">
       <a
         class="title"
@@ -80,6 +92,17 @@
     <div class="facts">
       <Badges {entry} {query} />
       <Prerequisites ids={entry.requires} />
+      {#if entry.kind === 'demo' && can.leaveCluster}
+        <a
+          class="handout"
+          href={addressOfHandout(entry.id, i18n.language)}
+          target="_blank"
+          rel="noopener"
+          aria-label="{messages.current.handout}: {title}"
+        >
+          <CatalogueIcon name="print" />{messages.current.handout}
+        </a>
+      {/if}
       {#if status.is === 'finished' && can.leaveCluster}
         <button
           aria-label="{messages.current.startAgain}: {title}"
@@ -198,7 +221,14 @@
     margin-top: 4px;
     line-height: 24px;
   }
-  button {
+  .overline {
+    color: var(--quiet);
+    font-size: var(--type-small);
+    font-weight: 600;
+  }
+  button,
+  .handout {
+    text-decoration: none;
     position: relative;
     display: inline-flex;
     align-items: center;
@@ -206,7 +236,8 @@
     color: var(--quiet);
     font-size: var(--type-small);
   }
-  button:hover {
+  button:hover,
+  .handout:hover {
     color: var(--accent);
     text-decoration: underline;
   }

@@ -6,7 +6,7 @@ it('keeps the order of the courses, and sorts challenges by difficulty and then 
   const [a, b, c] = [entry('a'), entry('b'), entry('c')];
   const demo = entry('demo', { kind: 'demo' });
   const title = { en: '', zh: '' };
-  const { path, challenges, demos } = arrangeCatalogue(
+  const { courses, path, challenges, demos } = arrangeCatalogue(
     [
       { id: 'first', title, lessons: [c, a], demos: [], sandboxes: [] },
       { id: 'second', title, lessons: [b], demos: [demo], sandboxes: [] },
@@ -21,6 +21,7 @@ it('keeps the order of the courses, and sorts challenges by difficulty and then 
   expect(path).toEqual([c, a, b]);
   expect(challenges.map(({ id }) => id)).toEqual(['short', 'long', 'hard']);
   expect(demos).toEqual([demo]);
+  expect(courses.map((course) => course.demos)).toEqual([[], [demo]]);
 });
 
 describe('the status of a lesson', () => {

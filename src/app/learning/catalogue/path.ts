@@ -7,6 +7,7 @@ export interface ListedCourse {
   readonly id: string;
   readonly title: Bilingual;
   readonly lessons: readonly CatalogueEntry[];
+  readonly demos: readonly CatalogueEntry[];
 }
 
 export interface Contents {
@@ -30,7 +31,12 @@ export function arrangeCatalogue(
   const level = ({ difficulty = 'intermediate' }: CatalogueEntry): number =>
     DIFFICULTIES.indexOf(difficulty);
   return {
-    courses: courses.map(({ id, title, lessons }) => ({ id, title, lessons: find(lessons) })),
+    courses: courses.map(({ id, title, lessons, demos }) => ({
+      id,
+      title,
+      lessons: find(lessons),
+      demos: find(demos),
+    })),
     path: courses.flatMap(({ lessons }) => find(lessons)),
     challenges: entries
       .filter(({ kind }) => kind === 'challenge')

@@ -290,6 +290,8 @@ export const messages = {
   solvedOf: (number: number, all: number) => `${number} of ${all} solved`,
   demos: 'Demos',
   demosAbout: 'For teachers: the cluster plays while you speak, and you get speaker notes.',
+  courseDemo: 'Demo for a class',
+  handout: 'Handout',
   handouts: 'Printable lessons, with solutions',
   sandboxes: 'Sandboxes',
   sandboxesAbout: 'Clusters without tasks, for trying things out.',

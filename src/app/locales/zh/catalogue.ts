@@ -245,6 +245,8 @@ export const messages: typeof english = {
   solvedOf: (number, all) => `已解决 ${number}/${all}`,
   demos: '课堂演示',
   demosAbout: '供教师使用：集群自动演示，你来讲解，附有讲稿。',
+  courseDemo: '课堂演示',
+  handout: '讲义',
   handouts: '可打印的讲义（附答案）',
   sandboxes: '沙盒',
   sandboxesAbout: '没有任务的集群，可以随意尝试。',
