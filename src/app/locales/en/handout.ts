@@ -4,9 +4,8 @@ export const messages = {
   handout: 'Handout',
   lesson: 'Lesson',
   print: 'Print',
-  withSolution: 'Include the solution on a separate page',
-  preparing: (step: number, all: number) =>
-    `Running the lesson to draw the final cluster: step ${step} of ${all}…`,
+  withSolution: 'Include the solution with its pictures, on separate pages',
+  preparing: (step: number, all: number) => `Drawing the pictures: ${step} of ${all} steps…`,
   tooEarly: 'The handout is not ready. Cancel, and print again when the Print button is enabled.',
   failed: 'There is no such lesson.',
   name: 'Name',

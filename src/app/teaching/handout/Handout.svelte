@@ -18,7 +18,6 @@
   const id = (lessonInAddress() || courses[0].lessons[0]?.id) ?? '';
   let hasSolution = $state(true);
   let hasFailed = $state(false);
-  let picture = $state('');
   let stage = $state<HTMLElement>();
 
   // Printing always uses the light theme.
@@ -30,19 +29,8 @@
 
   onMount(() => {
     void startPage();
-    handoutPlayer.play(id).then(capturePicture, () => (hasFailed = true));
+    handoutPlayer.play(id, () => stage).catch(() => (hasFailed = true));
   });
-
-  /** Copies the cluster view as SVG that scales to any paper width. */
-  function capturePicture(): void {
-    const drawn = stage?.querySelector('svg')?.cloneNode(true) as SVGElement | undefined;
-    if (drawn === undefined) return;
-    const [width, height] = [drawn.getAttribute('width'), drawn.getAttribute('height')];
-    drawn.setAttribute('viewBox', `0 0 ${width} ${height}`);
-    drawn.removeAttribute('width');
-    drawn.removeAttribute('height');
-    picture = drawn.outerHTML;
-  }
 
   function choose(event: Event): void {
     setFragment(fragmentOf((event.currentTarget as HTMLSelectElement).value), true);
@@ -68,13 +56,17 @@
       <input type="checkbox" bind:checked={hasSolution} />
       {messages.current.withSolution}
     </label>
-    <span></span>
+    <span role="status">
+      {#if lesson.module && !handoutPlayer.isOver && !hasFailed}
+        {messages.current.preparing(handoutPlayer.steps.length, lesson.module.lesson.steps.length)}
+      {/if}
+    </span>
     <Button lang={i18n.next.tag} onclick={switchLanguage}>{i18n.next.button}</Button>
-    <button class="print" disabled={picture === ''} onclick={() => print()}>
+    <button class="print" disabled={!handoutPlayer.isOver} onclick={() => print()}>
       {messages.current.print}
     </button>
   </header>
-  {#if picture === '' && !hasFailed}<p class="too-early">{messages.current.tooEarly}</p>{/if}
+  {#if !handoutPlayer.isOver && !hasFailed}<p class="too-early">{messages.current.tooEarly}</p>{/if}
   <main>
     {#if hasFailed}<p role="alert">{messages.current.failed}</p>
     {:else if lesson.words && lesson.module}
@@ -85,16 +77,12 @@
         played={handoutPlayer.steps}
         isDemo={lesson.module.lesson.kind === 'demo'}
         isSandbox={lesson.isSandbox}
-        {picture}
+        end={handoutPlayer.end}
         hasSolution={hasSolution && !lesson.isSandbox}
       />
     {/if}
-    {#if picture === '' && !hasFailed}
+    {#if !handoutPlayer.isOver && !hasFailed}
       <div class="making">
-        {#if lesson.module}
-          {@const { length } = lesson.module.lesson.steps}
-          <p role="status">{messages.current.preparing(handoutPlayer.steps.length, length)}</p>
-        {/if}
         <div class="stage-of-paper" bind:this={stage}>
           <ClusterView onmenu={() => undefined} />
         </div>
@@ -126,6 +114,8 @@
   }
   header span {
     flex: 1;
+    color: var(--quiet);
+    text-align: right;
   }
   .print {
     padding: 8px 20px;
@@ -147,7 +137,6 @@
   }
   .making {
     margin-top: 16px;
-    color: var(--quiet);
   }
   .stage-of-paper {
     display: grid;

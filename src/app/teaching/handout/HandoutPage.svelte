@@ -1,6 +1,6 @@
 <script lang="ts">
   /**
-   * The handout's content: tasks and questions, then the solution and the final cluster on a new page.
+   * The handout's content: tasks and questions, then on a new page the solution with each step's picture.
    */
   import type {
     Block,
@@ -13,6 +13,9 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { shownOptions } from '../shown-options.ts';
   import type { PlayedStep } from './handout-player.svelte.ts';
+  import TrafficChart from '../../workspace/traffic/TrafficChart.svelte';
+  import HandoutPicture from './HandoutPicture.svelte';
+  import type { StepPicture } from './step-picture.ts';
   import HandoutText from './HandoutText.svelte';
   import { messages } from './messages.ts';
   import { describeVisitors } from '../../learning/lesson/goals/describe-visitors.ts';
@@ -22,7 +25,7 @@
     lessonSteps,
     version,
     played,
-    picture,
+    end,
     isDemo,
     isSandbox,
     hasSolution,
@@ -32,8 +35,8 @@
     /** The version of Kubernetes that the lesson runs on. */
     version: string;
     played: readonly PlayedStep[];
-    /** The final cluster view as SVG. Empty while the lesson is being played. */
-    picture: string;
+    /** The node view at the end. */
+    end: StepPicture | undefined;
     isDemo: boolean;
     isSandbox: boolean;
     hasSolution: boolean;
@@ -76,15 +79,7 @@
 {/snippet}
 
 {#snippet finalCluster()}
-  {#if picture !== ''}
-    <figure>
-      <!-- This SVG comes from the renderer, which writes lesson and learner text only as text
-             nodes. -->
-      <!-- eslint-disable-next-line svelte/no-at-html-tags -->
-      {@html picture}
-      <figcaption>{messages.current.inTheEnd}</figcaption>
-    </figure>
-  {/if}
+  {#if end}<HandoutPicture picture={end} caption={messages.current.inTheEnd} />{/if}
 {/snippet}
 
 <article lang={i18n.tag}>
@@ -98,6 +93,7 @@
       {#each steps as { id, goals, said, done } (id)}
         <li>
           {@render blocks(said.task, done?.names ?? {})}
+          {#if done?.before}<HandoutPicture picture={done.before} />{/if}
           {#if said.predict}
             <p><b><HandoutText spans={said.predict.question} names={done?.names ?? {}} /></b></p>
             <ul>
@@ -138,6 +134,9 @@
       <ol class="steps">
         {#each steps as { id, said, done } (id)}
           <li>
+            {#if isDemo}<div class="recalled">
+                {@render blocks(said.task, done?.names ?? {})}
+              </div>{/if}
             {#each done?.actions ?? [] as action, index (index)}
               {@const line = lineOf(action)}
               {#if line !== ''}<pre><HandoutText
@@ -160,9 +159,20 @@
             {/each}
             {#each optionsOf(said) as [option, spans], index (option)}
               {#if option === done?.outcome}
-                <p><b>{LETTERS[index]}</b>&ensp;<HandoutText {spans} names={done.names} /></p>
+                <p>
+                  <HandoutText spans={said.predict?.question ?? []} names={done.names} />
+                  <b>{LETTERS[index]}</b>&ensp;<HandoutText {spans} names={done.names} />
+                </p>
               {/if}
             {/each}
+            {#if done?.after}
+              <HandoutPicture picture={done.after} versions={done.visitors?.versions} />
+            {/if}
+            {#if done?.visitors}
+              <div class="visitors">
+                <TrafficChart {...done.visitors} height={84} isSideBySide hidesLowLatency />
+              </div>
+            {/if}
             {@render blocks(said.done, done?.names ?? {})}
           </li>
         {/each}
@@ -192,6 +202,7 @@
     line-height: 1.25;
   }
   h2 {
+    break-after: avoid;
     font-size: 15pt;
   }
   .name {
@@ -252,20 +263,12 @@
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
-  figure {
-    margin: 1em 0 0;
-    break-inside: avoid;
-  }
-  figure :global(svg) {
-    display: block;
-    position: static;
-    width: 100%;
-    height: auto;
-  }
-  figcaption {
+  .recalled {
     color: #444;
-    font-size: 9.5pt;
-    text-align: center;
+  }
+  .visitors {
+    margin: 0.3em 0;
+    pointer-events: none;
   }
   /* On a separate page, so that the teacher can keep it. */
   .solution {

@@ -17,6 +17,8 @@
     /** In pixels. Without it, the chart fills its place in a grid. */
     height?: number;
     isSideBySide?: boolean;
+    /** Whether to leave out the latency while answers are fast, which makes its plot look empty. */
+    hidesLowLatency?: boolean;
     onFailure?: ((request: VisitorRequest) => void) | undefined;
   }
 
@@ -25,6 +27,7 @@
     maxMs = 0,
     height,
     isSideBySide = false,
+    hidesLowLatency = false,
     onFailure,
     ...given
   }: Props = $props();
@@ -35,6 +38,10 @@
   const words = $derived(trafficMessages.current);
   const data = $derived({ ...given, buckets: bucketsIn(given.buckets, given) });
   const total = $derived(sumBuckets(data.buckets));
+  const hasLatency = $derived(
+    !hidesLowLatency ||
+      data.buckets.some((bucket) => bucket.failed === 0 && meanMsOf(bucket) > MIN_LATENCY_MS),
+  );
   const rateLimit = $derived(roundUp(Math.max(maxRate, peakRateOf(data.buckets))));
   const latencyLimit = $derived(
     roundUp(Math.floor(Math.max(MIN_LATENCY_MS, maxMs, total.slowestMs))),
@@ -44,6 +51,7 @@
 <div
   class="traffic-chart number"
   class:beside={isSideBySide}
+  class:alone={!hasLatency}
   role="group"
   aria-label={words.summary(
     formatClock(data.from),
@@ -57,15 +65,17 @@
       {#snippet children(area)}<RequestBars {data} {area} {onFailure} />{/snippet}
     </PlotFrame>
   </div>
-  <PlotFrame {data} title={words.latency} limit={latencyLimit} format={formatLatency}>
-    {#snippet children({ columns, toY })}
-      <div class="key"><span>{words.mean}</span><span class="slowest">{words.slowest}</span></div>
-      <svg aria-hidden="true">
-        <path class="slowest" d={latencyPath(columns, ({ slowestMs }) => toY(slowestMs))} />
-        <path d={latencyPath(columns, (bucket) => toY(meanMsOf(bucket)))} />
-      </svg>
-    {/snippet}
-  </PlotFrame>
+  {#if hasLatency}
+    <PlotFrame {data} title={words.latency} limit={latencyLimit} format={formatLatency}>
+      {#snippet children({ columns, toY })}
+        <div class="key"><span>{words.mean}</span><span class="slowest">{words.slowest}</span></div>
+        <svg aria-hidden="true">
+          <path class="slowest" d={latencyPath(columns, ({ slowestMs }) => toY(slowestMs))} />
+          <path d={latencyPath(columns, (bucket) => toY(meanMsOf(bucket)))} />
+        </svg>
+      {/snippet}
+    </PlotFrame>
+  {/if}
 </div>
 
 <style>
@@ -78,6 +88,9 @@
   .beside {
     grid-template: 1fr / 5fr minmax(14em, 3fr);
     column-gap: 1em;
+  }
+  .alone {
+    grid-template: 1fr / 1fr;
   }
   .requests {
     display: grid;

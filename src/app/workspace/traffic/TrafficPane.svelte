@@ -196,6 +196,7 @@
         period={count}
         now={now < end ? now : undefined}
         isSideBySide={!hasDetails || width >= SMALL}
+        hidesLowLatency={isPresenting && !hasDetails}
         onFailure={show}
       />
       {#if hasDetails}<TrafficDetails {traffic} {span} onFailure={show} />{/if}
@@ -279,6 +280,10 @@
     column-gap: 1em;
     height: var(--row);
     overflow: hidden;
+  }
+  .projected.small .legend {
+    column-gap: 0.6em;
+    font-size: 0.8em;
   }
   .legend i {
     height: 100%;
