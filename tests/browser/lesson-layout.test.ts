@@ -18,6 +18,7 @@ import type { Block, LessonModule } from '../../src/worker/protocol.ts';
 import { openingView, type Screen, screensOf } from './lesson-layout/views.ts';
 import type { LessonLanguage } from '../../src/lib/languages.ts';
 import { courses } from '../../src/app/learning/library/lessons.ts';
+import { demo } from '../../src/app/teaching/present/demo.svelte.ts';
 import { editorState } from '../../src/app/workspace/editor/editor-state.svelte.ts';
 
 // The editor takes no room from the panel, and Monaco is slow to load.
@@ -219,6 +220,41 @@ describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
       expect(faults).toEqual([]);
     },
   );
+});
+
+describe.each(LANGUAGES)("a demo's panel (%s)", (language) => {
+  afterAll(async () => {
+    await open(modules[0]);
+    await vi.waitUntil(() => inPanel('.windows').length === 0 && inPanel('h2').length > 0);
+  });
+
+  it('shows the speaker notes of each step without scrolling on a laptop', async () => {
+    await use(language, 1366, 650);
+    const demos = all.filter((each) => each.lesson.kind === 'demo');
+    const tooLong: string[] = [];
+    for (const module of demos) {
+      await open(module);
+      const [first] = module.lesson.steps;
+      await vi.waitUntil(() => inPanel('.windows').length > 0, { timeout: 60_000 });
+      await vi.waitUntil(() => first.id in demo.solution, { timeout: 60_000 });
+      for (const step of module.lesson.steps) {
+        const opening = openingView(module.lesson, module.words[language], step);
+        const solved = screensOf(module.lesson, module.words[language], step).at(-1).view;
+        for (const view of [opening, solved]) {
+          world.lesson = view;
+          await settle();
+          await new Promise(requestAnimationFrame);
+          await new Promise(requestAnimationFrame);
+          const { scrollHeight, clientHeight } = part('.scroller');
+          expect(part('.notes').textContent.trim()).not.toBe('');
+          if (scrollHeight > clientHeight)
+            tooLong.push(`${module.lesson.id}, ${step.id}: ${scrollHeight - clientHeight} px`);
+        }
+      }
+    }
+    expect(demos.length).toBeGreaterThan(7);
+    expect(tooLong).toEqual([]);
+  });
 });
 
 describe('a long made-up step', () => {

@@ -42,6 +42,79 @@ test("a presenter's remote steps a demo forwards and back in the projector windo
   expect([...errors, ...projectorErrors]).toEqual([]);
 });
 
+test('the class sees an answer beside its question, and a container large and without an empty chart', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openLesson(page, 'one-goes-one-comes');
+  const opened = page.waitForEvent('popup');
+  await page.getByRole('button', { name: 'Open a window for the class' }).click();
+  const projector = await opened;
+  await projector.setViewportSize({ width: 1280, height: 720 });
+  const caption = projector.locator('.caption');
+  const options = caption.locator('.question li');
+  /** Presses the big button until it has another label. A press right after another is ignored. */
+  async function press(label: string, next: string): Promise<void> {
+    const button = (text: string) => page.locator('.foot .big', { hasText: text });
+    await advanceUntil(
+      page,
+      async () => {
+        if ((await button(label).count()) > 0) await page.keyboard.press('PageDown');
+        return (await button(label).count()) === 0;
+      },
+      { step: 50 },
+    );
+    await advanceUntil(page, button(next), { step: 500 });
+  }
+  await press('Run', 'Next');
+  await press('Next', 'Run');
+  await expect(options).toHaveCount(3);
+  await expect(caption.locator('.true')).toHaveCount(0);
+
+  await press('Run', 'Next');
+  await expect(caption.locator('.explanation')).toContainText('only one Pod?');
+  await expect(caption.locator('.question')).toContainText('ten seconds after the deletion?');
+  await expect(options).toHaveText([/one of them is new/]);
+  await expect(caption.locator('.question + .explanation')).toBeVisible();
+  await expect(projector.locator('.traffic')).toContainText('Requests/s');
+  await expect(projector.locator('.traffic')).not.toContainText('Latency');
+
+  await press('Next', 'Run');
+  await press('Run', 'Next');
+  const texts = '.subject-picture text';
+  await expect(projector.locator(texts, { hasText: /^container$/ }).first()).toBeVisible();
+  await expect(projector.locator(texts, { hasText: '0 → 1' })).toBeVisible();
+  await expect(projector.locator(texts)).toHaveText(await page.locator(texts).allTextContents());
+  const scale = await projector
+    .locator('.subject-picture > g')
+    .evaluate((group: SVGGElement) => group.getScreenCTM()?.a);
+  expect(scale).toBeGreaterThan(1.25);
+});
+
+test("a demo's handout has each step's picture, and only the solution shows an outcome", async ({
+  page,
+  context,
+}) => {
+  await page.goto('/?lang=en#demos');
+  const opened = context.waitForEvent('page');
+  await page
+    .locator('#demos')
+    .getByRole('link', { name: /^Handout: Self-healing/ })
+    .click();
+  const handout = await opened;
+  const errors = collectErrors(handout);
+  await expect(handout.getByRole('button', { name: 'Print' })).toBeEnabled({ timeout: 200_000 });
+  const steps = handout.locator('.solution .steps > li');
+  await expect(steps).toHaveCount(5);
+  await expect(steps.filter({ has: handout.locator('.subject-picture') })).toHaveCount(5);
+  await expect(steps.nth(2).locator('.subject-picture')).toContainText('0 → 1');
+  await expect(steps.nth(2)).toHaveCSS('break-inside', 'avoid');
+  await handout.getByRole('checkbox').uncheck();
+  await expect(handout.locator('.subject-picture')).toHaveCount(4);
+  await expect(handout.locator('article')).not.toContainText('0 → 1');
+  expect(errors).toEqual([]);
+});
+
 /** Makes storage throw, as browsers do in third-party frames when cookies are blocked. */
 function refuseStorage(): void {
   const refuse = {

@@ -30,7 +30,11 @@
   import type { MirroredPart, MirrorPlace } from './mirror.ts';
   import Mirrored from './Mirrored.svelte';
   import Caption from './Caption.svelte';
-  import { consoleRowsFor } from '../../workspace/console/console-rows.ts';
+  import { innerHeight, innerWidth } from 'svelte/reactivity/window';
+  import { layOutPicture } from '../../../lib/picture/layout.ts';
+  import { fonts } from '../../../lib/picture/text-size.ts';
+  import { audienceRowsFor } from '../../workspace/console/console-rows.ts';
+  import { dictionary } from '../../workspace/picture/messages.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
@@ -40,6 +44,11 @@
 
   /** The most rows that a pager takes from the cluster view. */
   const PAGE_ROWS_MAX = 12;
+  /** The size of the picture's text in em, below which the console gives up rows. */
+  const PICTURE_TEXT = 1.125;
+  /** The width of a character of the console in em, and the characters that its margins take. */
+  const CELL_WIDTH = 0.6;
+  const MARGIN_COLUMNS = 4;
   /** The most of the window's width that the panes beside the cluster take together. */
   const SIDES_SHARE = 0.56;
 
@@ -72,16 +81,48 @@
   });
   onMount(() => void startPage(followPresenter()));
 
-  let rows = $state(consoleRowsFor(''));
+  let rows = $state(1);
+  let captionHeight = $state(0);
+  let consoleBox = $state<HTMLElement>();
+  let chartHeight = $state(0);
+  let consoleWidth = $state(0);
+  const isChartOpen = $derived(hasChart() && !isChartFolded());
+  /** Beside the console, the chart takes no height from the picture. */
+  const isChartBeside = $derived(
+    isChartOpen &&
+      !chartState.hasDetails &&
+      shell.shown.length === 1 &&
+      partsAt('bottom').length === 0,
+  );
+
+  /** The close-up's height at a scale of 1. It does not depend on the room that the console leaves. */
+  const pictureHeight = $derived.by(() => {
+    const picture = presenter?.view === 'close-up' && shownPicture.closeUp?.view?.picture;
+    if (!picture) return 0;
+    const room = { width: innerWidth.current ?? 0, height: innerHeight.current ?? 0 };
+    return layOutPicture(picture, room, dictionary.current).height;
+  });
+
   function fitRows(): void {
-    const forTabs = shell.terminals.length > 1 ? 1 : 0;
-    rows =
-      forTabs +
-      Math.max(
-        ...shell.shown.map(({ feed, pagerRows }) =>
-          pagerRows ? Math.min(PAGE_ROWS_MAX, pagerRows.length) : consoleRowsFor(feed.transcript),
-        ),
-      );
+    if (!consoleBox || consoleWidth === 0) return;
+    const letter = Number.parseFloat(getComputedStyle(consoleBox).fontSize);
+    const { length } = shell.shown;
+    const columns = Math.floor(consoleWidth / length / (CELL_WIDTH * letter)) - MARGIN_COLUMNS;
+    // Another terminal may still show the output of an earlier step's command.
+    const commands = Math.max(presenter?.commands ?? 1, length - 1);
+    const typed = presenter?.line.text.length ?? 0;
+    const forPicture = (pictureHeight * PICTURE_TEXT * letter) / fonts.caption.size;
+    const forChart = isChartBeside ? 0 : chartHeight;
+    const spare =
+      Math.floor(
+        ((innerHeight.current ?? 0) - captionHeight - forChart - forPicture) / (1.4 * letter),
+      ) - 1;
+    const needed = shell.shown.map(({ feed, pagerRows }) =>
+      pagerRows
+        ? Math.min(PAGE_ROWS_MAX, pagerRows.length)
+        : audienceRowsFor(feed.transcript, { columns, commands, typed, spare }),
+    );
+    rows = Math.max(...needed) + (shell.terminals.length > 1 ? 1 : 0);
   }
   $effect(fitRows);
   onMount(() => world.onAnyTerminal(fitRows));
@@ -142,7 +183,9 @@
 {/snippet}
 
 <div class="class" style:--rows={rows}>
-  {#if id !== undefined && lesson.words}<Caption onact={act} />{:else}<span></span>{/if}
+  <div bind:offsetHeight={captionHeight}>
+    {#if id !== undefined && lesson.words}<Caption onact={act} />{/if}
+  </div>
   <div class="panes">
     {@render mirrored('left', sideShare)}
     <div class="middle">
@@ -155,39 +198,48 @@
         isReadOnly
       />
       {@render mirrored('main', 1)}
+      {#if !isFull && document.fullscreenEnabled}
+        <Button class="full" title={messages.current.openAbout} onclick={toggleFullScreen}>
+          {messages.current.fullScreen} <kbd>F</kbd>
+        </Button>
+      {/if}
     </div>
     {@render mirrored('right', sideShare)}
   </div>
-  <div
-    class="chart"
-    class:open={hasChart() && !isChartFolded()}
-    class:large={hasChart() && chartState.hasDetails}
-  >
-    {#if hasChart()}<TrafficPane isPresenting isReadOnly />{/if}
-  </div>
-  {@render mirrored('bottom', 1)}
-  <div class="typed" id="pane-console" hidden={partsAt('bottom').length > 0}>
-    <TerminalGrid>
-      {#snippet children(terminal)}
-        <TerminalConsole {terminal} onleave={() => undefined} onopen={() => undefined} />
-      {/snippet}
-    </TerminalGrid>
+  <div class="bottom" class:beside={isChartBeside}>
+    <div
+      class="chart"
+      bind:offsetHeight={chartHeight}
+      class:open={isChartOpen}
+      class:large={hasChart() && chartState.hasDetails}
+    >
+      {#if hasChart()}<TrafficPane isPresenting isReadOnly />{/if}
+    </div>
+    {@render mirrored('bottom', 1)}
+    <div
+      class="typed"
+      id="pane-console"
+      hidden={partsAt('bottom').length > 0}
+      bind:this={consoleBox}
+      bind:clientWidth={consoleWidth}
+    >
+      <TerminalGrid>
+        {#snippet children(terminal)}
+          <TerminalConsole {terminal} onleave={() => undefined} onopen={() => undefined} />
+        {/snippet}
+      </TerminalGrid>
+    </div>
   </div>
 </div>
 {#if partsAt('over').length > 0}<div class="over">{@render mirrored('over', 0.97)}</div>{/if}
 {#if !lifecycle.hasStarted}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
-{#if !isFull && document.fullscreenEnabled}
-  <Button class="full" onclick={toggleFullScreen}>
-    {messages.current.fullScreen} <kbd>F</kbd>
-  </Button>
-{/if}
 {#if presenter?.isBlack}<div class="black"></div>{/if}
 
 <style>
   .class {
     --letter: max(12px, min(1.25vw, 2.2223vh));
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto auto / minmax(0, 1fr);
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
     height: 100dvh;
     font-size: var(--letter);
   }
@@ -209,6 +261,23 @@
     flex: 1;
     min-width: 0;
   }
+  /* The bar has no buttons here, and text only during a replay. */
+  .class :global(.picture-bar) {
+    min-height: 0;
+  }
+  .bottom {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .beside {
+    grid-template-columns: minmax(0, 1fr) 40%;
+  }
+  .beside .chart.open {
+    order: 1;
+    height: auto;
+    min-height: 8.5em;
+    border-left: 1px solid var(--hairline);
+  }
   .chart.open {
     height: 8.5em;
   }
@@ -225,7 +294,7 @@
   }
   .typed {
     position: relative;
-    height: calc(var(--rows) * 1.4 * var(--letter) + 14px);
+    min-height: calc(var(--rows) * 1.4 * var(--letter) + 14px);
     background: var(--screen);
     border-top: 1px solid var(--hairline);
   }
@@ -239,10 +308,11 @@
     color: var(--quiet);
     font-size: 24px;
   }
-  :global(.button.full) {
-    position: fixed;
-    right: 8px;
-    bottom: 8px;
+  .middle > :global(.button.full) {
+    position: absolute;
+    top: 4px;
+    right: 4px;
+    z-index: 11;
     background: var(--raised);
     opacity: 0.7;
   }

@@ -3,6 +3,7 @@
    * The caption for the audience: first the task and its question, then the cue, then the outcome.
    * It is derived from the lesson's state, so each window computes it by itself.
    */
+  import { plainText } from '../../../worker/for-lessons.ts';
   import type { Block } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { isButton } from '../../learning/lesson/actions/is-button.ts';
@@ -30,6 +31,11 @@
   const options = $derived(shownOptions(question));
 
   const LETTERS = 'ABCDEFGH';
+  /** The characters in two lines of the largest text. */
+  const TWO_LINES = 190;
+
+  const isShort = ([block, ...others]: readonly Block[]): boolean =>
+    others.length === 0 && !!block && 'text' in block && plainText(block.text).length <= TWO_LINES;
 </script>
 
 <!-- Buttons are left out, because the audience sees their effect. -->
@@ -40,15 +46,22 @@
   {/each}
 {/snippet}
 
-{#snippet optionList()}
-  {#if options.length > 0}
-    <ol class:known={right}>
-      {#each options as [id, spans], index (id)}
-        <li class:true={right?.includes(id)}>
-          <b>{LETTERS[index]}</b><span><RichText {spans} /></span>
-        </li>
-      {/each}
-    </ol>
+<!-- Options are never drawn without their question. -->
+{#snippet questionWithOptions(isMain: boolean)}
+  {#if question}
+    <div class="question" class:brief={!isMain}>
+      <p class:main={isMain}><RichText spans={question.question} isInControl /></p>
+      <ol>
+        {#each options as [id, spans], index (id)}
+          {#if !right || right.includes(id)}
+            <li class:true={right}>
+              <b>{LETTERS[index]}</b><span><RichText {spans} isInControl /></span>
+              {#if right}<span role="img" aria-label={messages.current.rightAnswer}>✓</span>{/if}
+            </li>
+          {/if}
+        {/each}
+      </ol>
+    </div>
   {/if}
 {/snippet}
 
@@ -59,20 +72,15 @@
   {:else if step === undefined}
     <p class="main">{lesson.words?.title ?? '…'}</p>
     <p>{lesson.words?.about ?? messages.current.preparing}</p>
+  {:else if lesson.isOver && !lesson.awaitsOutcome}
+    {#if right}{@render questionWithOptions(false)}{/if}
+    <div class="explanation">{@render text(step.done, isShort(step.done))}</div>
+  {:else if cue}
+    {@render questionWithOptions(false)}
+    {#key cue.id}<div class="main"><Cue {cue} words={step.cues} {onact} /></div>{/key}
   {:else}
-    {#if lesson.isOver}
-      <!-- Below the explanation, the options would seem to answer its closing question. -->
-      {@render optionList()}
-      {@render text(step.done, true)}
-    {:else if cue}
-      {#key cue.id}<div class="main"><Cue {cue} words={step.cues} {onact} /></div>{/key}
-    {:else if question}
-      {@render text(step.task, false)}
-      <p class="main"><RichText spans={question.question} /></p>
-    {:else}
-      {@render text(step.task, true)}
-    {/if}
-    {#if !lesson.isOver}{@render optionList()}{/if}
+    {@render text(step.task, !question)}
+    {@render questionWithOptions(true)}
   {/if}
 </section>
 
@@ -86,7 +94,7 @@
      * Room for a question with its context, so that the cluster view does not move between steps.
      */
     min-height: 7.9em;
-    padding: 0.7em 1.2em 0.8em;
+    padding: 0.55em 1.2em 0.6em;
     background: var(--paper);
     border-bottom: 1px solid var(--hairline);
     color: var(--ink);
@@ -95,7 +103,42 @@
   }
   p {
     margin: 0;
-    text-wrap: balance;
+    font-size: 1.125em;
+    text-wrap: pretty;
+  }
+  .question {
+    display: grid;
+    gap: 0.35em;
+  }
+  .brief {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.2em 0.8em;
+  }
+  .brief p {
+    color: var(--quiet);
+    font-size: 1em;
+  }
+  .brief ol {
+    margin: 0;
+    font-size: 1em;
+  }
+  .explanation {
+    display: grid;
+    gap: 0.2em;
+  }
+  .explanation > p:not(.main),
+  .explanation > :global(:is(ol, ul)) {
+    font-size: 1.25em;
+    font-weight: 560;
+    line-height: 1.3;
+  }
+  /* Short items share a line, which leaves the height to the picture. */
+  .explanation :global(.moment-list) {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 1em;
   }
   .main {
     font-size: 1.5em;
@@ -114,6 +157,7 @@
     flex-wrap: wrap;
     gap: 0.4em 0.8em;
     margin: 0.15em 0 0;
+    font-size: 1.125em;
     padding: 0;
     list-style: none;
   }
@@ -121,12 +165,9 @@
     display: flex;
     align-items: center;
     gap: 0.55em;
-    padding: 0.2em 0.8em 0.25em 0.25em;
+    padding: 0.1em 0.8em 0.1em 0.15em;
     border: 2px solid var(--hairline);
     border-radius: 1.4em;
-    transition:
-      opacity 400ms var(--ease),
-      border-color 400ms var(--ease);
   }
   b {
     display: grid;
@@ -138,12 +179,9 @@
     background: var(--sunken);
     font-weight: 680;
   }
-  .known li {
-    opacity: 0.55;
-  }
-  .known .true {
+  .true {
     border-color: var(--ready);
-    opacity: 1;
+    font-weight: 600;
   }
   .true b {
     background: var(--ready);

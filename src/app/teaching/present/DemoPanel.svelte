@@ -22,6 +22,7 @@
   import { audience } from './audience.svelte.ts';
   import Clock from './Clock.svelte';
   import { demo } from './demo.svelte.ts';
+  import { fitText } from './fit-text.ts';
   import Remote from './Remote.svelte';
   import type { RemoteCommand } from './remote.ts';
   import { messages } from './messages.ts';
@@ -39,6 +40,7 @@
   const notes = $derived(
     [world.lesson?.step, cue?.id].flatMap((key) => step?.notes[key ?? ''] ?? []),
   );
+  const showsCue = $derived(cue !== undefined && phase === 'playing');
   const forwardLabel = $derived(
     {
       'set-up': messages.current.preparing,
@@ -86,21 +88,26 @@
       <p class="quiet" role="status">{messages.current.preparing}</p>
     {:else}
       {#if phase !== 'end'}
-        <h3>{messages.current.say}</h3>
-        <div class="notes"><Blocks blocks={notes} {onact} /></div>
-      {/if}
-      {#if cue && phase !== 'end' && !lifecycle.isInPast}
-        {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
+        <h3 class="unseen">{messages.current.say}</h3>
+        <div class="notes" {@attach fitText}><Blocks blocks={notes} {onact} /></div>
       {/if}
     {/if}
   </ScrollingText>{/key}
 
-{#if step}
+{#if step && cue && phase !== 'end' && !lifecycle.isInPast}
+  <!-- It stays mounted for the whole step, because it sets the speed and the camera. -->
+  <div class="current-cue" hidden={!showsCue}>
+    {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
+  </div>
+{/if}
+{#if step && phase !== 'end' && !showsCue}
   <section class="then">
     <h3>{messages.current.press}</h3>
     {#if phase === 'question'}
       {#each demo.actions as action, index (index)}
-        {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
+        {#if 'command' in action}<div class="typed" title={lesson.fillNames(action.command)}>
+            <CommandText command={action.command} />
+          </div>
         {:else if 'visitors' in action}<p>{describeVisitors(action.visitors)}</p>
         {:else if 'fault' in action}<p><FaultText fault={lesson.fillNames(action.fault)} /></p>
         {:else if 'visit' in action}<code>{lesson.fillNames(action.visit)}</code>
@@ -108,8 +115,9 @@
       {/each}
     {:else if phase === 'playing'}<p>{messages.current.thenWait}</p>
     {:else if phase === 'over' && following}
-      <p>
+      <p class="following">
         <RichText
+          isInControl
           spans={following.predict?.question ??
             following.task.flatMap((block) => ('text' in block ? block.text : []))}
         />
@@ -117,15 +125,8 @@
     {:else if phase === 'over'}<p>{messages.current.thenEnd}</p>{/if}
   </section>
 {/if}
-<div class="windows">
-  {#if audience.windows.size > 0}
-    <p role="status">
-      <strong>{messages.current.isOpen}</strong>
-      {messages.current.openAbout}
-      {messages.current.staysHere}
-    </p>
-    <Button onclick={() => audience.open()}>{messages.current.another}</Button>
-  {:else}
+{#if audience.windows.size === 0}
+  <div class="windows">
     {#if audience.isBlocked}
       <p role="alert">
         {messages.current.blocked}
@@ -134,9 +135,9 @@
     {:else}
       <Button icon="present" onclick={() => audience.open()}>{messages.current.open}</Button>
     {/if}
-    <Button onclick={present}>{messages.current.here}</Button>
-  {/if}
-</div>
+    <Button title={messages.current.hereAbout} onclick={present}>{messages.current.here}</Button>
+  </div>
+{/if}
 <div class="foot">
   <Button icon="left" label={messages.current.back} onclick={() => press('back')} />
   <NextButton
@@ -149,6 +150,9 @@
     label={messages.current.black}
     onclick={() => press('black')}
   />
+  {#if audience.windows.size > 0}
+    <Button icon="present" label={messages.current.another} onclick={() => audience.open()} />
+  {/if}
 </div>
 
 <style>
@@ -170,21 +174,45 @@
   }
   .notes {
     display: grid;
-    gap: 12px;
-    font-size: 17px;
+    gap: 0.5em;
+    --reading: 1.36;
+    line-height: var(--reading);
+  }
+  .notes:lang(zh) {
+    --reading: 1.55;
+  }
+  .current-cue {
+    flex: none;
+    padding: 6px var(--inset);
+    border-top: 1px solid var(--hairline);
+    font-size: var(--type);
+    --reading: 1.36;
   }
   .then {
     display: grid;
     flex: none;
-    gap: 8px;
-    padding: 10px var(--inset) 12px;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 2px;
+    padding: 4px var(--inset) 6px;
     border-top: 1px solid var(--hairline);
     color: var(--quiet);
-    font-size: 14px;
+    font-size: var(--type);
+    --reading: 1.36;
   }
-  .typed {
-    border-radius: 8px;
+  /* One line each: the console shows the whole command. */
+  .following,
+  .typed :global(code) {
     overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .typed :global(code) {
+    padding: 1px 6px;
+    border-radius: 4px;
+    font-size: 12px;
+  }
+  .typed :global(wbr) {
+    display: none;
   }
   .quiet {
     color: var(--quiet);
@@ -207,26 +235,15 @@
   }
   .windows {
     flex: none;
-    display: grid;
-    justify-items: start;
-    padding: 6px 12px;
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    padding: 1px 8px;
     border-top: 1px solid var(--hairline);
   }
   /* On a small screen the speaker notes get all the room. */
   @media (--tablet), (max-height: 500px) {
-    .then,
-    .windows p[role='status'] {
-      display: none;
-    }
-    .windows {
-      display: flex;
-      padding: 2px 8px;
-    }
-    .notes {
-      gap: 8px;
-      font-size: var(--type-large);
-    }
-    h3 {
+    .then {
       display: none;
     }
   }

@@ -74,6 +74,8 @@ class Audience {
     const made = window.open(this.address, '_blank', 'popup,width=1280,height=720');
     this.isBlocked = made === null;
     made?.focus();
+    const { isOpen, openAbout } = messages.current;
+    if (made !== null) notify(`${isOpen} ${openAbout}`, 'good');
   }
 
   #start(): void {
@@ -135,6 +137,7 @@ class Audience {
       ...{
         isBlack,
         isAtEnd,
+        commands: lesson.isDemo ? demo.commands : 1,
         pointed,
         causes: help.causes,
         line: this.#line,

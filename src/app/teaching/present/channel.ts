@@ -29,6 +29,8 @@ export interface PresenterState {
   readonly theme: Theme;
   readonly isBlack: boolean;
   readonly isAtEnd: boolean;
+  /** How many of the console's last commands the class should see. */
+  readonly commands: number;
   /** The thing that the presenter points at. */
   readonly pointed: Referent | undefined;
   readonly view: LessonPane | 'close-up';

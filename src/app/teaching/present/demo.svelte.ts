@@ -38,9 +38,12 @@ class Demo {
     if (step === undefined) return 'set-up';
     if (this.isRunning) return 'playing';
     if (lifecycle.isInPast) return 'past';
-    if (lesson.isOver) return 'over';
+    if (lesson.isOver) return lesson.awaitsOutcome ? 'playing' : 'over';
     return this.#played === step ? 'playing' : 'question';
   }
+
+  /** The number of commands in this step, including the presenter's own experiments. */
+  readonly commands = $derived(this.#countTicks('input'));
 
   get actions(): readonly LearnerAction[] {
     return lesson.forSession(this.solution[world.lesson?.step ?? ''] ?? []);
@@ -84,7 +87,7 @@ class Demo {
       lesson.isAtEnd = false;
       return;
     }
-    const isAtStart = phase === 'question' && !this.#hasActed;
+    const isAtStart = phase === 'question' && this.commands + this.#countTicks('fault') === 0;
     this.#stop();
     const before = isAtStart ? world.lesson?.steps[lesson.stepIndex - 1]?.begunAt : undefined;
     if (before !== undefined) await world.director?.seek(before);
@@ -101,12 +104,10 @@ class Demo {
     await world.restartStep();
   }
 
-  /** Whether there was any input in this step, including the presenter's own experiments. */
-  get #hasActed(): boolean {
+  #countTicks(wanted: 'input' | 'fault'): number {
+    void world.version;
     const { begunAt } = lesson;
-    return world.model.ticks.some(
-      ({ at, kind }) => at > begunAt && (kind === 'input' || kind === 'fault'),
-    );
+    return world.model.ticks.filter(({ at, kind }) => at > begunAt && kind === wanted).length;
   }
 
   #acceptPress(): boolean {
