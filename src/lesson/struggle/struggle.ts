@@ -153,15 +153,18 @@ interface Occurrence {
 function* problemsIn(
   { guess, mistakes, solvedAt }: StepRecord,
   { missed, help, review, isGivenUp }: Mark,
-  { id }: Step,
-  { outcomes }: LessonModule,
+  { id, open }: Step,
+  { outcomes, words }: LessonModule,
 ): Generator<Occurrence> {
+  // A task may ask for a command that fails. If the learner edits a file, the error is in that.
+  const task = open === undefined ? (words.en.steps[id]?.task ?? []) : [];
+  const given = task.flatMap((block) => ('command' in block ? block.command : []));
   const right = outcomes?.[id] ?? guess?.outcome;
   if (guess && right !== undefined && guess.option !== right)
     yield { problem: { is: 'prediction', option: guess.option }, at: guess.at };
   for (const { at, ...mistake } of mistakes) {
     if (mistake.is !== 'command') yield { problem: mistake, at };
-    else {
+    else if (!given.includes(mistake.line)) {
       const { error, line } = mistake;
       yield { problem: { is: 'command', error, command: knownCommandOf(line) }, at, line };
     }

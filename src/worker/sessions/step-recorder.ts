@@ -92,10 +92,12 @@ export class StepRecorder {
     if (line === undefined) return;
     this.running.delete(terminal);
     const { output, step } = line;
+    // An exit status alone is often an answer, as from `kubectl auth can-i` or `ssh HOST reboot`.
     const hasFailed =
-      status === undefined
-        ? errorLine.test(output)
-        : status !== 0 && status !== 130 && output.trim() !== '';
+      status !== 0 &&
+      status !== 130 &&
+      !/systemctl status|journalctl/.test(line.text) &&
+      (errorLine.test(output) || (status !== undefined && commandErrorOf(output) !== 'other'));
     if (hasFailed) this.failures.push({ line, endedAt: at, isIntended: false });
     else if (step.solvedAt === undefined) this.noteWrongSettings(at, step);
   }
