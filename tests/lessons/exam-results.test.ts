@@ -155,6 +155,19 @@ describe('lesson results', () => {
     expect(csv[2]).toMatch(/^"Bo","your-first-pod",1,4,25,"no",.*",{12}1,"\t0.1.0",,/);
   });
 
+  it('counts the learners who opened and solved each task, and their missed goals', async () => {
+    const struggles = join(folder, 'struggles.csv');
+    const other = handedIn({ name: 'Bo', sessions: { one: undone }, scores: {} });
+    await results({ 'ada.json': handedIn(), 'bo.json': other }, { isVerified: true, struggles });
+    const rows = readFileSync(struggles, 'utf8').split('\r\n').slice(1, -1);
+    expect(rows.map((row) => row.replace(/^"small",.*?,2,,/, ''))).toEqual([
+      '"one","Settings",2,1,,,,,,,,',
+      '"one",,,,,,,"Missed goal",1,"map",,"Map"',
+      '"one",,,,,,,"Missed goal",1,"mode",,"Mode"',
+      '"two","Settings",0,0,,,,,,,,',
+    ]);
+  });
+
   it('exposes points that the replay does not earn', async () => {
     const scores = { one: { points: 3 }, two: { points: 3 } };
     const forged = handedIn({

@@ -3,6 +3,7 @@ import { firstRelease } from '../../lib/release.ts';
 import { compareEditions, type MarkComparison, markStatusOf } from '../results/comparison.ts';
 import { type TypedLines, typedLinesOf } from '../results/copied-sessions.ts';
 import { isFromEarlierRelease } from '../results/earlier-release.ts';
+import { type TaskRecord, taskRecordOf } from '../struggle/task-record.ts';
 import type { ExamName } from '../exams-data.ts';
 import { setCodeOf } from './draw.ts';
 import type { ExamFile } from './exam-file.ts';
@@ -15,6 +16,8 @@ export interface ExamMark extends ExamScore, Pick<ExamFile, 'isPractice' | 'seed
   readonly comparison: MarkComparison;
   /** The code of a practice set, for which `isPassed` means nothing. */
   readonly setCode: string | undefined;
+  /** Set after a replay. */
+  readonly records?: readonly TaskRecord[] | undefined;
 }
 
 /** Returns the code of a practice set, or undefined for a mock exam. */
@@ -92,7 +95,9 @@ export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMa
     markStatusOf(comparison) === 'unverified'
       ? scoreExam(exam, { ...cappedClaims(file, exam), ...late }, file.answers)
       : score;
-  return { ...shown, certification: exam.exam, isPractice, seed, seconds, comparison, setCode };
+  const records = replays && exam.tasks.map((task) => taskRecordOf(task, replays[task.id]));
+  const attempt = { certification: exam.exam, isPractice, seed, seconds };
+  return { ...shown, ...attempt, comparison, setCode, records };
 }
 
 const cappedClaims = ({ scores }: ExamFile, { tasks }: Exam): Scores =>

@@ -16,13 +16,13 @@ export function struggleCsv(
   lessons: readonly LessonStruggle<unknown>[],
   language: LessonLanguage = 'en',
 ): string {
-  const rows = lessons.flatMap(({ module, edition, learners, steps }) =>
+  const rows = lessons.flatMap(({ id, title, edition, learners, steps }) =>
     steps.flatMap(({ step, number, problems, ...counts }): CsvCell[][] => {
-      const { title, steps: stepWords } = module.words[language];
-      const words = stepWords[step.id];
-      const place = [module.lesson.id, title, edition, currentRelease, learners, number, step.id];
-      const { reached, solved, helped, unrecorded, mistaken } = counts;
-      const totals = [stepSentence(step, words), reached, solved, helped, unrecorded, mistaken];
+      const words = counts.words[language];
+      const place = [id, title[language], edition, currentRelease, learners, number, step.id];
+      const { reached, solved, helped, unrecorded, mistaken, isTask } = counts;
+      const others = isTask ? blanks(3) : [helped, unrecorded, mistaken];
+      const totals = [stepSentence(step, words), reached, solved, ...others];
       return [
         [...place, ...totals, ...blanks(5)],
         ...problems.map(({ problem, examples }) => {
@@ -42,5 +42,5 @@ const blanks = (length: number): CsvCell[] => Array.from({ length });
 const idOf = ({ is: _, ...ids }: StepProblem): string =>
   Object.values(ids)
     .flat()
-    .filter((id) => id !== undefined)
+    .filter((each) => each !== undefined)
     .join(' ');

@@ -1,5 +1,5 @@
 /** Counts, for each step of a class's lessons, the learners who reached it, solved it, needed help or made a mistake. */
-import type { LessonModule } from '../course.ts';
+import type { Bilingual, LessonModule } from '../course.ts';
 import type { Step } from '../lesson.ts';
 import { allStepsOf, editionOf } from '../results/editions.ts';
 import { type HelpKind, kindsIn } from '../results/help-used.ts';
@@ -8,10 +8,13 @@ import type { ResultRow } from '../results/result-row.ts';
 import type { ReviewVerdict } from '../review/review.ts';
 import { type CommandError, knownCommandOf } from './command-errors.ts';
 import type { StepRecord } from './step-record.ts';
+import { wordsOfTask } from './task-record.ts';
+import type { StepWords } from '../words.ts';
 
 export interface MarkedWork {
   readonly row: ResultRow;
   readonly module?: LessonModule | undefined;
+  readonly exam?: { readonly title: Bilingual } | undefined;
   /** Tells learners apart. Defaults to the name in the file. */
   readonly learner?: string | undefined;
 }
@@ -40,11 +43,17 @@ export interface CountedProblem<Work> {
   readonly examples: readonly Example<Work>[];
 }
 
-/** All numbers count learners. */
-export interface StepStruggle<Work> {
+export interface StepStruggle<Work> extends StepCounts<Work> {
   readonly step: Step;
-  /** From 1. Undefined for a step that only an earlier edition has. */
+  readonly words: Bilingual<StepWords | undefined>;
+  /** Whether it is an exam's task. That has no help, and only its missed goals are known. */
+  readonly isTask: boolean;
+  /** From 1. Undefined for a task, and for a step that only an earlier edition has. */
   readonly number: number | undefined;
+}
+
+/** All numbers count learners. */
+interface StepCounts<Work> {
   readonly reached: number;
   readonly solved: number;
   readonly helped: number;
@@ -59,29 +68,83 @@ export interface StepStruggle<Work> {
 }
 
 export interface LessonStruggle<Work> {
-  readonly module: LessonModule;
-  readonly edition: number;
+  /** The id of the lesson or the exam. */
+  readonly id: string;
+  readonly title: Bilingual;
+  readonly edition: number | undefined;
   readonly learners: number;
   readonly steps: readonly StepStruggle<Work>[];
 }
 
-/** Returns the lessons in the order of their first result. Only replayed results count. */
+/** Returns the lessons and exams in the order of their first result. Only replayed results count. */
 export function strugglesOf<Work extends MarkedWork>(all: readonly Work[]): LessonStruggle<Work>[] {
-  const lessons = new Map<string, { module: LessonModule; learners: Map<string, Work[]> }>();
+  const groups = new Map<string, Map<string, Work[]>>();
   for (const work of all) {
     const { row, module, learner = row.name?.trim().toLowerCase() || row.file } = work;
-    if (module === undefined || row.mark?.records === undefined) continue;
-    const group = lessons.get(module.lesson.id) ?? { module, learners: new Map<string, Work[]>() };
-    lessons.set(module.lesson.id, group);
-    group.learners.set(learner, [...(group.learners.get(learner) ?? []), work]);
+    const id = row.mark?.records ? module?.lesson.id : row.exam?.records?.length && row.lesson;
+    if (!id) continue;
+    const learners = groups.get(id) ?? new Map<string, Work[]>();
+    groups.set(id, learners.set(learner, [...(learners.get(learner) ?? []), work]));
   }
-  return [...lessons.values()].map(({ module, learners }) => ({
-    module,
-    edition: editionOf(module.lesson),
-    learners: learners.size,
-    steps: allStepsOf(module.lesson)
-      .map((step) => countStep(step, module, [...learners.values()]))
-      .filter(({ number, reached }) => number !== undefined || reached > 0),
+  return [...groups].map(([id, byLearner]) => {
+    const learners = [...byLearner.values()];
+    const { module, exam } = learners[0]?.[0] ?? {};
+    return module
+      ? {
+          ...{ id, learners: learners.length, edition: editionOf(module.lesson) },
+          title: { en: module.words.en.title, zh: module.words.zh.title },
+          steps: countSteps(module, learners),
+        }
+      : {
+          ...{ id, learners: learners.length, edition: undefined },
+          title: exam?.title ?? { en: id, zh: id },
+          steps: countTasks(learners),
+        };
+  });
+}
+
+function countSteps<Work extends MarkedWork>(
+  module: LessonModule,
+  learners: readonly (readonly Work[])[],
+): StepStruggle<Work>[] {
+  const { lesson, words } = module;
+  const attemptAt = (step: Step, { row: { mark } }: Work): Attempt | undefined => {
+    const record = mark?.records?.find((each) => each.step === step.id);
+    return (
+      mark &&
+      record && {
+        isSolved: !mark.missing.includes(step.id),
+        isHelpUnrecorded: mark.help.unrecorded.includes(step.id),
+        occurrences: [...problemsIn(record, mark, step, module)],
+      }
+    );
+  };
+  return allStepsOf(lesson)
+    .map((step) => ({
+      ...{ step, isTask: false, number: lesson.steps.indexOf(step) + 1 || undefined },
+      words: { en: words.en.steps[step.id], zh: words.zh.steps[step.id] },
+      ...countLearners(learners, (work) => attemptAt(step, work)),
+    }))
+    .filter(({ number, reached }) => number !== undefined || reached > 0);
+}
+
+function countTasks<Work extends MarkedWork>(
+  learners: readonly (readonly Work[])[],
+): StepStruggle<Work>[] {
+  const all = learners.flat().flatMap(({ row }) => row.exam?.records ?? []);
+  return [...new Set(all.map(({ task }) => task))].map((id) => ({
+    ...{ step: { id, goals: [], hints: [] }, isTask: true, number: undefined },
+    words: wordsOfTask(all.filter(({ task }) => task === id)),
+    ...countLearners(learners, ({ row }) => {
+      const record = row.exam?.records?.find(({ task, isOpened }) => task === id && isOpened);
+      return (
+        record && {
+          isSolved: record.isSolved,
+          isHelpUnrecorded: false,
+          occurrences: record.missed.map(({ goal, at }) => ({ problem: { is: 'missed', goal }, at })),
+        }
+      );
+    }),
   }));
 }
 
@@ -94,25 +157,30 @@ export const byStruggle = (a: StepStruggle<unknown>, b: StepStruggle<unknown>): 
 export const isTrouble = ({ struggled, mistaken }: StepStruggle<unknown>): boolean =>
   struggled + mistaken > 0;
 
+/** One file's work on a step. */
+interface Attempt {
+  readonly isSolved: boolean;
+  readonly isHelpUnrecorded: boolean;
+  readonly occurrences: readonly Occurrence[];
+}
+
 /** @param learners the files of each learner. What any of them shows counts once. */
-function countStep<Work extends MarkedWork>(
-  step: Step,
-  module: LessonModule,
+function countLearners<Work>(
   learners: readonly (readonly Work[])[],
-): StepStruggle<Work> {
+  attemptIn: (work: Work) => Attempt | undefined,
+): StepCounts<Work> {
   const counts = { reached: 0, solved: 0, helped: 0, unrecorded: 0, mistaken: 0, struggled: 0 };
   const counted = new Map<string, { problem: StepProblem; examples: Example<Work>[] }>();
   for (const files of learners) {
     const attempts = files.flatMap((work) => {
-      const { mark } = work.row;
-      const record = mark?.records?.find((each) => each.step === step.id);
-      return mark && record ? { work, mark, record } : [];
+      const attempt = attemptIn(work);
+      return attempt ? { work, ...attempt } : [];
     });
     if (attempts.length === 0) continue;
-    const isSolved = attempts.some(({ mark }) => !mark.missing.includes(step.id));
+    const isSolved = attempts.some((each) => each.isSolved);
     const own = new Map<string, StepProblem>();
-    for (const { work, mark, record } of attempts) {
-      for (const { problem, at, line } of problemsIn(record, mark, step, module)) {
+    for (const { work, occurrences } of attempts) {
+      for (const { problem, at, line } of occurrences) {
         const key = JSON.stringify(problem);
         if (own.has(key) || (isSolved && problem.is === 'missed')) continue;
         own.set(key, problem);
@@ -123,7 +191,7 @@ function countStep<Work extends MarkedWork>(
     }
     const kinds = [...own.values()].map(({ is }) => is);
     const isHelped = kinds.includes('help');
-    const isUnrecorded = attempts.every(({ mark }) => mark.help.unrecorded.includes(step.id));
+    const isUnrecorded = attempts.every((each) => each.isHelpUnrecorded);
     counts.reached += 1;
     counts.solved += Number(isSolved);
     counts.helped += Number(isHelped);
@@ -132,8 +200,6 @@ function countStep<Work extends MarkedWork>(
     counts.struggled += Number(isHelped || !isSolved);
   }
   return {
-    step,
-    number: module.lesson.steps.indexOf(step) + 1 || undefined,
     ...counts,
     // The order must not tell which file came first.
     problems: [...counted]

@@ -5,6 +5,7 @@ export const messages = {
   help: englishHelpWords,
   problems: englishProblemWords,
   step: (number: number) => `Step ${number}`,
+  task: 'Task',
   earlierStep: 'Earlier step',
   missedGoals: 'Missed goals',
   points: (points: number) => (points === 1 ? '1 point' : `${points} points`),
@@ -18,7 +19,6 @@ export const messages = {
   },
   withoutSolution:
     'Without a solution, it only tests whether the work lasts and keeps its safeguards.',
-  title: 'Where did the class struggle?',
   empty: 'Add your learners’ files. Each step appears here when they have been verified.',
   hardest: 'Hardest steps',
   hardestAbout: (struggled: number, reached: number) =>

@@ -1,15 +1,14 @@
 <script lang="ts" generics="Work extends MarkedWork">
   /** One step's counts, and below them its most common problems. */
   import { type MarkedWork, stepSentence, type StepStruggle } from '../../../worker/for-marks.ts';
-  import type { StepWords } from '../../../worker/protocol.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { struggleMessages } from './messages.ts';
+  import { stepLabel, struggleMessages } from './messages.ts';
   import ProblemItem from './ProblemItem.svelte';
 
   interface Props {
     id: string;
     step: StepStruggle<Work>;
-    stepWords: StepWords | undefined;
     /** The number of learners who handed in the lesson. */
     learners: number;
     isOpen: boolean;
@@ -17,13 +16,14 @@
     onopen: (entry: Work, at: number | undefined) => void;
   }
 
-  let { id, step, stepWords, learners, isOpen, ontoggle, onopen }: Props = $props();
+  let { id, step, learners, isOpen, ontoggle, onopen }: Props = $props();
 
   const FOLDED_PROBLEMS = 6;
 
   let isUnfolded = $state(false);
   const words = $derived(struggleMessages.current);
   const { reached, solved, helped, unrecorded, mistaken, struggled, problems } = $derived(step);
+  const stepWords = $derived(step.words[i18n.lessonLanguage]);
   const shown = $derived(isUnfolded ? problems : problems.slice(0, FOLDED_PROBLEMS));
   const parts = $derived({
     unsolved: reached - solved,
@@ -36,7 +36,7 @@
   <tr>
     <th scope="row">
       <button {id} aria-expanded={isOpen} onclick={ontoggle}>
-        <b>{step.number ? words.step(step.number) : words.earlierStep}</b>
+        <b>{stepLabel(step)}</b>
         {stepSentence(step.step, stepWords)}
       </button>
     </th>
@@ -50,10 +50,10 @@
     <td>{reached}</td>
     <td class:short={solved < reached}>{solved}</td>
     <td class:some={helped > 0}>
-      {unrecorded > 0 && unrecorded === reached ? '–' : helped}
+      {step.isTask || (unrecorded > 0 && unrecorded === reached) ? '–' : helped}
       {#if unrecorded > 0}<small>{words.unrecorded(unrecorded)}</small>{/if}
     </td>
-    <td>{mistaken}</td>
+    <td>{step.isTask ? '–' : mistaken}</td>
   </tr>
   {#if isOpen}
     <tr>

@@ -15,13 +15,13 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { download } from '../../ui/download.ts';
-  import { struggleMessages } from './messages.ts';
+  import { stepLabel, struggleMessages } from './messages.ts';
   import StepRow from './StepRow.svelte';
 
   interface Props {
     entries: readonly Work[];
-    /** Opens a learner's session at a simulated time, or else at its end. */
-    onopen: (entry: Work, at: number | undefined) => void;
+    /** Opens a learner's session at a simulated time, or else at its end. In an exam, it is that of a task. */
+    onopen: (entry: Work, at: number | undefined, task: string | undefined) => void;
   }
 
   let { entries, onopen }: Props = $props();
@@ -41,9 +41,8 @@
   /** The steps that the teacher has opened or closed. At first, only the hardest is open. */
   const toggled = new SvelteMap<string, boolean>();
 
-  const idOf = ({ module }: LessonStruggle<Work>, { step }: StepStruggle<Work>): string =>
-    `${uid}-${module.lesson.id}-${step.id}`;
-  const wordsOf = ({ module }: LessonStruggle<Work>) => module.words[i18n.lessonLanguage];
+  const idOf = ({ id }: LessonStruggle<Work>, { step }: StepStruggle<Work>): string =>
+    `${uid}-${id}-${step.id}`;
 
   async function goTo(id: string): Promise<void> {
     toggled.set(id, true);
@@ -70,7 +69,6 @@
     {#if hardest.length === 0}<p>{words.noTrouble}</p>{/if}
     <ol>
       {#each hardest as { lesson, step } (idOf(lesson, step))}
-        {@const { title, steps } = wordsOf(lesson)}
         <li>
           <button onclick={() => void goTo(idOf(lesson, step))}>
             <b class="count">
@@ -78,16 +76,16 @@
                 ? words.hardestAbout(step.struggled, step.reached)
                 : words.mistakesAbout(step.mistaken, step.reached)}
             </b>
-            <b>{title} · {step.number ? words.step(step.number) : words.earlierStep}</b>
-            <span class="quiet">{stepSentence(step.step, steps[step.step.id])}</span>
+            <b>{lesson.title[i18n.lessonLanguage]} · {stepLabel(step)}</b>
+            <span class="quiet">{stepSentence(step.step, step.words[i18n.lessonLanguage])}</span>
           </button>
         </li>
       {/each}
     </ol>
-    {#each lessons as lesson (lesson.module.lesson.id)}
+    {#each lessons as lesson (lesson.id)}
       <table>
         <caption>
-          <h2>{wordsOf(lesson).title}</h2>
+          <h2>{lesson.title[i18n.lessonLanguage]}</h2>
           <span class="quiet">{words.learners(lesson.learners)}</span>
         </caption>
         <thead>
@@ -110,9 +108,8 @@
             {id}
             {step}
             {isOpen}
-            {onopen}
+            onopen={(entry, at) => onopen(entry, at, step.isTask ? step.step.id : undefined)}
             learners={lesson.learners}
-            stepWords={wordsOf(lesson).steps[step.step.id]}
             ontoggle={() => toggled.set(id, !isOpen)}
           />
         {/each}
