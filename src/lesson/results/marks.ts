@@ -43,7 +43,7 @@ export interface Mark {
   /** The option that the learner guessed, by prediction. */
   readonly guesses: ReadonlyMap<string, string>;
   readonly help: HelpReport;
-  /** What happened in each step that the learner reached. Undefined without a replay. */
+  /** The guesses and mistakes in each step that the learner reached. Undefined without a replay. */
   readonly records: readonly StepRecord[] | undefined;
   /** Absent until the work has been reviewed, and if it has nothing to review. */
   readonly review?: MarkReview | undefined;
@@ -69,7 +69,9 @@ export function markOf(
   const grade = items ? gradeOf(items, earned) : lesson ? undefined : result?.grade;
   const { step = '', goals = [] } = (replayed && replay?.stoppedAt) ?? {};
   const known = lesson ? allStepsOf(lesson).map(({ id }) => id) : Object.keys(result?.help ?? {});
-  const begun = Object.keys(goalEditionsOf(session)).filter((id) => known.includes(id));
+  const begun = Object.keys(goalEditionsOf(session)).filter((id) =>
+    lesson ? known.includes(id) : /^[\w-]{1,100}$/.test(id),
+  );
   return {
     solved,
     score: { points: grade?.points ?? solved, maxPoints: grade?.maxPoints ?? steps?.length ?? 0 },

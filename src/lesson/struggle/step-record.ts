@@ -1,4 +1,4 @@
-/** What happened in each step of a handed-in session. A replay finds it, and it is plain JSON. */
+/** The guesses and mistakes in each step of a handed-in session, as plain JSON. A replay finds them. */
 import type { CommandError } from './command-errors.ts';
 
 export interface StepRecord {
@@ -10,11 +10,11 @@ export interface StepRecord {
   readonly earlierEdition?: number;
   /** The prediction's option that the learner chose, and the one that came true. */
   readonly guess?: { readonly option: string; readonly outcome?: string; readonly at?: number };
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly StepMistake[];
 }
 
 /** Only `line` is text that a learner typed. All else is an id of the lesson or of Kubarium. */
-export type Mistake = { readonly at?: number } & (
+export type StepMistake = { readonly at?: number } & (
   | { readonly is: 'quiz'; readonly quiz: string; readonly answer: readonly string[] }
   /** A hint with `when` appeared. */
   | { readonly is: 'hint'; readonly hint: string }

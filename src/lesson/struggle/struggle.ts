@@ -141,7 +141,10 @@ function countTasks<Work extends MarkedWork>(
         record && {
           isSolved: record.isSolved,
           isHelpUnrecorded: false,
-          occurrences: record.missed.map(({ goal, at }) => ({ problem: { is: 'missed', goal }, at })),
+          occurrences: record.missed.map(({ goal, at }) => ({
+            problem: { is: 'missed', goal },
+            at,
+          })),
         }
       );
     }),

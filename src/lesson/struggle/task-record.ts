@@ -1,4 +1,4 @@
-/** What happened in each task of a handed-in exam. A seed chooses a task's texts, so the record has them. */
+/** The missed goals in each task of a handed-in exam. A seed chooses a task's texts, so the record has them. */
 import type { Bilingual } from '../course.ts';
 import { type Task, taskInEdition, taskStep } from '../exam/exam.ts';
 import type { TaskScore } from '../exam/score.ts';
@@ -28,7 +28,10 @@ export function taskRecordOf(task: Task, score: TaskScore | undefined): TaskReco
       .filter(({ isMet }) => !isMet)
       .map(({ id: goal, moment }) => ({
         goal,
-        text: { en: en.steps[taskStep]?.goals[goal] ?? [], zh: zh.steps[taskStep]?.goals[goal] ?? [] },
+        text: {
+          en: en.steps[taskStep]?.goals[goal] ?? [],
+          zh: zh.steps[taskStep]?.goals[goal] ?? [],
+        },
         at: moment?.at,
       })),
   };

@@ -6,7 +6,7 @@ import type { Progress } from '../../lesson/progress/progress.ts';
 import { QuizProgress } from '../../lesson/progress/quiz-progress.ts';
 import type { StepProgress } from '../../lesson/progress/step-progress.ts';
 import { commandErrorOf } from '../../lesson/struggle/command-errors.ts';
-import type { Mistake, StepRecord } from '../../lesson/struggle/step-record.ts';
+import type { StepMistake, StepRecord } from '../../lesson/struggle/step-record.ts';
 import type { ScreenRecord } from '../../host/screen-report.ts';
 import { withoutSimplifications } from '../../lib/notes/format.ts';
 import { ownMoves, restoreOf } from '../../session/own-work.ts';
@@ -153,8 +153,8 @@ export class StepRecorder {
     });
   }
 
-  private mistakesIn(step: StepProgress, moves: readonly OwnMove[]): Mistake[] {
-    const commands = new Map<string, Mistake>();
+  private mistakesIn(step: StepProgress, moves: readonly OwnMove[]): StepMistake[] {
+    const commands = new Map<string, StepMistake>();
     for (const { line, endedAt, isIntended } of this.failures) {
       if (line.step !== step || isIntended || commands.size === maxCommands) continue;
       const text = line.text.trim().slice(0, maxLineLength);
@@ -163,8 +163,12 @@ export class StepRecorder {
       if (!commands.has(key)) commands.set(key, { is: 'command', error, line: text, at: endedAt });
     }
     return [
-      ...step.automaticHints.appeared.map(({ id, at }): Mistake => ({ is: 'hint', hint: id, at })),
-      ...step.goals.flatMap(({ id: goal, isMet, brokenAt }): Mistake[] => {
+      ...step.automaticHints.appeared.map(({ id, at }): StepMistake => ({
+        is: 'hint',
+        hint: id,
+        at,
+      })),
+      ...step.goals.flatMap(({ id: goal, isMet, brokenAt }): StepMistake[] => {
         const [first, ...later] = moves.filter(
           ({ move, at = 0 }) =>
             move.do === 'tell' &&
@@ -192,7 +196,7 @@ interface OwnMove {
 const timeOf = ({ at }: OwnMove): { at?: Ms } => (at === undefined ? {} : { at });
 
 /** Returns the learner's first answer to a question, if it is wrong. Later ones follow the feedback. */
-function wrongAnswers(quiz: Quiz, moves: readonly OwnMove[]): Mistake[] {
+function wrongAnswers(quiz: Quiz, moves: readonly OwnMove[]): StepMistake[] {
   const progress = new QuizProgress(quiz);
   for (const own of moves) {
     if (own.move.do !== 'quiz' || own.move.quiz !== quiz.id) continue;

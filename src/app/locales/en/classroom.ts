@@ -11,7 +11,7 @@ export const messages = {
   sharedNow: 'Your teacher can see:',
   shared: [
     'your name, your lesson and step, and how long you have worked on a goal',
-    'your answers to predictions and questions, your best result in each lesson, and your mock exams and practice sets',
+    'your answers to predictions and questions, the help that you asked for, your best result in each lesson, and your mock exams and practice sets',
     'a read-only copy of your cluster and console, with every command that you have typed there and every file that you have added',
   ],
   kept: 'This data is stored on your teacher’s computer, and is sent without encryption. Other learners cannot open it, but your teacher may show it to the class. When you leave, you can have it deleted.',

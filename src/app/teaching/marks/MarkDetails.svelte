@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What a mark does not say: the goals that were missed, the review's verdict, and the help that was used. */
+  /** The details of a mark: the goals that were missed, the review's verdict, and the help that was used. */
   import type { ResultRow } from '../../../worker/for-lessons.ts';
   import { describeHelp, goalSentence, reviewedStepOf } from '../../../worker/for-marks.ts';
   import type { LessonModule } from '../../../worker/protocol.ts';
