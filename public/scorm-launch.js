@@ -36,6 +36,7 @@
     practice: 'An attempt in practice mode is not reported to the learning platform.',
     otherDraw: 'Only an attempt at your assigned tasks is reported to the learning platform.',
     openAssigned: 'Open them',
+    first: (percent) => `The learning platform has the score of your first attempt: ${percent}%.`,
     best: (percent) => `The learning platform has your best score: ${percent}%.`,
   };
   const chinese = {
@@ -53,6 +54,7 @@
     practice: '练习模式的成绩不会上报到学习平台。',
     otherDraw: '只有布置给你的那套题会上报到学习平台。',
     openAssigned: '打开那套题',
+    first: (percent) => `学习平台已记录你第一次作答的成绩：${percent}%。`,
     best: (percent) => `学习平台已记录你的最好成绩：${percent}%。`,
   };
   const words = (lang || navigator.language).startsWith('zh') ? chinese : english;
@@ -168,7 +170,11 @@
     else if (!hasCredit) say(words.noCredit);
     else if (wasOtherDraw) say(words.otherDraw, words.openAssigned, openAssigned);
     else if (isExam)
-      say(wasPractice ? words.practice : examStatus && words.best(Math.floor(percent)));
+      say(
+        wasPractice
+          ? words.practice
+          : examStatus && words[plan ? 'first' : 'best'](Math.floor(percent)),
+      );
     else if (phase !== 'running') say(undefined);
     else if (shown.lesson !== lesson)
       say(words.elsewhere, words.back, () => void ask({ kubarium: 'open', lesson }));
@@ -231,11 +237,12 @@
   ];
 
   function onExamResult({ isPassed, isPractice, ...result }) {
-    wasPractice = isPractice;
+    // In a plan the first attempt counts, in either mode, as it does in the gradebook.
+    wasPractice = isPractice && !plan;
     wasOtherDraw =
       (seed !== undefined && result.seed !== Number(seed)) ||
       (setCode !== undefined && result.setCode !== setCode);
-    if (!isPractice && !wasOtherDraw) {
+    if (!wasPractice && !wasOtherDraw && !(plan && examStatus)) {
       const verdict = isPassed || examStatus === 'passed' ? 'passed' : 'failed';
       const exact = round((100 * result.points) / result.maxPoints);
       percent = Math.max(percent, plan ? exact : result.percent);

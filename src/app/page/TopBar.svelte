@@ -5,6 +5,7 @@
   import LookButtons from '../workspace/layout/LookButtons.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { learningParts } from '../learning/parts.ts';
+  import { addressOfPlan, followedPlanId } from '../learning/plan/followed-plan.ts';
   import { can } from '../route/capabilities.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -16,6 +17,8 @@
     onpresent,
     children,
   }: { onhelp: () => void; onpresent: () => void; children: Snippet } = $props();
+
+  const planId = $derived(followedPlanId());
 
   async function share(): Promise<void> {
     await (await import('./share-link.ts')).share();
@@ -31,7 +34,7 @@
         onclick={() => (settings.isReaderFolded = false)}
       />
     {/if}
-    <h1 class:crowded={can.joinClass}>
+    <h1 class:crowded={can.joinClass || planId !== undefined}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <rect class="tank" x="1.500" y="3" width="21" height="18" rx="6" />
         <path
@@ -42,6 +45,11 @@
       </svg>
       {i18n.current.appName}
     </h1>
+    {#if planId !== undefined}
+      <Button icon="calendar" href={addressOfPlan(planId)} title={i18n.current.myPlan}>
+        <span class="word">{i18n.current.myPlan}</span>
+      </Button>
+    {/if}
     <Button icon="book" href="#lessons" title={i18n.current.catalogue}>
       <span class="word">{i18n.current.catalogue}</span>
     </Button>

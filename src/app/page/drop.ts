@@ -1,6 +1,7 @@
 /** Handles what is dropped on the page. */
 import { can } from '../route/capabilities.ts';
 import { markFiles } from '../teaching/marks/mark-files.ts';
+import { offerRestore } from './offer-restore.ts';
 import { isOneTextFile, readDroppedFile } from './open-files.ts';
 import { downloadOffer } from '../workspace/downloads/offer.svelte.ts';
 
@@ -17,6 +18,7 @@ export async function readDrop(
   if (files.length === 1 && (isOnOffer || downloadOffer.matches(first)))
     return downloadOffer.use(first);
   const sources = files.map((file, index) => entries[index] ?? file);
+  if (await offerRestore(files)) return;
   if (can.useStorage && (await markFiles(sources))) return;
   if (await isOneTextFile(files, entries))
     return readDroppedFile(first, (text) => edit(first.name, text));

@@ -8,11 +8,13 @@ import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.sv
 import { checkSession, isRefusal } from '../session/check.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
+import { offerRestore } from './offer-restore.ts';
 
 /** Opens a session file, a progress file, an exam's file or a lesson pack. A lesson's result, or several files, go to the marks page. */
 export async function readSessions(files: readonly File[]): Promise<void> {
   const [file] = files;
   if (file && files.length === 1 && (await importIfProgress(file))) return;
+  if (await offerRestore(files)) return;
   const { markFiles } = await import('../teaching/marks/mark-files.ts');
   if (file === undefined || (await markFiles(files, files.length > 1))) return;
   const text = await readFileText(file);

@@ -34,6 +34,7 @@ workspaceParts.provide({
 learningParts.provide({
   isInRunningExam: ({ set, seed }) => readAttempt(set)?.seed === seed,
   examPages: () => import('../exams/sitting/ExamPages.svelte'),
+  examStore: async () => (await import('../exams/sitting/exam-store.ts')).examStore,
   marksPage: () => import('../teaching/marks/Marks.svelte'),
   ...(can.joinClass && {
     classButton: () => import('../teaching/classroom/ClassButton.svelte'),

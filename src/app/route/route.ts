@@ -4,6 +4,7 @@ import { fragmentOfLesson, lessonOfFragment, percentDecode } from './incident-ad
 const CATALOGUE_PAGES = [
   'lessons',
   'path',
+  'plan',
   'challenges',
   'on-call',
   'demos',
@@ -17,7 +18,8 @@ const CATALOGUE_PAGES = [
 
 /**
  * `challenges`, `on-call` and `demos` are the page `lessons`, scrolled to that section. `#exam=ID` is an exam's
- * start page, `#attempt=ID` the running exam, `#path=ID` a learning path, and `#review` the daily review.
+ * start page, `#attempt=ID` the running exam, `#path=ID` a learning path,
+ * `#plan=ID` a learner's course plan, and `#review` the daily review.
  */
 export type CataloguePage = (typeof CATALOGUE_PAGES)[number];
 
@@ -36,6 +38,7 @@ export interface CatalogueRoute {
   readonly is: 'catalogue';
   readonly page: CataloguePage;
   readonly path: string | undefined;
+  readonly plan: string | undefined;
   readonly exam: string | undefined;
   readonly seed: string | undefined;
   /** The ids of a practice set's tasks, separated by commas. */
@@ -50,8 +53,8 @@ export function parseRoute(fragment: string): Route {
   const page = CATALOGUE_PAGES.find((each) => each === name);
   if (page !== undefined) {
     const values = Object.fromEntries(new URLSearchParams(fragment.slice(1)));
-    const { path, exam, attempt, seed, tasks, result } = values;
-    return { is: 'catalogue', page, path, exam: exam ?? attempt, seed, tasks, result };
+    const { path, plan, exam, attempt, seed, tasks, result } = values;
+    return { is: 'catalogue', page, path, plan, exam: exam ?? attempt, seed, tasks, result };
   }
   if (value === undefined) return { is: 'unknown', fragment };
   if (name === 'lesson') return { is: 'lesson', id: percentDecode(value) };

@@ -23,8 +23,10 @@ export function continues(session: SessionFile, earlier: SessionFile): boolean {
   return JSON.stringify(starts) === JSON.stringify(parts);
 }
 
-export const isSameWork = (a: SessionFile, b: SessionFile): boolean =>
-  JSON.stringify(partsOf(a)) === JSON.stringify(partsOf(b));
+/** Returns a text that is the same for two sessions with the same work. */
+export const workOf = (session: SessionFile): string => JSON.stringify(partsOf(session));
+
+export const isSameWork = (a: SessionFile, b: SessionFile): boolean => workOf(a) === workOf(b);
 
 /** Whether the learner has done anything. A lesson's setup does not count. */
 export function hasWork(session: SessionFile): boolean {

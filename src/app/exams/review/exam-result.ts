@@ -26,13 +26,15 @@ export const fileNameOf = ({ exam, name, at }: ExamFile): string =>
   `${[exam, ...fileNameParts(name), at.slice(0, 10)].join('-')}.json`;
 
 /** The format comes first, where the marks page looks for it. */
-export const textOf = ({
+export const withoutLocalFields = ({
   format,
   isImported: _isImported,
   replays: _replays,
   followUp: _followUp,
   ...rest
-}: ExamFile): string => JSON.stringify({ format, ...rest });
+}: ExamFile): ExamFile => ({ format, ...rest });
+
+export const textOf = (file: ExamFile): string => JSON.stringify(withoutLocalFields(file));
 
 export function announceResult(
   file: ExamFile,

@@ -16,19 +16,33 @@ export const followUpOf = ({ followUp }: ExamFile): FollowUp | undefined =>
 
 /** Returns undefined until every task has been judged. */
 export function percentOf(file: ExamFile, entry: ExamEntry): number | undefined {
+  const score = scoreOf(file, entry);
+  return score && Math.floor((100 * score.points) / score.maxPoints);
+}
+
+/** Returns the earned part of the points, from 0 to 1. */
+export function shareOf(file: ExamFile, entry: ExamEntry): number | undefined {
+  const score = scoreOf(file, entry);
+  return score && score.points / score.maxPoints;
+}
+
+function scoreOf(
+  file: ExamFile,
+  entry: ExamEntry,
+): { points: number; maxPoints: number } | undefined {
   const { sessions, answers, paper } = file;
   const { questionCount } = rulesOf(file, entry);
   if (questionCount > 0) {
     const right = (paper?.questions ?? Object.keys(answers)).filter(
       (id) => answers[id] === rightOption,
     );
-    return Math.floor((100 * right.length) / questionCount);
+    return { points: right.length, maxPoints: questionCount };
   }
   const scores = shownScores(file);
   if (Object.keys(sessions).some((task) => scores[task] === undefined)) return undefined;
   // The exams of release 0.1.0, which stored no paper, had 100 points.
   const maxPoints = sumOf(paper?.tasks ?? []) || 100;
-  return Math.floor((100 * sumOf(Object.values(scores))) / maxPoints);
+  return { points: sumOf(Object.values(scores)), maxPoints };
 }
 
 const sumOf = (items: readonly { readonly points: number }[]): number =>

@@ -11,6 +11,7 @@
   import { world } from '../../state/world.svelte.ts';
   import './catalogue.css';
   import { learningParts } from '../parts.ts';
+  import { addressOfPlan, followedPlanId } from '../plan/followed-plan.ts';
   import { paths } from './entries.ts';
   import { findPath } from './learning-paths.ts';
   import Lessons from './Lessons.svelte';
@@ -39,6 +40,8 @@
         ? (navigation.page as Page)
         : 'lessons',
   );
+  const isPlanPage = $derived(navigation.page === 'plan');
+  const planId = $derived(followedPlanId());
   // Leaving a path does not change the page that shows it.
   const path = $derived(findPath(paths, navigation.catalogue?.path ?? '', untrack(followedPath)));
   const name = $derived(path ? titleOfPath(path) : messages.current[PAGES[page]]);
@@ -48,7 +51,9 @@
   });
 
   $effect(() => {
-    if (navigation.page !== undefined) document.title = `${name} · ${i18n.current.appName}`;
+    // A plan's page sets its own title.
+    if (navigation.page !== undefined && !isPlanPage)
+      document.title = `${name} · ${i18n.current.appName}`;
   });
 
   onMount(() => {
@@ -83,11 +88,17 @@
       <span>{back}</span>
     </Button>
     <nav aria-label={messages.current.pages}>
+      {#if planId !== undefined}
+        <a href={addressOfPlan(planId)} aria-current={isPlanPage ? 'page' : undefined}>
+          {i18n.current.myPlan}
+        </a>
+      {/if}
       {#each pages as each (each)}
         <a
           href="#{each}"
-          aria-current={each === page ? 'page' : undefined}
-          {@attach (link) => void (each === page && link.scrollIntoView({ block: 'nearest' }))}
+          aria-current={each === page && !isPlanPage ? 'page' : undefined}
+          {@attach (link) =>
+            void (each === page && !isPlanPage && link.scrollIntoView({ block: 'nearest' }))}
         >
           {messages.current[PAGES[each]]}
         </a>
@@ -110,6 +121,8 @@
     {:catch}<main><p class="empty" role="alert">{messages.current.sheetFailed}</p></main>{/await}
   {:else if page === 'exams' && navigation.catalogue}
     <Lazy load={learningParts.current.examPages} route={navigation.catalogue} />
+  {:else if navigation.page === 'plan'}
+    <Lazy load={() => import('../plan/PlanPage.svelte')} id={navigation.catalogue?.plan} />
   {:else if page === 'review'}
     <Lazy load={() => import('../daily/Daily.svelte')} />
   {:else if page === 'marks'}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The top of the catalogue: the one next thing to do, the courses, and the paths. */
   import { onMount } from 'svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import { localDay } from '../daily/days.ts';
   import { drillsToDo } from '../daily/drills.ts';
   import { library } from '../packs/library.svelte.ts';
@@ -50,6 +51,9 @@
   });
 </script>
 
+{#each library.plans.toReversed() as plan (plan.id)}
+  <Lazy load={() => import('../plan/PlanCard.svelte')} {plan} />
+{/each}
 <div style:visibility={isLoading ? 'hidden' : undefined}><NextStepCard {step} /></div>
 {#if hasDueDrills && step.is !== 'drills'}
   <p>{messages.current.dueToday} <a href="#review">{messages.current.dailyReview}</a></p>

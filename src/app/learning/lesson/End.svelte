@@ -5,6 +5,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Blocks from './text/Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
+  import PlanNext from './PlanNext.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from '../../state/navigation.svelte.ts';
   import { restartLesson } from '../progress/resets.ts';
@@ -52,7 +53,8 @@
   </div>
 </ScrollingText>
 <div class="foot" {@attach readOnce}>
-  {#if next}
+  {#if lesson.plan}<PlanNext />
+  {:else if next}
     <Button variant="strong" size="big" class="next" onclick={() => goToLesson(next.id)}>
       <small>
         {isNextCourse ? messages.current.nextCourse : messages.current.nextLesson} · {messages.current.minutes(

@@ -19,7 +19,7 @@
   import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
   import { prepareLesson } from '../library/prepare-lesson.ts';
-  import { showCatalogue } from '../../state/navigation.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import DemonstrationPanel from './actions/DemonstrationPanel.svelte';
   import SessionBanner from '../progress/SessionBanner.svelte';
@@ -86,7 +86,8 @@
 
   /** Whether a class, a host page or a pack's author is likely to wait for the result. */
   const isHandInExpected = $derived(
-    can.handIn && (can.joinClass || !can.keepResults || lesson.isFromPack),
+    can.handIn &&
+      (can.joinClass || !can.keepResults || lesson.isFromPack || lesson.plan !== undefined),
   );
 
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
@@ -124,12 +125,15 @@
   <div class="row">
     {#if lesson.isChallenge}
       <PanelPlace
-        back={challengeMessages.current.title}
-        onback={() => showCatalogue('challenges')}
+        back={lesson.plan ? i18n.current.myPlan : challengeMessages.current.title}
+        onback={() => lesson.leave('challenges')}
       />
     {:else if !can.navigate}
       <!-- An embedded page has no top bar. -->
-      <PanelPlace back={messages.current.lessons} onback={() => showCatalogue()} />
+      <PanelPlace
+        back={lesson.plan ? i18n.current.myPlan : messages.current.lessons}
+        onback={() => lesson.leave('lessons')}
+      />
     {/if}
     {#if !lesson.isSandbox && !lesson.isChallenge}
       <StepProgress canReread />

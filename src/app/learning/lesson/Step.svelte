@@ -94,7 +94,8 @@
   const hasCommandsInFoot = $derived(commands.length > 0 && !isNarrow());
   let areCommandsOpen = $state(false);
   const nextLabel = $derived.by(() => {
-    if (lesson.isChallenge) return challengeMessages.current.more;
+    if (lesson.isChallenge)
+      return lesson.plan ? i18n.current.myPlan : challengeMessages.current.more;
     if (lesson.isNextStepNew) return messages.current.tryNewStep;
     return lesson.stepIndex + 1 < lesson.steps.length
       ? messages.current.next

@@ -23,6 +23,11 @@ import {
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { lifecycle, PLAYING_LAG_MS } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import type { CoursePlan } from '../../../worker/for-plans.ts';
+import { navigate } from '../../route/address.ts';
+import type { CataloguePage } from '../../route/route.ts';
+import { addressOfPlan } from '../plan/followed-plan.ts';
+import { planOfLesson } from '../plan/plan-of-lesson.svelte.ts';
 import { noteHelp } from '../help/note-help.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from '../../state/navigation.svelte.ts';
@@ -370,14 +375,26 @@ class OpenLesson {
     this.#reopened = undefined;
   }
 
+  /** The learner's course plan that has this lesson. */
+  get plan(): CoursePlan | undefined {
+    return planOfLesson(world.lessonId);
+  }
+
   /** Goes to the next step or to the end. Works only from a solved step, and in the present. */
   async advance(): Promise<void> {
     if (!this.isSolved || lifecycle.isInPast || this.isAtEnd || this.isPreparing) return;
     const next = this.steps[this.stepIndex + 1];
     if (next !== undefined) return this.#begin(next.id);
-    if (this.isChallenge) showCatalogue('challenges');
+    if (this.isChallenge) this.leave('challenges');
     else this.isAtEnd = true;
     if (!lifecycle.isForeign) markFinished(world.lessonId ?? '');
+  }
+
+  /** Leads to the lesson's course plan, or else to a section of the catalogue. */
+  leave(section: CataloguePage): void {
+    const { plan } = this;
+    if (plan === undefined) showCatalogue(section);
+    else navigate(addressOfPlan(plan.id));
   }
 
   async #begin(step: string): Promise<void> {

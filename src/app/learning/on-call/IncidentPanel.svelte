@@ -13,7 +13,8 @@
   import { messages as lessonMessages } from '../lesson/messages.ts';
   import PanelPlace from '../lesson/PanelPlace.svelte';
   import PastBanner from '../lesson/PastBanner.svelte';
-  import { showCatalogue } from '../../state/navigation.svelte.ts';
+  import PlanNext from '../lesson/PlanNext.svelte';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import ScrollingText from '../lesson/text/ScrollingText.svelte';
   import HandInButton from '../progress/HandInButton.svelte';
   import { resetStep } from '../progress/resets.ts';
@@ -52,7 +53,10 @@
 <header class="head">
   <h2>{title || '…'}</h2>
   <div class="row">
-    <PanelPlace back={words.title} onback={() => showCatalogue('on-call')} />
+    <PanelPlace
+      back={lesson.plan ? i18n.current.myPlan : words.title}
+      onback={() => lesson.leave('on-call')}
+    />
     <Button variant="outlined" size="tiny" class="link" onclick={() => void copyIncidentLink(id)}>
       {words.copyLink}
     </Button>
@@ -71,6 +75,7 @@
     <ScrollingText>
       {#if open.phase === 'over'}
         {#await loadIncident(id) then incident}<IncidentOutcome {incident} />{/await}
+        <PlanNext />
       {:else}
         <div class="blocks task"><Blocks blocks={step.task} {onact} /></div>
         {#if lesson.hints.length === 0}<p class="quiet">{words.clock}</p>{/if}

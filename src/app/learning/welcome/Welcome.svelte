@@ -10,9 +10,11 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { prepareLesson } from '../library/prepare-lesson.ts';
+  import { addressOfPlan, followedPlanId } from '../plan/followed-plan.ts';
   import SelfHealing from './SelfHealing.svelte';
   import { announcer } from '../../ui/announcer.ts';
 
+  const planId = $derived(followedPlanId());
   const isBeginning = $derived(lessonInAddress() === FIRST_LESSON);
 
   // A lesson can continue from an empty cluster, but not from the demo's.
@@ -35,7 +37,11 @@
   <h2>{i18n.current.welcome}</h2>
   <p>{i18n.current.welcomeWhat}</p>
   {#if lifecycle.isDemo}<SelfHealing />{/if}
-  {#if !can.leaveCluster}
+  {#if planId !== undefined}
+    <Button variant="strong" size="big" href={addressOfPlan(planId)}>
+      {i18n.current.myPlan}
+    </Button>
+  {:else if !can.leaveCluster}
     <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
 
     <Button

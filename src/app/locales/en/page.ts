@@ -32,6 +32,7 @@ export const messages = {
   begin: 'Begin',
   lookAround: 'Just look around',
   catalogue: 'Lessons',
+  myPlan: 'My plan',
   browseLessons: 'See all lessons',
   noLesson: 'The lesson could not be downloaded. Check your connection and reload the page.',
   unknownLesson: (id: string) => `There is no lesson “${id}”. Check the address.`,

@@ -35,6 +35,7 @@ export const messages = {
     packs: 'lesson packs',
     assignment: 'assignment draft',
     plans: 'course plans',
+    planRecords: 'notes on handed-in work',
     history: 'command history',
     settings: 'settings',
   },

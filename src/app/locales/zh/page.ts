@@ -56,6 +56,7 @@ export const messages: PageMessages = {
   begin: '开始',
   lookAround: '先随便看看',
   catalogue: '课程目录',
+  myPlan: '我的计划',
   browseLessons: '查看全部课程',
   noLesson: '课程下载失败。请检查网络，然后刷新页面。',
   unknownLesson: (id) => `没有名为“${id}”的课程，请检查网址。`,

@@ -32,6 +32,7 @@ export const messages: typeof english = {
     packs: '课程包',
     assignment: '作业草稿',
     plans: '教学计划',
+    planRecords: '交作业记录',
     history: '命令历史',
     settings: '设置',
   },

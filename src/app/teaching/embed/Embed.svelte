@@ -46,7 +46,14 @@
   const progress = $derived.by(() => {
     const shown = progressOf(world.lessonId === undefined ? undefined : world.lesson);
     return lifecycle.isForeign
-      ? { ...shown, solved: [], goals: [], isFinished: false, isGivenUp: undefined }
+      ? {
+          ...shown,
+          solved: [],
+          goals: [],
+          isFinished: false,
+          isGivenUp: undefined,
+          grade: undefined,
+        }
       : shown;
   });
   const progressJson = $derived(JSON.stringify(progress));

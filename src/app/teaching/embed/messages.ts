@@ -4,6 +4,7 @@
  */
 import type { LessonView } from '../../../worker/protocol.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
+import type { Grade } from '../../../lib/grade.ts';
 import { isLanguage, type Language, languageCodes } from '../../../lib/languages.ts';
 import { solvedStepsOf } from '../../../worker/for-lessons.ts';
 
@@ -115,6 +116,8 @@ export interface EmbedProgress {
   readonly goals: readonly string[];
   readonly isFinished: boolean;
   readonly isGivenUp?: true;
+  /** Set in a graded assignment. */
+  readonly grade?: Pick<Grade, 'points' | 'maxPoints'>;
 }
 
 /** Returns the learner's progress. A demonstrated step does not count. */
@@ -130,5 +133,6 @@ export function progressOf(view: LessonView | undefined): EmbedProgress {
     goals: goals.map(({ id }) => id),
     isFinished: steps.length > 0 && solved.length === steps.length,
     ...(view?.isGivenUp && { isGivenUp: true }),
+    ...(view?.grade && { grade: { points: view.grade.points, maxPoints: view.grade.maxPoints } }),
   };
 }
