@@ -163,6 +163,8 @@
   let phase = 'starting';
   /** The frame's latest `state` message. */
   let shown;
+  /** Whether the learner has pressed Finish in a graded assignment. */
+  let hasFinished = false;
   let isSaved = true;
 
   function showStatus() {
@@ -206,7 +208,9 @@
     else if (hasCredit) {
       const share = shareOf(takenSteps());
       if (!isGraded) percent = Math.max(percent, round(100 * share));
-      const status = (isGraded ? percent === 100 : share === 1) ? 'completed' : 'incomplete';
+      const status = (isGraded ? percent === 100 || hasFinished : share === 1)
+        ? 'completed'
+        : 'incomplete';
       answers.push(
         setScore(),
         wasCompleted || set('cmi.core.lesson_status', status),
@@ -274,7 +278,12 @@
   /** Keeps the session of a result file, if it has changed and fits. The record is optional. */
   async function keepSession(text) {
     const { record, ...session } = JSON.parse(text);
-    const history = JSON.stringify([session.inputs, session.lesson, session.result.reached]);
+    const history = JSON.stringify([
+      session.inputs,
+      session.lesson,
+      session.result.reached,
+      session.result.grade,
+    ]);
     if (history === savedHistory) return;
     savedHistory = history;
     const packed = (await Promise.all([pack({ ...session, record }), pack(session)])).find(fits);
@@ -334,9 +343,9 @@
     let count = shown.solved.length;
     try {
       const session = revision > ownRevision() ? await unpack(packedSession) : undefined;
-      const reached = session === undefined ? -1 : JSON.parse(session).result.reached.length;
-      if (reached >= count) {
-        count = reached;
+      const { reached, grade } = session === undefined ? {} : JSON.parse(session).result;
+      if (grade ? grade.points >= (shown.grade?.points ?? 0) : reached?.length >= count) {
+        count = reached.length;
         await ask({ kubarium: 'open', lesson, session });
       }
     } catch {
@@ -353,6 +362,7 @@
     if (isExam) saveAttempt(true);
     else if (shown.lesson === lesson) {
       for (const id of shown.solved) if (steps.includes(id)) solved.add(id);
+      hasFinished ||= shown.isFinished;
       if (isGraded && shown.grade?.maxPoints > 0)
         percent = Math.max(percent, round((100 * shown.grade.points) / shown.grade.maxPoints));
       // SCORM 1.2 has no status for giving up an incident, so the location says it.

@@ -3,6 +3,8 @@
 export interface StepScore {
   /** The solved steps. Only their number matters. */
   readonly reached?: { readonly length: number } | undefined;
+  /** Set for an assignment, whose points decide. */
+  readonly grade?: { readonly points: number } | undefined;
   /** The lesson's edition. Defaults to 1. */
   readonly edition?: number | undefined;
   /** The number of steps of each edition, if one has inserted or retired a step. */
@@ -23,8 +25,14 @@ export function stepCountOf(
   return score?.stepCounts?.[index] ?? other?.stepCounts?.[index];
 }
 
-/** Returns a positive number if `a` is better: by the share of solved steps, then by their number. */
+/** Returns an assignment's points, or else the number of solved steps. */
+export const pointsIn = (score: StepScore | undefined): number =>
+  score?.grade?.points ?? score?.reached?.length ?? 0;
+
+/** Returns a positive number if `a` is better: by points, then by the share of solved steps, then by their number. */
 export function compareScores(a: StepScore | undefined, b: StepScore | undefined): number {
+  const byPoints = (a?.grade?.points ?? 0) - (b?.grade?.points ?? 0);
+  if (byPoints !== 0) return byPoints;
   const [solvedA, solvedB] = [a?.reached?.length ?? 0, b?.reached?.length ?? 0];
   const [stepsA, stepsB] = [stepCountOf(a, b), stepCountOf(b, a)];
   const byShare = stepsA && stepsB ? solvedA * stepsB - solvedB * stepsA : 0;

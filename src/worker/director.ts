@@ -397,9 +397,11 @@ export class SessionDirector extends DirectorQueries implements Director {
     const { lesson } = runner.timeline;
     const session = runner.timeline.session(runner.now);
     if (!lesson || !engine?.lesson || runner.seeking.isRunning) return { session };
+    const { grade } = engine.lesson.view;
     return {
       session,
       reached: solvedStepsOf(engine.lesson.view),
+      ...(grade && { grade }),
       edition: editionOfSession(session, lesson),
       stepCounts: stepCountsOf(lesson),
     };

@@ -83,6 +83,7 @@ export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';
 export { isReadOnlyLine } from '../lesson/goals/read-only-commands.ts';
+export { gradedItemsOf, pointsOf } from '../lesson/results/points.ts';
 export { resultOf, resultVersions, solvedStepsOf } from '../lesson/results/result.ts';
 export {
   copyNote,

@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { Grade } from '../lib/grade.ts';
 import type { DeployOffers } from '../lib/deployables/fit.ts';
 import type { PictureRequest, PictureView } from '../views/pictures/picture-view.ts';
 import type { IncidentReport } from '../views/incident/report.ts';
@@ -364,6 +365,8 @@ export interface CountedSession {
   readonly session: SessionFile;
   /** The ids of the steps. Undefined without a lesson, and during a seek. */
   readonly reached?: readonly string[] | undefined;
+  /** Set with `reached` for an assignment. */
+  readonly grade?: Grade | undefined;
   /** The lesson's edition. */
   readonly edition?: number | undefined;
   /** The number of steps of each edition, if one has inserted or retired a step. */

@@ -1,11 +1,11 @@
 /** Assignments that are made from a teacher's session. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { listActions } from '../../src/lesson/assignment/actions.ts';
-import { type Assignment, packOf } from '../../src/lesson/assignment/assignment.ts';
+import { type Assignment, writeLesson } from '../../src/lesson/assignment/assignment.ts';
 import { checkAssignment } from '../../src/lesson/assignment/check.ts';
 import { proposeGoals } from '../../src/lesson/assignment/goals.ts';
 import { Learner } from '../../src/lesson/check/learner.ts';
-import { readPack } from '../../src/lesson/pack.ts';
+import { createPack, readPack } from '../../src/lesson/pack.ts';
 import { plainText, sentencesIn } from '../../src/lesson/plain-text.ts';
 import type { LessonSource } from '../../src/lesson/read/index.ts';
 import { Player } from '../../src/session/player.ts';
@@ -15,7 +15,8 @@ import { ClusterState } from '../../src/trace/cluster-state.ts';
 const world = { world: 'nodes-1', seed: 7 };
 
 function sourceOf(assignment: Assignment): LessonSource {
-  const contents = readPack(JSON.stringify(packOf(assignment)));
+  const { id, read } = writeLesson(assignment);
+  const contents = readPack(JSON.stringify(createPack(read, [id])));
   if ('problem' in contents) throw new Error(contents.problem);
   return contents.lessons[0] as LessonSource;
 }
@@ -68,7 +69,7 @@ function teach(): SessionFile {
   return { format: 'kubarium-session', version: 1, ...world, epoch: 0, inputs, until };
 }
 
-const texts = { language: 'en', title: 'Scale', task: 'Do it.', hints: [] } as const;
+const texts = { language: 'en', title: 'Scale', isGraded: false, questions: [] } as const;
 
 describe("a teacher's session", { timeout: 240_000 }, () => {
   let assignment: Assignment;
@@ -78,13 +79,12 @@ describe("a teacher's session", { timeout: 240_000 }, () => {
     const split = actions.findIndex(({ label }) => label.startsWith('mend'));
     const goals = proposeGoals(session, actions[split]?.at ?? 0)
       .filter(({ isOptional }) => !isOptional)
-      .map(({ goal, sentence }) => ({ goal, sentence: sentence.en }));
+      .map(({ goal, sentence }) => ({ goal, sentence: sentence.en, points: 1 }));
     assignment = {
       ...world,
       ...texts,
-      goals,
       start: actions.slice(0, split),
-      solution: actions.slice(split),
+      steps: [{ solution: actions.slice(split), task: 'Do it.', hints: [], goals }],
     };
   }, 240_000);
 
@@ -97,7 +97,7 @@ describe("a teacher's session", { timeout: 240_000 }, () => {
   });
 
   it('gives goals for what the solution changed', () => {
-    expect(assignment.goals.map(({ sentence }) => sentence).toSorted()).toEqual(
+    expect(assignment.steps[0].goals.map(({ sentence }) => sentence).toSorted()).toEqual(
       [
         'The ConfigMap `old` no longer exists',
         'The ConfigMap `page` has the key `colour` with the value `blue`',
@@ -111,12 +111,12 @@ describe("a teacher's session", { timeout: 240_000 }, () => {
   });
 
   it('passes the check', () => {
-    const { problems, goals, pack } = checkAssignment(assignment);
+    const { problems, goals, lesson } = checkAssignment(assignment);
     expect(problems).toEqual([]);
     expect(
-      Object.values(goals).filter((goal) => goal.isMetAtStart || !goal.isMetBySolution),
+      Object.values(goals[0]).filter((goal) => goal.isMetAtStart || !goal.isMetBySolution),
     ).toEqual([]);
-    expect(pack).toMatch(/"assignment-[0-9a-f]{12}"/);
+    expect(lesson?.pack).toMatch(/"assignment-[0-9a-f]{12}"/);
   });
 
   it("starts as the teacher's cluster did, and accepts another solution", () => {
@@ -139,11 +139,11 @@ describe("a teacher's session", { timeout: 240_000 }, () => {
   });
 
   it('names a command that fails in the setup', () => {
-    const { problems, pack } = checkAssignment({
+    const { problems, lesson } = checkAssignment({
       ...assignment,
       start: assignment.start.slice(5, 6),
     });
-    expect(pack).toBeUndefined();
+    expect(lesson).toBeUndefined();
     expect(problems).toMatchObject([
       { type: 'command-failed', action: /create configmap old/, output: /no such file/ },
     ]);
@@ -152,8 +152,12 @@ describe("a teacher's session", { timeout: 240_000 }, () => {
 
 describe("a teacher's text", () => {
   const wordsOf = (text: string) => {
-    const goals = [{ goal: { id: 'a', cel: 'true' }, sentence: text }];
-    const parts = { title: text, task: text, hints: [text], goals, start: [], solution: [] };
+    const goals = [{ goal: { id: 'a', cel: 'true' }, sentence: text, points: 1 }];
+    const parts = {
+      title: text,
+      start: [],
+      steps: [{ task: text, hints: [text], goals, solution: [] }],
+    };
     return sourceOf({ ...world, ...texts, ...parts }).words.en;
   };
 

@@ -28,10 +28,18 @@ describe('a session with a proxy in one terminal', { timeout: 120_000 }, () => {
   it.each([0, 1])('becomes a solvable assignment with %i actions as its start', (count) => {
     const actions = listActions(session);
     const { problems } = checkAssignment({
-      ...{ ...world, language: 'en', title: 'Proxy', task: 'Do it.', hints: [] },
+      ...{ ...world, language: 'en', title: 'Proxy', isGraded: true, questions: [] },
       start: actions.slice(0, count),
-      solution: actions.slice(count),
-      goals: [{ goal: { id: 'reached', cel: '"reached" in cm' }, sentence: 'It exists' }],
+      steps: [
+        {
+          solution: actions.slice(count),
+          task: 'Do it.',
+          hints: [],
+          goals: [
+            { goal: { id: 'reached', cel: '"reached" in cm' }, sentence: 'It exists', points: 1 },
+          ],
+        },
+      ],
     });
     expect(problems).toEqual([]);
   });

@@ -2,6 +2,7 @@
  * Stores this tab's session, so that a reload finds it. A new tab continues the newest session. If
  * two tabs change one session, the lock decides which keeps the key; without locks, the first write.
  */
+import { pointsIn } from '../../lib/step-score.ts';
 import { currentRelease } from '../../lib/release.ts';
 import type { Breakpoint, CountedSession, Pace } from '../../worker/protocol.ts';
 import { pageOptions } from '../route/page-options.ts';
@@ -138,7 +139,8 @@ export class SessionKeeper {
     const { session } = counted;
     const isSame = stored !== undefined && isSameWork(session, stored.session);
     // Waiting can solve a step too.
-    const isChanged = !isSame || solvedCount(counted) > solvedCount(stored);
+    const isChanged =
+      !isSame || solvedCount(counted) > solvedCount(stored) || pointsIn(counted) > pointsIn(stored);
     const isTaken = await slot.isTaken;
     if (isTaken && !isChanged) return;
     const savedAt = Date.now();
@@ -146,10 +148,11 @@ export class SessionKeeper {
     const changedAt = stored !== undefined || hasWork(session) ? savedAt : 0;
     // While the past is shown, fewer steps are solved than the session has.
     const keepsCount = !isChanged && stored?.reached && session.until >= stored.session.until;
-    const { reached, edition, stepCounts } = keepsCount ? stored : counted;
+    const { reached, grade, edition, stepCounts } = keepsCount ? stored : counted;
     const next = {
       session,
       reached,
+      ...(grade && { grade }),
       edition,
       ...(stepCounts && { stepCounts }),
       release: keepsCount ? stored.release : currentRelease,

@@ -27,6 +27,7 @@ export function readSessionClaim(content: Buffer, maxMoves = Infinity): SessionC
     const result = resultOf(session);
     return {
       reached: { length: new Set(result?.reached).size },
+      grade: result?.grade && { points: result.grade.points },
       edition: result?.edition,
       stepCounts: result?.stepCounts,
       isGivenUp: moves.some((entry) => entry?.move?.do === 'give-up'),

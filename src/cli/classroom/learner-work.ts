@@ -16,7 +16,7 @@ import {
   isWorkKey,
   type WorkKind,
 } from '../../lib/classroom.ts';
-import { compareScores, stepCountOf } from '../../lib/step-score.ts';
+import { compareScores, pointsIn, stepCountOf } from '../../lib/step-score.ts';
 import { readExamClaim, readSessionClaim, type SessionClaim } from './claims.ts';
 import { RefusalError } from './refusal.ts';
 import { replaceFile } from './replace-file.ts';
@@ -40,7 +40,7 @@ export class LearnerWork {
   get inventory(): Inventory {
     const lessons = [...this.live.keys(), ...this.best.keys()].filter(isLessonKey);
     return {
-      lessons: Object.fromEntries(lessons.map((id) => [id, this.solvedIn(id)])),
+      lessons: Object.fromEntries(lessons.map((id) => [id, pointsIn(this.furthest(id))])),
       exams: Object.fromEntries(this.exams),
     };
   }
@@ -152,6 +152,6 @@ export class LearnerWork {
 function supersedes(content: Buffer, claim: SessionClaim, furthest: SessionClaim): boolean {
   const gain = compareScores(claim, furthest);
   if (gain !== 0) return gain > 0;
-  if (claim.reached.length === 0) return claim.isGivenUp || !furthest.isGivenUp;
+  if (pointsIn(claim) === 0) return claim.isGivenUp || !furthest.isGivenUp;
   return readSessionClaim(content, furthest.moves).movesHash === furthest.movesHash;
 }

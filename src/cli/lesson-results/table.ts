@@ -6,6 +6,7 @@ import {
   domainsOf,
   minutesUsed,
   minuteOf,
+  isGraded,
   notesOf,
   oneLine,
   type ResultRow,
@@ -33,11 +34,13 @@ export function tableCells(row: ResultRow, sets: SetGroups): string[] {
   return [
     sanitize(row.name ?? '') || '-',
     sanitize(row.lesson ?? '-'),
-    mark
-      ? `${mark.solved} of ${mark.steps ?? '?'}`
-      : exam
-        ? `${exam.points} of ${exam.maxPoints}`
-        : '-',
+    mark && isGraded(mark)
+      ? `${mark.score.points} of ${mark.score.maxPoints} points`
+      : mark
+        ? `${mark.solved} of ${mark.steps ?? '?'}`
+        : exam
+          ? `${exam.points} of ${exam.maxPoints}`
+          : '-',
     minuteOf(row) || '-',
     oneLine(row.file),
     notes,

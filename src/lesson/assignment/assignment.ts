@@ -1,14 +1,16 @@
-/** Writes an assignment as a lesson pack: a lesson with one step, in one language. */
+/** Writes an assignment as the files of a lesson, in one language. */
 import { stringify } from 'yaml';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Ms } from '../../kernel/index.ts';
 import { hexDigest } from '../../lib/hashes/sha256.ts';
-import type { LessonPack } from '../pack.ts';
+import { readerOfPack } from '../pack.ts';
+import type { ReadFile } from '../read/index.ts';
 import { wordsFiles } from '../read/languages.ts';
 import { namesIn } from '../read/names.ts';
 import type { RecordedAction, Repetition } from './actions.ts';
 import { type ProposedGoal, settleMs } from './goals.ts';
 import { blocksOf, escapeText, oneLine, sentenceOf } from './markdown.ts';
+import { type Question, questionSteps, type WrittenStep } from './questions.ts';
 import {
   inBackground,
   inTerminal,
@@ -27,12 +29,23 @@ export interface Assignment {
   /** That of the teacher's session, whose generated names the assignment must repeat. */
   readonly book?: RecordedChoices | undefined;
   readonly start: readonly RecordedAction[];
-  readonly solution: readonly RecordedAction[];
   readonly language: LessonLanguage;
   readonly title: string;
+  /** Otherwise it is an ordinary lesson, whose pack has the solution. */
+  readonly isGraded: boolean;
+  readonly steps: readonly AssignmentStep[];
+  readonly questions: readonly Question[];
+}
+
+export interface AssignmentStep {
+  readonly solution: readonly RecordedAction[];
   readonly task: string;
   readonly hints: readonly string[];
-  readonly goals: readonly { readonly goal: ProposedGoal['goal']; readonly sentence: string }[];
+  readonly goals: readonly {
+    readonly goal: ProposedGoal['goal'];
+    readonly sentence: string;
+    readonly points: number;
+  }[];
 }
 
 /** An item of a list of actions in `lesson.yaml`, with the action that it repeats. */
@@ -41,7 +54,6 @@ interface Item {
   readonly action?: RecordedAction;
 }
 
-export const assignmentStep = 'task';
 /** The setup's last command creates this file. */
 const readyFile = '/tmp/.assignment-ready';
 
@@ -54,13 +66,26 @@ const fixedTexts = {
   zh: { about: '一份作业。', done: '所有目标都已达成。', end: '你已完成这份作业。' },
 };
 
-/** Returns the pack. The lesson's id is a digest of its content, so each version has its own. */
-export function packOf(assignment: Assignment): LessonPack {
-  const { world, seed, book, goals, language } = assignment;
+export const stepIdOf = (index: number): string => (index === 0 ? 'task' : `task-${index + 1}`);
+
+/** The lesson's files with the teacher's solution. */
+export interface WrittenLesson {
+  /** A digest of what learners get, so each version has its own. */
+  readonly id: string;
+  readonly read: ReadFile;
+}
+
+export function writeLesson(assignment: Assignment): WrittenLesson {
+  const { world, seed, book, language, isGraded } = assignment;
   const [name, version] = world.split('@');
-  const hints = assignment.hints.map(blocksOf).filter((hint) => hint !== '');
+  const { about, done, end } = fixedTexts[language];
+  const steps = [
+    ...assignment.steps.map((_, i) => writeStep(assignment, i)),
+    ...questionSteps(assignment.questions, language, isGraded),
+  ];
   const lesson = {
-    minutes: 10,
+    ...(isGraded && { kind: 'assignment' }),
+    minutes: 5 + 5 * steps.length,
     world: {
       name,
       seed,
@@ -71,34 +96,46 @@ export function packOf(assignment: Assignment): LessonPack {
       run: [...setupOf(assignment.start).map(({ written }) => written), `touch ${readyFile}`],
       until: `"${readyFile}" in files`,
     },
-    steps: [
-      {
-        id: assignmentStep,
-        goals: goals.map(({ goal }) => goal),
-        hints: hints.map((_, i) => ({ id: `hint-${i + 1}` })),
-        wait: '7m',
-      },
-    ],
-    solutions: {
-      teacher: { [assignmentStep]: solutionOf(assignment).map(({ written }) => written) },
-    },
-    rejects: {},
+    steps: steps.map(({ step }) => step),
   };
-  const { about, done, end } = fixedTexts[language];
+  const solved = steps.flatMap(({ step, solution }) => (solution ? [[step.id, solution]] : []));
+  const tests = { solutions: { teacher: Object.fromEntries(solved) }, rejects: {} };
   const text = `${[
     ...[`# ${escapeText(oneLine(assignment.title))}`, about],
-    ...[`## step ${assignmentStep}`, blocksOf(assignment.task)],
-    ...goals.flatMap(({ goal, sentence }) => [`### goal ${goal.id}`, sentenceOf(sentence)]),
-    ...hints.flatMap((hint, i) => [`### hint hint-${i + 1}`, hint]),
-    ...['### done', done, '## end', end],
+    ...steps.flatMap(({ step, texts }) => ('goals' in step ? [...texts, '### done', done] : texts)),
+    ...(isGraded ? [] : ['## end', end]),
   ].join('\n\n')}\n`;
-  const id = `assignment-${hexDigest(bytesOf(JSON.stringify([lesson, text]))).slice(0, 12)}`;
+  const content = JSON.stringify([isGraded ? lesson : { ...lesson, ...tests }, text]);
+  const id = `assignment-${hexDigest(bytesOf(content)).slice(0, 12)}`;
   const yaml = stringify(
-    { format: 1, id, ...lesson },
+    { format: 1, id, ...lesson, ...tests },
     { lineWidth: 0, aliasDuplicateObjects: false },
   );
   const files = { [`${id}/lesson.yaml`]: yaml, [`${id}/${wordsFiles[language]}`]: text };
-  return { format: 'kubarium-lessons', version: 1, lessons: [id], files };
+  return {
+    id,
+    read: readerOfPack({ format: 'kubarium-lessons', version: 1, lessons: [id], files }),
+  };
+}
+
+function writeStep(assignment: Assignment, index: number): WrittenStep {
+  const { task, goals, hints: typed } = assignment.steps[index] as AssignmentStep;
+  const id = stepIdOf(index);
+  const hints = typed.map(blocksOf).filter((hint) => hint !== '');
+  return {
+    step: {
+      id,
+      goals: goals.map(({ goal, points }) => ({ ...goal, ...(assignment.isGraded && { points }) })),
+      hints: hints.map((_, i) => ({ id: `hint-${i + 1}` })),
+      wait: '7m',
+    },
+    texts: [
+      ...[`## step ${id}`, blocksOf(task)],
+      ...goals.flatMap(({ goal, sentence }) => [`### goal ${goal.id}`, sentenceOf(sentence)]),
+      ...hints.flatMap((hint, i) => [`### hint hint-${i + 1}`, hint]),
+    ],
+    solution: solutionOf(assignment, index).map(({ written }) => written),
+  };
 }
 
 const wait = (ms: Ms): Item => ({ written: { wait: `${Math.ceil(ms / 1_000)}s` } });
@@ -151,13 +188,16 @@ export function setupOf(start: readonly RecordedAction[]): Item[] {
 /** Matches commands that change only their shell. A learner's console starts without them. */
 const shellSetting = /^(cd|export|alias|source|unset)\b[^\n;&|]*$|^\w+=(\S*|\$\(.*\)|".*")$/;
 
-export function solutionOf({ start, solution }: Pick<Assignment, 'start' | 'solution'>): Item[] {
-  const settings = start.filter(
+export function solutionOf({ start, steps: all }: Assignment, index: number): Item[] {
+  const solution = all[index]?.solution ?? [];
+  const settings = (index === 0 ? start : []).filter(
     ({ type, label }) => type === 'command' && shellSetting.test(label),
   );
   // In a solution, `{word}` would be one of the lesson's names.
   const isPlain = (text: string): boolean => survivesReading(text) && namesIn(text).length === 0;
-  let lastTerminal = 1;
+  // The commands that earlier steps left running keep their terminals.
+  const earlier = repeated(all.slice(0, index).flatMap((step) => step.solution));
+  let lastTerminal = 1 + earlier.flatMap(({ steps }) => steps).filter(keepsRunning).length;
   const write = (step: Repetition): Item['written'] => {
     if ('fault' in step) return step.fault;
     if ('command' in step) {

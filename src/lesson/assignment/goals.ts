@@ -14,6 +14,8 @@ import { matches } from '../goals/match.ts';
 import { namespace as defaultNamespace } from '../goals/resources.ts';
 import { isByUser } from './actions.ts';
 import { code, type Fact, factsOf, fieldsAt, readinessOf } from './facts.ts';
+import { fileGoals } from './file-goals.ts';
+import { home, laptopOf } from '../check/snapshot.ts';
 import { machineGoals } from './machine-goals.ts';
 
 export interface ProposedGoal {
@@ -30,15 +32,23 @@ export const settleMs: Ms = 30_000;
 const longestEffectMs: Ms = 10 * 60_000;
 const maxGoals = 40;
 
-/** @param from the time at which the solution begins. */
-export function proposeGoals(session: SessionFile, from: Ms): ProposedGoal[] {
-  const inputs = session.inputs.filter(({ at }) => at <= session.until);
+/**
+ * @param from the time at which the solution, or its step, begins.
+ * @param to the time at which the next step begins.
+ */
+export function proposeGoals(session: SessionFile, from: Ms, to: Ms = Infinity): ProposedGoal[] {
+  const inputs = session.inputs.filter(({ at }) => at <= session.until && at < to);
   const last = inputs.at(-1)?.at ?? from;
-  const end = Math.min(Math.max(session.until, last + 2 * settleMs), last + longestEffectMs);
+  const end = Math.min(
+    Math.max(Math.min(session.until, to), last + 2 * settleMs),
+    last + longestEffectMs,
+  );
   const earlier = inputs.filter(({ at }) => at < from);
-  const { state: before } = play({ ...session, inputs: earlier }, from + settleMs, from);
-  const { state: after, written } = play({ ...session, inputs }, end, from);
-  const typed = JSON.stringify(inputs.filter(({ at }) => at >= from).map(({ input }) => input));
+  const atStart = play({ ...session, inputs: earlier }, from + settleMs, from);
+  const atEnd = play({ ...session, inputs }, end, from);
+  const [{ state: before }, { state: after, written }] = [atStart, atEnd];
+  const own = inputs.filter(({ at }) => at >= from).map(({ input }) => input);
+  const typed = JSON.stringify(own);
   const clusters = worldByName(session.world)?.clusters?.map(({ name }) => name) ?? [undefined];
   const goals = clusters.flatMap((cluster) => {
     const [was, now] = [
@@ -51,7 +61,10 @@ export function proposeGoals(session: SessionFile, from: Ms): ProposedGoal[] {
       ...[...was.values()].filter(isSubject).flatMap((object) => deletionOf(object, change)),
     ];
   });
-  return withUniqueIds([...machineGoals(before, after), ...goals].slice(0, maxGoals));
+  return withUniqueIds([
+    ...[...machineGoals(before, after), ...goals].slice(0, maxGoals),
+    ...fileGoals(own, atStart, atEnd).slice(0, maxGoals),
+  ]);
 }
 
 interface Change {
@@ -68,7 +81,7 @@ interface Change {
 function play(session: SessionFile, until: Ms, from: Ms) {
   const state = new ClusterState();
   const written = new Set<string>();
-  replay(session, until, {
+  const world = replay(session, until, {
     sink(entry) {
       state.apply(entry);
       const record = recordOf(entry);
@@ -76,7 +89,9 @@ function play(session: SessionFile, until: Ms, from: Ms) {
         written.add(keyOf(record.object));
     },
   });
-  return { state, written };
+  const files = world && laptopOf(world).files;
+  const read = (path: string) => files?.read(path.startsWith('/') ? path : `${home}/${path}`);
+  return { state, written, read };
 }
 
 const keyOf = ({ kind, metadata }: Pick<ApiObject, 'kind' | 'metadata'>): string =>

@@ -34,7 +34,7 @@ export interface WorldSnapshot {
   readonly visitors: Learner['visitors'];
 }
 
-const home = '/home/learner';
+export const home = '/home/learner';
 /** The maximum simulated ms to wait for the cluster to settle. */
 const maxSettleMs = 60_000;
 const longestBootMs = 120_000;
@@ -276,7 +276,7 @@ const without = (fields: object, names: readonly string[]): JsonObject =>
     Object.entries(fields).filter(([name]) => !names.includes(name)),
   ) as JsonObject;
 
-const laptopOf = ({ machines }: World): Machine =>
+export const laptopOf = ({ machines }: World): Machine =>
   [...machines.values()].find(({ description }) => description.role === 'workstation') as Machine;
 
 /** Counts background processes. Shells are excluded: one remains for each terminal. */

@@ -284,6 +284,7 @@ export class Progress {
       case 'begin':
         return this.begin(at, move.step, move.edition);
       case 'setup':
+        current?.leave();
         this.preparing = { step: move.step, hasScriptEnded: false };
         this.setupTimes.set(move.step, at);
         return this.restartVisitorCounts(at, move.step);
@@ -318,6 +319,7 @@ export class Progress {
   private begin(at: Ms, id: string, edition: number | undefined): void {
     const newest = this.compiled.steps.find((each) => each.id === id);
     if (newest === undefined) return;
+    this.steps.at(-1)?.leave();
     this.edition = editionAfter(this.lesson, [...this.steps.map((each) => each.step.id), id]);
     this.lesson = lessonInEdition(this.lesson, this.edition);
     const number = this.lesson.steps.findIndex((each) => each.id === id);

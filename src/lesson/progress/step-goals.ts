@@ -28,6 +28,8 @@ export class StepGoals {
   /** The active goals. A goal becomes active once each goal that it needs has been met. */
   private readonly active = new Set<GoalProgress>();
   private readonly wasMet = new Set<string>();
+  /** Set once the learner has gone on from an unsolved step. Nothing meets its goals then. */
+  isLeft = false;
 
   constructor({ goals, isGraded }: CompiledStep, context: GoalContext) {
     this.all = goals.map((goal) => new GoalProgress(goal, context));
@@ -121,6 +123,7 @@ export class StepGoals {
 
   /** Activates goals whose prerequisites are met. Prerequisites come earlier in the list. */
   private updateSolved(now: Ms): void {
+    if (this.isLeft) return;
     for (const progress of this.all) {
       if (!this.active.has(progress) && progress.goal.needs.every((id) => this.wasMet.has(id))) {
         this.active.add(progress);

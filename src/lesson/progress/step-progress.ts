@@ -84,6 +84,11 @@ export class StepProgress {
     return this.step.prediction !== undefined && this.outcome === undefined;
   }
 
+  /** Ends a step of an assignment, so that a later step's work or setup earns nothing in it. */
+  leave(): void {
+    this.stepGoals.isLeft = this.step.isGraded;
+  }
+
   guess(option: string): void {
     const { prediction } = this.step;
     const isOne = prediction?.options.some(({ id }) => id === option) === true;

@@ -62,16 +62,18 @@ export function statusOfRow({ mark, exam }: ResultRow): MarkStatus | undefined {
 export const setGroupsOf = (rows: readonly ResultRow[]): SetGroups =>
   new SetGroups(rows.map(({ exam }) => exam?.setCode));
 
-/** If there are exams among the rows, their columns follow those of lessons. Releases, help and the review come last. */
+/** The columns of assignments and exams follow those of lessons, if there are any. Releases, help and the review come last. */
 export function marksCsv(rows: readonly ResultRow[]): string {
   const marks = rows.flatMap(({ exam }) => exam ?? []);
   const hasExams = marks.length > 0;
+  const hasPoints = hasExams || rows.some(({ mark }) => mark && isGraded(mark));
   const hasSets = marks.some(({ setCode }) => setCode !== undefined);
   const sets = setGroupsOf(rows);
   const domains = [...new Set(marks.flatMap((mark) => [...domainColumns(mark).keys()]))];
   return formatCsv([
     [
       ...csvHeader,
+      ...(hasPoints ? pointsHeader : []),
       ...(hasExams ? examHeader : []),
       ...(hasSets ? ['Set'] : []),
       ...domains,
@@ -82,6 +84,7 @@ export function marksCsv(rows: readonly ResultRow[]): string {
       const points = row.exam && domainColumns(row.exam);
       return [
         ...csvCells(row, sets),
+        ...(hasPoints ? pointsCells(row) : []),
         ...(hasExams ? examCells(row) : []),
         ...(hasSets ? [row.exam?.setCode] : []),
         ...domains.map((name) => points?.get(name)),
@@ -98,13 +101,21 @@ const csvHeader = [
   ...['Questions answered', 'Right at first try', 'Guesses', 'Handed in (UTC)', 'File', 'Note'],
 ];
 
-const examHeader = ['Points', 'Max points', 'Passed', 'Practice mode', 'Seed', 'Minutes used'];
+export const isGraded = ({ comparison }: Mark): boolean => comparison.isGraded === true;
+
+const pointsHeader = ['Points', 'Max points'];
+
+function pointsCells({ mark, exam }: ResultRow): CsvCell[] {
+  const score = mark && isGraded(mark) ? mark.score : exam;
+  return [score?.points, score?.maxPoints];
+}
+
+const examHeader = ['Passed', 'Practice mode', 'Seed', 'Minutes used'];
 
 const examCells = ({ exam }: ResultRow): CsvCell[] =>
   exam === undefined
     ? examHeader.map(() => undefined)
     : [
-        ...[exam.points, exam.maxPoints],
         exam.setCode === undefined ? yesOrNo(exam.isPassed) : undefined,
         ...[yesOrNo(exam.isPractice), exam.seed, minutesUsed(exam)],
       ];
@@ -151,7 +162,9 @@ function csvCells(row: ResultRow, sets: SetGroups): CsvCell[] {
     sanitize(row.lesson ?? ''),
     mark?.solved,
     mark?.steps,
-    mark?.steps ? Math.round((100 * mark.solved) / mark.steps) : exam?.percent,
+    mark?.score.maxPoints
+      ? Math.round((100 * mark.score.points) / mark.score.maxPoints)
+      : exam?.percent,
     // A contradicted file's row has the replay's mark.
     status && yesOrNo(status === 'verified' || status === 'contradicted'),
     mark?.questions?.answered,
@@ -181,7 +194,11 @@ export function comparisonNote({ mark, exam }: ResultRow): string {
 
 export function notesOf(row: ResultRow, sets: SetGroups): string {
   const { mark } = row;
-  const { earlierEdition, missing = [] } = mark ?? {};
+  const { earlierEdition } = mark ?? {};
+  const missing =
+    mark && isGraded(mark)
+      ? mark.missed.map(({ step, goal, points }) => `${step}/${goal} (${points})`)
+      : (mark?.missing ?? []);
   return [
     mark && mark.steps === undefined && 'unknown lesson',
     earlierEdition && `edition ${earlierEdition} of the lesson; its steps changed later`,

@@ -45,6 +45,7 @@
     demo: 'present',
     sandbox: 'play',
     task: 'bolt',
+    assignment: 'book',
   } as const;
 
   const status = $derived(statusOf(entry, learner));

@@ -35,6 +35,12 @@ export function helpLevels(): readonly Level[] {
   const words = messages.current;
   const isOpen = lesson.hasTask && !lesson.isSolved;
   const isIncident = incidentPhase(world.lesson) !== undefined;
+  const workingCluster: Level = {
+    id: 'restore',
+    label: restoreMessages.current.title,
+    isAvailable: !lifecycle.isInPast && !lifecycle.isSettingUp,
+    run: askForWorkingCluster,
+  };
   return [
     {
       id: 'hint',
@@ -51,7 +57,7 @@ export function helpLevels(): readonly Level[] {
     {
       id: 'show',
       label: words.showMe,
-      isAvailable: isOpen && !isIncident,
+      isAvailable: isOpen && !isIncident && !lesson.isGraded,
       run: inPanel((onact) => demonstration.start(onact)),
     },
     {
@@ -60,12 +66,8 @@ export function helpLevels(): readonly Level[] {
       isAvailable: isOpen && !lifecycle.isInPast,
       run: resetStep,
     },
-    {
-      id: 'restore',
-      label: restoreMessages.current.title,
-      isAvailable: !lifecycle.isInPast && !lifecycle.isSettingUp,
-      run: askForWorkingCluster,
-    },
+    // A working cluster is built from a solution.
+    ...(lesson.isGraded ? [] : [workingCluster]),
   ];
 }
 

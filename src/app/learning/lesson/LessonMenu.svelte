@@ -14,7 +14,7 @@
   const words = $derived(messages.current);
   const missed = $derived(lesson.missedPrerequisite);
   const earlier = $derived(lesson.steps.filter((_, at) => lesson.isAtEnd || at < lesson.stepIndex));
-  const hasCertificate = $derived(lesson.isAtEnd && !lifecycle.isForeign);
+  const hasCertificate = $derived(lesson.isAtEnd && !lesson.isGraded && !lifecycle.isForeign);
 </script>
 
 {#if missed || hasHandIn || earlier.length > 0}

@@ -13,6 +13,8 @@
   import { challengeMessages } from '../challenges/messages.ts';
   import EarlierStep from './EarlierStep.svelte';
   import End from './End.svelte';
+  import GradedEnd from './GradedEnd.svelte';
+  import GradeLine from './GradeLine.svelte';
   import { markFinished } from '../progress/finished.svelte.ts';
   import HandInButton from '../progress/HandInButton.svelte';
   import { lesson } from './lesson.svelte.ts';
@@ -42,6 +44,13 @@
   const isSolved = $derived(isLoaded && world.lesson?.id === id && lesson.isSolved);
   const isLastSolved = $derived(isSolved && lesson.stepIndex === lesson.steps.length - 1);
 
+  const grade = $derived(isLoaded ? lesson.view?.grade : undefined);
+  /** An assignment can be finished with an unsolved step. */
+  const canBeAtEnd = $derived(
+    isLastSolved ||
+      (grade !== undefined && lesson.stepIndex === lesson.steps.length - 1 && !lifecycle.isInPast),
+  );
+
   const isOwn = $derived(!lifecycle.isOpening && !lifecycle.isPreviewing && !lifecycle.isForeign);
   const solved = $derived(isOwn && world.lesson?.id === id ? solvedStepsOf(world.lesson) : []);
   const solvedCount = $derived(solved.length);
@@ -51,7 +60,7 @@
   });
   // A challenge has no Finish button. Going back in time leaves the end screen.
   $effect(() => {
-    if (!isLastSolved) lesson.isAtEnd = false;
+    if (!canBeAtEnd) lesson.isAtEnd = false;
     else if (lesson.isChallenge && isOwn) untrack(() => markFinished(id));
   });
 
@@ -87,7 +96,11 @@
   /** Whether a class, a host page or a pack's author is likely to wait for the result. */
   const isHandInExpected = $derived(
     can.handIn &&
-      (can.joinClass || !can.keepResults || lesson.isFromPack || lesson.plan !== undefined),
+      (can.joinClass ||
+        !can.keepResults ||
+        lesson.isFromPack ||
+        lesson.isGraded ||
+        lesson.plan !== undefined),
   );
 
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
@@ -149,6 +162,7 @@
     {/if}
   </div>
 </header>
+{#if grade}<GradeLine {grade} />{/if}
 {#if can.save}<SessionBanner {id} />{/if}
 
 <div class="layers">
@@ -162,6 +176,7 @@
           {messages.current.fetchAgain}
         </Button>
       </div>
+    {:else if lesson.isAtEnd && grade}<GradedEnd {grade} {onact} />
     {:else if lesson.isAtEnd}<End {onact} />
     {:else if isLoaded && step === undefined}
       <!-- The step is not known until a replay has ended, or the timeline is before the first. -->

@@ -2,7 +2,7 @@
   /** One step: its task, prediction and questions, the pinned goals, the outcome, and the quiz. */
   import { tick, untrack } from 'svelte';
   import { isLastTask } from '../../../worker/for-lessons.ts';
-  import type { StepWords } from '../../../worker/protocol.ts';
+  import type { QuizView, StepWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
@@ -34,6 +34,7 @@
   import { restore } from '../restore/restore.svelte.ts';
   import RestoreNotes from '../restore/RestoreNotes.svelte';
   import VersionNote from '../restore/VersionNote.svelte';
+  import { askToConfirm } from '../../ui/ask-to-confirm.ts';
   import Button from '../../ui/Button.svelte';
   import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
   import StuckButton from '../help/StuckButton.svelte';
@@ -66,9 +67,11 @@
 
   // A question stays on screen with its feedback until Next is pressed.
   const questions = $derived(lesson.view?.questions ?? []);
-  const firstOpen = $derived(questions.filter((_, at) => areRight(at + 1)).length);
-  const areRight = (count: number): boolean =>
-    questions.slice(0, count).every(({ isRight }) => isRight === true);
+  const firstOpen = $derived(questions.filter((_, at) => areOver(at + 1)).length);
+  const areOver = (count: number): boolean => questions.slice(0, count).every(isOver);
+  /** A graded question has only one answer. */
+  const isOver = ({ isRight, tries }: QuizView): boolean =>
+    lesson.isGraded ? tries > 0 : isRight === true;
   let passed = $state(untrack(() => firstOpen));
   const questionAt = $derived(Math.min(passed, firstOpen));
   const question = $derived(questions[questionAt]);
@@ -82,6 +85,7 @@
   /** While "I'm stuck" is the only button, it shares a row with the heading of the guess or the goals. */
   const isHelpInCorner = $derived(
     (isGuessPinned || hasGoals) &&
+      !lesson.isGraded &&
       !(isSolved || question || lesson.isSandbox || lesson.isPreparing || lifecycle.isSettingUp),
   );
   /** The recap's commands, while the learner is working on a last task. */
@@ -110,8 +114,17 @@
 
   function passQuestion(): void {
     const isLast = questionAt === questions.length - 1;
-    if (isLast && step.done.length === 0 && quiz === undefined) void lesson.advance();
+    const hasMore = isSolved && (step.done.length > 0 || quiz !== undefined);
+    if (isLast && !hasMore) void lesson.advance();
     else passed = questionAt + 1;
+  }
+
+  async function leaveUnsolved(): Promise<void> {
+    const { skip, confirmSkip } = messages.current.graded;
+    const isLast = lesson.stepIndex === lesson.steps.length - 1;
+    // The end leads back to the last step.
+    if (isLast || questions.length > 0 || (await askToConfirm(skip, confirmSkip)))
+      await lesson.advance();
   }
 
   let scroller = $state<ScrollingText>();
@@ -242,7 +255,7 @@
     {:else if lesson.isSandbox}
       <Button onclick={() => void restartLesson()}>{messages.current.sandboxAnew}</Button>
       <AskForDiagnosis isInFoot />
-    {:else if question?.isRight && !lifecycle.isInPast}
+    {:else if question && isOver(question) && !lifecycle.isInPast}
       {#key question.id}<NextButton
           {scroller}
           text={messages.current.next}
@@ -262,6 +275,11 @@
       {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
     {:else if isSolved && !lifecycle.isInPast}
       <p class="busy" {@attach readOnce}>{messages.current.watch}</p>
+    {:else if lesson.isGraded && !question && !lifecycle.isInPast}
+      <span class="space"></span>
+      <Button class="leave" variant="outlined" onclick={() => void leaveUnsolved()}>
+        {lesson.stepIndex + 1 < lesson.steps.length ? messages.current.graded.skip : nextLabel}
+      </Button>
     {/if}
   </div>
 </div>
@@ -325,6 +343,9 @@
     position: sticky;
     bottom: var(--button);
     box-shadow: 0 4px 5px 9px var(--paper);
+  }
+  .foot > :global(.button.leave) {
+    height: 32px;
   }
   .space {
     flex: 1;

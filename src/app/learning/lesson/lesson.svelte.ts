@@ -14,6 +14,7 @@ import type {
 } from '../../../worker/protocol.ts';
 import {
   addedStepsOf,
+  gradedItemsOf,
   isOutdated,
   lessonInEdition,
   openHints,
@@ -197,6 +198,19 @@ class OpenLesson {
     return this.module?.lesson.kind === 'challenge';
   }
 
+  /** Whether it is an assignment with points, which has no solution on the page. */
+  get isGraded(): boolean {
+    return this.module?.lesson.kind === 'assignment';
+  }
+
+  /** Returns the points of a goal or a question of this step, if it is graded. */
+  pointsFor(id: string): number | undefined {
+    const { module, view } = this;
+    if (!this.isGraded || module === undefined || view?.step === undefined) return undefined;
+    const items = gradedItemsOf(module.lesson, { [view.step]: this.#earlierEdition });
+    return items.find(({ step, goal }) => step === view.step && goal === id)?.points;
+  }
+
   /** The two versions of Kubernetes, if the session runs another one than the texts describe. */
   get versionGap(): { readonly session: string; readonly lesson: string } | undefined {
     const own = this.module?.lesson;
@@ -212,7 +226,7 @@ class OpenLesson {
       id === world.lessonId &&
       this.step !== undefined &&
       !lifecycle.isSettingUp &&
-      (kind === 'lesson' || kind === 'challenge')
+      (kind === 'lesson' || kind === 'challenge' || kind === 'assignment')
     );
   }
 
@@ -380,9 +394,10 @@ class OpenLesson {
     return planOfLesson(world.lessonId);
   }
 
-  /** Goes to the next step or to the end. Works only from a solved step, and in the present. */
+  /** Goes to the next step or to the end. Works only in the present, and from a solved or a graded step. */
   async advance(): Promise<void> {
-    if (!this.isSolved || lifecycle.isInPast || this.isAtEnd || this.isPreparing) return;
+    if (!(this.isSolved || this.isGraded) || lifecycle.isInPast || this.isAtEnd || this.isPreparing)
+      return;
     const next = this.steps[this.stepIndex + 1];
     if (next !== undefined) return this.#begin(next.id);
     if (this.isChallenge) this.leave('challenges');

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Asks for the learner's name, and saves the result file of their best session so far. */
   import { onMount } from 'svelte';
+  import { pointsIn } from '../../../lib/step-score.ts';
   import { solvedStepsOf, stepsOfEdition } from '../../../worker/for-lessons.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
@@ -22,10 +23,12 @@
   const isForeign = $derived(lifecycle.isForeign);
   const here = $derived({
     reached: world.lesson === undefined || isForeign ? [] : solvedStepsOf(world.lesson),
+    grade: isForeign ? undefined : world.lesson?.grade,
     edition: world.lesson?.lessonEdition,
   });
   const better = $derived(best && isBetter(best, here, lesson.module?.lesson) ? best : undefined);
-  const solved = $derived((better ?? here).reached.length);
+  const solved = $derived(pointsIn(better ?? here));
+  const maxPoints = $derived((better?.grade ?? world.lesson?.grade)?.maxPoints);
   const steps = $derived(
     better && lesson.module ? stepsOfEdition(lesson.module.lesson, better.edition) : lesson.steps,
   );
@@ -46,7 +49,13 @@
 
 <!-- There is no form, because a sandboxed frame may forbid forms. -->
 <Dialog title={messages.current.handIn} {onclose}>
-  <p>{lesson.words?.title}<br /><b>{messages.current.stepsOf(solved, steps.length)}</b></p>
+  <p>
+    {lesson.words?.title}<br /><b>
+      {maxPoints === undefined
+        ? messages.current.stepsOf(solved, steps.length)
+        : messages.current.graded.pointsOf(solved, maxPoints)}
+    </b>
+  </p>
   {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
       {storageMessages.current.handsInBest}
     </p>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Says that the open session is not the learner's own, or not their best, and leads to that one. */
+  import { pointsIn } from '../../../lib/step-score.ts';
   import { type MarkComparison, stepsOfEdition } from '../../../worker/for-lessons.ts';
   import { can } from '../../route/capabilities.ts';
   import { continues } from '../../session/work.ts';
@@ -29,6 +30,7 @@
   const words = $derived(storageMessages.current);
   const here = $derived({
     reached: lesson.steps.filter(({ solvedAt }) => solvedAt !== undefined),
+    grade: lesson.view?.grade,
     edition: lesson.view?.lessonEdition,
   });
 
@@ -79,7 +81,10 @@
 {:else if best && lesson.module && isBetter(best, here, lesson.module.lesson)}
   <div class="session-banner" class:best={!unverified} role="status">
     <span>
-      {words.best(best.reached.length, stepsOfEdition(lesson.module.lesson, best.edition).length)}
+      {words.best(
+        pointsIn(best),
+        best.grade?.maxPoints ?? stepsOfEdition(lesson.module.lesson, best.edition).length,
+      )}
       {#if unverified}
         {@const lost = unverified.differences.flatMap((step) => (step.stored ? step.id : []))}
         <br />{words.bestUnverified(unverified.release ?? '', lost.join(', '))}

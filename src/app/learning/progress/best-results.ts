@@ -1,4 +1,5 @@
 /** Each lesson's best result: the learner's own session with the highest mark. */
+import type { Grade } from '../../../lib/grade.ts';
 import { currentRelease } from '../../../lib/release.ts';
 import { compareScores, type StepScore } from '../../../lib/step-score.ts';
 import {
@@ -26,8 +27,10 @@ export interface BestResult {
   readonly lesson: string;
   /** The session that proves it, without other branches. */
   readonly session: SessionFile;
-  /** The ids of the solved steps; at least one. */
+  /** The ids of the solved steps. Only an assignment's result may have none. */
   readonly reached: readonly string[];
+  /** Set for an assignment. */
+  readonly grade?: Grade | undefined;
   /** The lesson's edition when they were solved. */
   readonly edition: number;
   /** The release that counted them. */
@@ -52,21 +55,28 @@ export const bestResultOf = async (lessonId: string): Promise<BestResult | undef
 export function isBetter(best: BestResult, open: StepScore, lesson: Lesson | undefined): boolean {
   const stepCounts = lesson?.editions?.map(({ length }) => length);
   const edition = open.edition ?? stepCounts?.length;
-  return compareScores(best, { reached: open.reached, edition, stepCounts }) > 0;
+  return compareScores(best, { reached: open.reached, grade: open.grade, edition, stepCounts }) > 0;
 }
 
 /** Compares a best result with the open session, if that has replayed it and leaves it not verified. */
 export function compareIfUnverified(
   best: BestResult,
-  { session, reached: solved }: CountedSession,
+  { session, reached: solved, grade }: CountedSession,
   lesson: Lesson,
 ): MarkComparison | undefined {
   const isAtEnd = (session.at ?? session.until) >= best.session.until;
   if (solved === undefined || !isAtEnd || !continues(session, best.session)) return undefined;
   const { reached, edition, release } = best;
-  const result = { name: '', at: '', reached, edition, ...(release && { release }) };
+  const result = {
+    name: '',
+    at: '',
+    reached,
+    grade: best.grade,
+    edition,
+    ...(release && { release }),
+  };
   const file: ResultFile = { ...best.session, result };
-  const comparison = compareResult(file, lesson, { solved });
+  const comparison = compareResult(file, lesson, { solved, grade });
   return markStatusOf(comparison) === 'unverified' ? comparison : undefined;
 }
 
@@ -84,10 +94,10 @@ async function findResults(load: () => Promise<[string, StoredSession][]>): Prom
     await replay;
   }
   return (uncounted.length > 0 ? await load() : found).flatMap(([key, stored]) => {
-    const { session, reached, edition = 1, release, workedAt: savedAt } = stored;
+    const { session, reached, grade, edition = 1, release, workedAt: savedAt } = stored;
     const lesson = lessonOfKey(key);
     const isResult = lesson && reached && isBestKey(key) && !isRefusal(checkSession(session));
-    return isResult ? [{ lesson, session, reached, edition, release, savedAt }] : [];
+    return isResult ? [{ lesson, session, reached, grade, edition, release, savedAt }] : [];
   });
 }
 

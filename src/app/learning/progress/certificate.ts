@@ -56,21 +56,32 @@ export async function verifyCertificate(
   const steps = stepsOfEdition(module.lesson, result.edition ?? 1);
   const replayed = solvedStepsOf(view);
   const reached = replayed.filter((step) => steps.includes(step));
-  if (replayed.length + result.reached.length === 0) {
+  const { grade } = view;
+  if (!grade && replayed.length + result.reached.length === 0) {
     return notify(messages.current.certificateEmpty, 'bad');
   }
   const name = result.name.slice(0, 80);
-  const comparison = await compareWithReplay(session, module.lesson, replayed);
+  const comparison = await compareWithReplay(session, module.lesson, { solved: replayed, grade });
   if (!(await staysOpen(opened))) return;
   const status = markStatusOf(comparison);
   const isClaim = status === 'unverified' || status === 'claimed';
   const count = isClaim
     ? steps.filter((id) => result.reached.includes(id)).length
     : comparison.counted;
-  const counts = [name || messages.current.somebody, count, steps.length] as const;
   const notes = markNotes(comparison, noteMessages.current)
     .map(({ text }) => `\n${text}`)
     .join('');
+  if (grade) {
+    const { verified, claimed } = messages.current.graded;
+    const points = isClaim ? (comparison.stored ?? 0) : comparison.counted;
+    const text = (isClaim ? claimed : verified)(
+      name || messages.current.somebody,
+      points,
+      grade.maxPoints,
+    );
+    return notify(text + notes, status === 'verified' ? 'good' : 'bad');
+  }
+  const counts = [name || messages.current.somebody, count, steps.length] as const;
   if (status !== 'verified') {
     const describe = messages.current[isClaim ? 'certificateClaim' : 'certificateFalse'];
     return notify(describe(...counts) + notes, 'bad');
@@ -91,9 +102,9 @@ export async function verifyCertificate(
 async function compareWithReplay(
   session: SessionFile,
   taken: Lesson,
-  solved: readonly string[],
+  open: Parameters<typeof compareResult>[2],
 ): Promise<MarkComparison> {
-  const shown = compareResult(session, taken, { solved });
+  const shown = compareResult(session, taken, open);
   // The page may have restored objects from the file, and only the worker checks an incident's setup.
   const isAsSaved = (await world.director?.differences())?.length === 0;
   if (isAsSaved && !marksDiffer(shown) && !parseIncidentId(taken.id)) return shown;

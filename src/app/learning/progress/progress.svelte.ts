@@ -16,6 +16,7 @@ import {
   parsePathId,
   resetFollowedPath,
 } from './followed-path.ts';
+import { firstAnswers } from './first-answers.ts';
 import { solvedMovedSteps, withoutSteps } from './moved-steps.ts';
 import {
   NAME_MAX,
@@ -106,6 +107,7 @@ export const progress = {
       incidentHistory.reset(),
       usedHelp.reset(),
       resetFollowedPath(),
+      firstAnswers.reset(),
     ];
     return () => restores.forEach((restore) => restore());
   },

@@ -32,7 +32,11 @@ export async function openWork(): Promise<CountedSession | undefined> {
   // During a seek, the last view has them.
   return (
     counted &&
-    world.lesson && { ...counted, reached: counted.reached ?? solvedStepsOf(world.lesson) }
+    world.lesson && {
+      ...counted,
+      reached: counted.reached ?? solvedStepsOf(world.lesson),
+      grade: counted.grade ?? world.lesson.grade,
+    }
   );
 }
 
@@ -52,7 +56,7 @@ export async function createResult(
 ): Promise<SavedResult | undefined> {
   const module = work?.session.lesson && (await fetchLesson(work.session.lesson.id));
   if (work === undefined || module === undefined) return undefined;
-  const { session, reached = [], edition, release } = work;
+  const { session, reached = [], grade, edition, release } = work;
   const { lesson } = module;
   // Other branches are private, so they are left out.
   const { branches: _branches, at: _at, record, ...history } = session;
@@ -64,6 +68,7 @@ export async function createResult(
       name: name.trim(),
       at: at.toISOString(),
       reached,
+      ...(grade && { grade }),
       ...resultVersions(session, lesson),
       help: usedHelp.of(lesson.id),
       ...(edition !== undefined && { edition }),

@@ -8,7 +8,7 @@
   import { restore } from './restore.svelte.ts';
 
   const gap = $derived(lesson.versionGap);
-  const canMove = $derived(!lesson.isSandbox && !lesson.isSolved && can.save);
+  const canMove = $derived(!lesson.isSandbox && !lesson.isGraded && !lesson.isSolved && can.save);
 </script>
 
 {#if gap}

@@ -153,6 +153,26 @@ export const messages = {
   goOn: 'Continue',
   inPast: 'You are looking at an earlier moment.',
   toNow: 'Back to now',
+  graded: {
+    kind: 'Graded assignment',
+    points: (count: number) => `${count} ${count === 1 ? 'point' : 'points'}`,
+    pointsOf: (points: number, all: number) =>
+      `${points} of ${all} ${all === 1 ? 'point' : 'points'}`,
+    skip: 'Skip this step',
+    confirmSkip:
+      'You keep the points that you have earned. To work on this step later, you must go back on the timeline or start again.',
+    oneAnswer: 'Only your first answer counts, also if you start again.',
+    wrong: 'That is not the right answer.',
+    result: (points: number, all: number) =>
+      `You have earned ${points} of ${all} ${all === 1 ? 'point' : 'points'}`,
+    missed: 'These earned no points:',
+    bestCounts: 'You can start again. Your best result is handed in.',
+    back: 'Back to the last step',
+    verified: (name: string, points: number, all: number) =>
+      `The replay gives ${name} ${points} of ${all} points.`,
+    claimed: (name: string, points: number, all: number) =>
+      `The file says that ${name} has ${points} of ${all} points.`,
+  },
   // The end of a lesson
   ended: 'Lesson finished',
   stepsSolved: (count: number) => `You solved ${count === 1 ? 'its step' : `all ${count} steps`}.`,

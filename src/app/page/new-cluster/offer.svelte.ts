@@ -16,6 +16,7 @@ class NewClusterOffer {
     const own = lesson.source?.lesson;
     if (own?.id !== lifecycle.lessonId || own.kind === 'task' || incidentPhase(world.lesson))
       return undefined;
+    if (lesson.isGraded) return undefined;
     if (!lesson.isSandbox) return lifecycle.isInPast ? undefined : 'working-cluster';
     return can.navigate ? 'copy' : undefined;
   });

@@ -65,7 +65,9 @@
       isBestKey(key) && words.bestResult,
       stored.isOriginal && words.original,
       isForeignKey(key) && words.fromLink,
-      solvedCount(stored) > 0 && words.solved(solvedCount(stored)),
+      stored.grade
+        ? words.points(stored.grade.points, stored.grade.maxPoints)
+        : solvedCount(stored) > 0 && words.solved(solvedCount(stored)),
       `Kubernetes ${minorOfWorld(String(stored.session?.world))}`,
       stored.workedAt > 0 && i18n.current.date(stored.workedAt),
     ];

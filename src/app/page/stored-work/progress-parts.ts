@@ -2,6 +2,7 @@
  * The optional fields of the progress file, one for each store. An import only adds. A class's
  * membership is left out, because its token lets anyone act as the learner.
  */
+import { parseGrade } from '../../../lib/grade.ts';
 import { isObject } from '../../../lib/json.ts';
 import { isStepCounts } from '../../../lib/step-score.ts';
 import {
@@ -26,6 +27,7 @@ import {
 import { hasWork } from '../../session/work.ts';
 import { adoptPreferences, preferencesIn, settings } from '../../state/settings.svelte.ts';
 import { storageKey } from '../../storage/profile.ts';
+import { ownAssignments, parseOwnAssignment } from '../../teaching/assignment/own-assignments.ts';
 import { parseDraft, storedDraft } from '../../teaching/assignment/stored-draft.ts';
 import { ownPlans } from '../../teaching/plan/own-plans.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
@@ -96,6 +98,13 @@ export const parts = {
       return isStored && storedDraft.read().title === draft.title;
     },
   },
+  assignments: {
+    export: () => ownAssignments.all,
+    import: eachItem(async (json) => {
+      const own = parseOwnAssignment(json);
+      return own !== undefined && ownAssignments.add(own);
+    }),
+  },
   plans: {
     export: () => ownPlans.all,
     import: eachItem(async (json) => {
@@ -138,6 +147,7 @@ function isValidSession(key: string, stored: StoredSession): boolean {
     (isForeignKey(key) || lessonOf(session) === lessonOfKey(key)) &&
     Array.isArray(reached) &&
     reached.every((step) => typeof step === 'string') &&
+    (stored.grade === undefined || parseGrade(stored.grade) !== undefined) &&
     isStepCounts(stepCounts) &&
     [edition, workedAt].every(Number.isFinite)
   );

@@ -74,10 +74,12 @@ class Saver {
     );
   }
 
-  /** Saves a solved step at once, before an undo or a rewind can hide it. */
+  /** Saves a solved step or new points at once, before an undo or a rewind can hide them. */
   #saveIfSolved(): void {
     if (lifecycle.isPreviewing) return;
-    const count = world.lesson?.steps.filter(({ solvedAt }) => solvedAt !== undefined).length ?? 0;
+    const { steps = [], grade } = world.lesson ?? {};
+    const count =
+      steps.filter(({ solvedAt }) => solvedAt !== undefined).length + (grade?.points ?? 0);
     if (count > this.#solvedCount && lifecycle.isOpen) void this.saveNow();
     this.#solvedCount = count;
   }

@@ -1,5 +1,6 @@
 <script lang="ts">
-  /** The session's actions, of which the teacher chooses the first of the solution. */
+  /** The session's actions, of which the teacher chooses the first of the solution and of each later step. */
+  import Button from '../../ui/Button.svelte';
   import { type AssignmentDraft, isLeftOut } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
 
@@ -10,13 +11,23 @@
 <div class="actions" role="radiogroup" aria-label={words.splitTitle}>
   {#each draft.actions ?? [] as action, i (i)}
     {@const { type, label, repeat } = action}
+    {#if i > draft.split && !isLeftOut(action) && action.at > (draft.actions?.[i - 1]?.at ?? 0)}
+      {@const isBreak = draft.beginsStep(i)}
+      {@const number = draft.steps.findIndex(({ actions }) => actions[0] === action) + 1}
+      <div class="break solution" class:made={isBreak}>
+        {#if isBreak}<strong>{words.step(number)}</strong>{/if}
+        <Button variant="underlined" onclick={() => draft.setBreak(action, !isBreak)}>
+          {isBreak ? words.joinStep : words.splitStep}
+        </Button>
+      </div>
+    {/if}
     <label class:solution={i >= draft.split} class:out={isLeftOut(action)}>
       <input
         type="radio"
         name="assignment-split"
         checked={i === draft.split}
         disabled={isLeftOut(action)}
-        onchange={() => void draft.choose(i)}
+        onchange={() => draft.choose(action)}
       />
       <code>{type === 'file' ? `${words.saved} ${label}` : label.slice(0, 400)}</code>
       <small>
@@ -50,6 +61,18 @@
   }
   .solution {
     background: color-mix(in srgb, var(--accent) 9%, transparent);
+  }
+  .break {
+    display: flex;
+    gap: var(--s2);
+    align-items: baseline;
+    justify-content: end;
+    padding: 0 var(--s2);
+    font-size: var(--type-small);
+  }
+  .made {
+    justify-content: space-between;
+    border-top: 2px solid var(--accent);
   }
   small,
   .out {

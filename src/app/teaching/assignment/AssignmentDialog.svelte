@@ -1,11 +1,14 @@
 <script lang="ts">
   /** The dialog in which a teacher turns the session into an assignment. */
-  import Button from '../../ui/Button.svelte';
+  import { untrack } from 'svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import ActionList from './ActionList.svelte';
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
+  import KeptList from './KeptList.svelte';
+  import QuestionFields from './QuestionFields.svelte';
   import Sharing from './Sharing.svelte';
+  import StepFields from './StepFields.svelte';
   import { languages, lessonLanguages } from '../../../lib/languages.ts';
   import ManualLink from '../../ui/ManualLink.svelte';
 
@@ -15,10 +18,12 @@
   const saved = $derived(draft.saved);
   const isReady = $derived(draft.actions !== undefined && draft.split >= 0);
 
-  const maxHints = 5;
-
   $effect(() => draft.save());
   $effect(() => draft.follow());
+  $effect(() => {
+    void draft.steps;
+    untrack(() => void draft.propose());
+  });
 </script>
 
 {#snippet sharing()}<Sharing {draft} close={() => dialog.close()} />{/snippet}
@@ -32,43 +37,17 @@
   {onclose}
 >
   {#snippet tools()}<ManualLink to="assignment" />{/snippet}
-  {#if !isReady}
-    <p role="status">
-      {#if draft.failure !== undefined}{words.failure(draft.failure)}
-      {:else}{draft.actions === undefined ? words.reading : words.nothingDone}{/if}
-    </p>
-  {:else}
-    <div class="body">
+  <div class="body">
+    <KeptList {draft} close={() => dialog.close()} />
+    {#if !isReady}
+      <p class="waiting" role="status">
+        {#if draft.failure !== undefined}{words.failure(draft.failure)}
+        {:else}{draft.actions === undefined ? words.reading : words.nothingDone}{/if}
+      </p>
+    {:else}
       <h3>{words.splitTitle}</h3>
       <p>{words.splitAbout}</p>
       <ActionList {draft} />
-
-      <h3>{words.goalsTitle}</h3>
-      <p>
-        {#if draft.proposed === undefined}{words.proposing}
-        {:else}{draft.goals.length === 0 ? words.noChange : words.goalsAbout}{/if}
-      </p>
-      {#each draft.goals as { goal, key, sentence, isTicked }, i (goal.id)}
-        {@const result = draft.verdict?.goals[goal.id]}
-        <div class="goal">
-          <input
-            type="checkbox"
-            aria-label={words.useGoal(i + 1)}
-            checked={isTicked}
-            onchange={(event) => (saved.ticks[key] = event.currentTarget.checked)}
-          />
-          <textarea
-            rows="1"
-            maxlength="500"
-            aria-label={words.sentence(i + 1)}
-            disabled={!isTicked}
-            value={sentence}
-            oninput={(event) => (saved.sentences[key] = event.currentTarget.value)}></textarea>
-          {#if result?.isMetBySolution === false}<small class="bad">{words.notMet}</small>
-          {:else if result?.isMetAtStart}<small class="warning">{words.metAtStart}</small>
-          {:else if result}<small class="good">{words.met}</small>{/if}
-        </div>
-      {/each}
 
       <h3>{words.textTitle}</h3>
       <div class="row">
@@ -84,29 +63,28 @@
           </select>
         </label>
       </div>
-      <label>
-        {words.task}
-        <textarea class="task" rows="4" aria-describedby="assignment-format" bind:value={saved.task}
-        ></textarea>
-      </label>
-      <p id="assignment-format">{words.taskAbout}</p>
-      {#each saved.hints.keys() as i (i)}
-        <div class="row">
+      <div class="kinds" role="radiogroup" aria-label={words.kind}>
+        {#each [true, false] as isGraded (isGraded)}
           <label>
-            {words.hint(i + 1)}<textarea rows="2" bind:value={saved.hints[i]}></textarea>
+            <input
+              type="radio"
+              name="assignment-kind"
+              value={isGraded}
+              bind:group={saved.isGraded}
+            />
+            <span>
+              <b>{isGraded ? words.graded : words.practice}</b>
+              {isGraded ? words.gradedAbout : words.practiceAbout}
+            </span>
           </label>
-          <Button
-            icon="close"
-            aria-label={words.removeHint(i + 1)}
-            onclick={() => saved.hints.splice(i, 1)}
-          />
-        </div>
-      {/each}
-      {#if saved.hints.length < maxHints}
-        <Button variant="outlined" onclick={() => saved.hints.push('')}>{words.addHint}</Button>
-      {/if}
-    </div>
-  {/if}
+        {/each}
+      </div>
+      {#each draft.steps as step, index (step.key)}<StepFields {draft} {step} {index} />{/each}
+
+      <h3>{words.questionsTitle}</h3>
+      <QuestionFields {draft} />
+    {/if}
+  </div>
 </Dialog>
 
 <style>
@@ -118,18 +96,33 @@
     font-size: var(--type-large);
     font-weight: 600;
   }
-  p {
+  .kinds {
+    margin-block: var(--s2);
+    color: var(--quiet);
+  }
+  .kinds label {
+    grid-template-columns: auto 1fr;
+    gap: var(--s2);
+    align-items: baseline;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .body p.waiting {
+    margin-top: var(--s2);
+  }
+  /* The fields of the steps and the questions share these rules. */
+  .body :global(p) {
     margin: 0 0 var(--s2);
     color: var(--quiet);
   }
-  label {
+  :where(.body) :global(:is(.row, .kinds, section) > label) {
     display: grid;
     gap: 2px;
     margin-top: var(--s1);
   }
-  textarea,
-  select,
-  input[type='text'] {
+  :where(.body) :global(:is(textarea, select, input[type='text'], input[type='number'])) {
     width: 100%;
     min-height: 32px;
     padding: 5px var(--s2);
@@ -137,46 +130,33 @@
     border-radius: 6px;
     background: var(--paper);
   }
-  textarea {
+  .body :global(input) {
+    accent-color: var(--accent);
+  }
+  .body :global(textarea) {
     field-sizing: content;
     resize: vertical;
     overflow-wrap: anywhere;
   }
-  textarea:disabled {
+  .body :global(:is(textarea, input[type='number']):disabled) {
     border-color: var(--hairline);
     color: var(--quiet);
   }
-  .task {
-    min-height: 84px;
-  }
-  .row {
+  :where(.body) :global(.row) {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     gap: var(--s2);
     align-items: end;
     margin-bottom: var(--s1);
   }
-  .goal {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    gap: 0 var(--s2);
-    align-items: center;
-    margin-bottom: 6px;
+  .body :global(.framed) {
+    margin-block: var(--s2);
+    padding: var(--s2);
+    border: 1px solid var(--hairline);
+    border-radius: var(--radius);
   }
-  .goal input {
-    accent-color: var(--accent);
-  }
-  small {
-    grid-column: 2;
-    font-size: var(--type-small);
-  }
-  .good {
-    color: var(--ready);
-  }
-  .warning {
-    color: var(--warning);
-  }
-  .bad {
-    color: var(--failed);
+  .body :global(h4) {
+    margin: 0;
+    font-weight: 600;
   }
 </style>

@@ -5,6 +5,7 @@
   import type { AssignmentProblem } from '../../../worker/for-lessons.ts';
   import { goToLesson } from '../../state/navigation.svelte.ts';
   import { library } from '../../learning/packs/library.svelte.ts';
+  import { firstAnswers } from '../../learning/progress/first-answers.ts';
   import { linkToPack, maxLinkLength } from '../../learning/packs/pack-link.ts';
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';
@@ -15,12 +16,11 @@
 
   let { draft, close }: { draft: AssignmentDraft; close: () => void } = $props();
   const words = $derived(assignmentMessages.current);
-  const pack = $derived(draft.verdict?.pack ?? '');
+  const pack = $derived(draft.verdict?.lesson?.pack ?? '');
+  const id = $derived(draft.verdict?.lesson?.id ?? '');
   const problems = $derived(draft.verdict?.problems ?? []);
   /** The result of the last button, with its pack. */
   let note = $state.raw<{ pack: string; text: string; link?: string } | undefined>();
-
-  const idOf = (text: string): string => (JSON.parse(text) as { lessons: [string] }).lessons[0];
 
   function describe(problem: AssignmentProblem): string {
     if (problem.type === 'invalid') return words.invalid(problem.detail);
@@ -32,17 +32,18 @@
   }
 
   async function tryIt(): Promise<void> {
-    const id = idOf(pack);
-    draft.saved.tried = { id, from: fragmentOf(world.lessonId) };
+    const tried = { id, from: fragmentOf(world.lessonId) };
+    draft.saved.tried = tried;
+    firstAnswers.reset(id);
     const contents = await library.add(pack);
     if ('problem' in contents) return void (note = { pack, text: words.invalid(contents.problem) });
     close();
-    goToLesson(id);
+    goToLesson(tried.id);
   }
 
   // What is shared is also added to this browser's catalogue, so that results can be marked here.
   function save(): void {
-    download(`${idOf(pack)}.json`, pack);
+    download(`${id}.json`, pack);
     note = { pack, text: words.downloaded };
     void library.add(pack);
   }
@@ -65,7 +66,8 @@
     {:else if draft.isChecking}<p>{words.checking}</p>
     {:else if note?.pack === pack}<p class="good">{note.text}</p>
     {:else if pack !== ''}<p class="good">{words.passed}</p>
-    {:else if draft.proposed === undefined}<p>{words.proposing}</p>
+      {#if draft.isUnkept}<p class="bad">{words.notKept}</p>{/if}
+    {:else if draft.isProposing}<p>{words.proposing}</p>
     {:else}
       {#each problems.slice(0, 3) as problem, i (i)}<p class="bad">{describe(problem)}</p>
       {:else}<p>{words[draft.missing ?? 'checkFirst']}</p>{/each}
@@ -83,7 +85,7 @@
   <div class="buttons">
     <Button
       variant={pack === '' ? 'strong' : 'outlined'}
-      disabled={draft.missing !== undefined}
+      disabled={draft.isProposing || draft.missing !== undefined}
       onclick={() => draft.isChecking || void draft.check()}
     >
       {words.check}
@@ -97,6 +99,7 @@
     <Button variant="outlined" disabled={pack === ''} onclick={copyLink}>
       {words.copyLink}
     </Button>
+    {#if draft.saved.isGraded}<b class="total">{words.total(draft.maxPoints)}</b>{/if}
   </div>
 </div>
 
@@ -123,6 +126,11 @@
   input {
     width: 100%;
     margin-bottom: var(--s2);
+  }
+  .total {
+    align-self: center;
+    margin-left: auto;
+    font-weight: 600;
   }
   .buttons {
     display: flex;

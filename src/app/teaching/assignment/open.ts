@@ -22,7 +22,7 @@ export async function openAssignment(): Promise<void> {
   if (world.lessonId !== undefined && world.lessonId === draft.saved.tried?.id) {
     setFragment(draft.saved.tried.from, true);
     await followAddress();
-  }
+  } else if (draft.saved.isReopened && !draft.hasUnkeptText) draft.reset();
   if (document.querySelector('dialog.assignment') !== null) return;
   const shown = mount(AssignmentDialog, {
     target: document.body,

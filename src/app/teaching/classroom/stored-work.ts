@@ -1,4 +1,5 @@
 /** Turns a learner's own work into the files that the class gets. They are those of "Hand in". */
+import { pointsIn } from '../../../lib/step-score.ts';
 import { isLessonKey } from '../../../lib/classroom.ts';
 import type { ExamFile } from '../../../worker/for-lessons.ts';
 import type { CountedSession } from '../../../worker/protocol.ts';
@@ -11,7 +12,7 @@ import { readAttempt } from '../../exams/sitting/running.ts';
 import { bestResults } from '../../learning/progress/best-results.ts';
 import { createResult } from '../../learning/progress/result-file.ts';
 import { isForeignKey, LESSON_KEY_PREFIX, lessonOfKey } from '../../session/session-keys.ts';
-import { loadSessions, solvedCount } from '../../session/store.ts';
+import { loadSessions } from '../../session/store.ts';
 import { hasWork } from '../../session/work.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { keeper } from '../../state/sessions/saver.ts';
@@ -65,7 +66,7 @@ function sessionFile(
     return { kind: 'sessions', key, progress: 0, text: () => JSON.stringify(work.session) };
   const text = async (): Promise<string | undefined> =>
     (await createResult(name, work, new Date(work.savedAt)).catch(() => undefined))?.text;
-  return { kind: 'best', key, progress: solvedCount(work), text };
+  return { kind: 'best', key, progress: pointsIn(work), text };
 }
 
 function scoreOf(file: ExamFile): number | undefined {

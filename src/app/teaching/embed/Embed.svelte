@@ -20,6 +20,7 @@
   import { examListeners, type ExamResult } from '../../exams/review/exam-result.ts';
   import { resultOf } from '../../../worker/for-lessons.ts';
   import { usedHelp } from '../../learning/help/used-help.ts';
+  import { lesson as panel } from '../../learning/lesson/lesson.svelte.ts';
   import { fetchLesson, missingLesson } from '../../learning/library/fetch-lesson.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
   import { isRefusal, lessonOf, parseSession } from '../../session/check.ts';
@@ -45,6 +46,8 @@
 
   const progress = $derived.by(() => {
     const shown = progressOf(world.lessonId === undefined ? undefined : world.lesson);
+    // An assignment can be finished with unsolved steps.
+    const isFinished = shown.isFinished || (shown.grade !== undefined && panel.isAtEnd);
     return lifecycle.isForeign
       ? {
           ...shown,
@@ -54,7 +57,7 @@
           isGivenUp: undefined,
           grade: undefined,
         }
-      : shown;
+      : { ...shown, isFinished };
   });
   const progressJson = $derived(JSON.stringify(progress));
   let isReady = $state(false);

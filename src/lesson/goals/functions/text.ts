@@ -1,6 +1,7 @@
 /** Functions that read and convert text. */
 import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { toCel } from '../../../api/cel/index.ts';
+import { answerWords, wordsDigest } from '../answer-words.ts';
 import { shortenImages } from '../image-names.ts';
 import { cleanPath, normalizeCron, urlPath } from '../meaning.ts';
 import type { LessonFunction } from './lesson-function.ts';
@@ -48,6 +49,16 @@ export const textFunctions: readonly LessonFunction[] = [
     name: 'words',
     signatures: ['(string): list<string>'],
     call: (_, text: string) => text.split(/[\s,]+/).filter(Boolean),
+  },
+  {
+    name: 'answerWords',
+    signatures: ['(string): list<string>'],
+    call: (_, text: string) => answerWords(text),
+  },
+  {
+    name: 'wordsDigest',
+    signatures: ['(string): string'],
+    call: (_, text: string) => wordsDigest(text),
   },
   {
     name: 'sorted',

@@ -28,6 +28,7 @@
 
   const uid = $props.id();
   const isMet = $derived(goal.isMet);
+  const points = $derived(lesson.pointsFor(goal.id));
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
   const isWorkaround = $derived(
@@ -75,6 +76,9 @@
   </svg>
   <div>
     <span id={uid} bind:this={label}><RichText spans={words.goals[goal.id] ?? [goal.id]} /></span>
+    {#if points !== undefined}<span class="points">
+        {messages.current.graded.points(points)}
+      </span>{/if}
     {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
     {#if brokenAt !== undefined}
       <small {@attach readOnce}>
@@ -161,6 +165,11 @@
     font-size: var(--type);
     line-height: 1.4;
     overflow-wrap: anywhere;
+  }
+  .points {
+    color: var(--quiet);
+    font-size: var(--type-small);
+    white-space: nowrap;
   }
   .broken small {
     color: var(--failed);

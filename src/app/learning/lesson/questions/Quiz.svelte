@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A quiz question. A wrong answer gets feedback, and the learner can try again. */
+  /** A quiz question. A wrong answer gets feedback, and the learner can try again, unless it is graded. */
   import './question.css';
   import { untrack } from 'svelte';
   import { plainText } from '../../../../worker/for-lessons.ts';
@@ -10,6 +10,7 @@
   import { lesson } from '../lesson.svelte.ts';
   import { reveal } from '../text/reveal.ts';
   import RichText from '../text/RichText.svelte';
+  import { firstAnswers } from '../../progress/first-answers.ts';
   import { offerFocus } from '../focus.ts';
   import { messages } from '../messages.ts';
   import { announcer } from '../../../ui/announcer.ts';
@@ -29,7 +30,11 @@
   } = $props();
 
   const uid = $props.id();
-  const isOver = $derived(quiz.isRight === true || lifecycle.isInPast);
+  const points = $derived(lesson.pointsFor(quiz.id));
+  const isGraded = $derived(points !== undefined);
+  const isOver = $derived(
+    (isGraded ? quiz.tries > 0 : quiz.isRight === true) || lifecycle.isInPast,
+  );
   const textOf = (option: string) => words.options[option] ?? [option];
   const plain = (option: string): string => lesson.fillNames(plainText(textOf(option)));
 
@@ -63,8 +68,20 @@
 
   function choose(option: string): void {
     draft = [option];
-    answer(draft);
+    if (!isGraded) answer(draft);
   }
+
+  // After a restart or an undo, a graded question gets its first answer again.
+  const isOwn = $derived(lifecycle.isOpen && !lifecycle.isForeign && !lifecycle.isInPast);
+  const key = $derived(`${lesson.stepKey}/${quiz.id}`);
+  $effect(() => {
+    const first = isGraded && isOwn ? firstAnswers.find(key) : undefined;
+    const given = tries > 0 ? untrack(() => quiz.answer) : undefined;
+    untrack(() => {
+      if (given && isGraded && isOwn) firstAnswers.add(key, given);
+      else if (first) answer((draft = [...first]));
+    });
+  });
 
   function toggle(option: string): void {
     draft = draft.includes(option) ? draft.filter((each) => each !== option) : [...draft, option];
@@ -87,14 +104,17 @@
   aria-labelledby={uid}
   bind:this={card}
 >
-  <header>{label}</header>
+  <header>
+    {label}{points === undefined ? '' : ` · ${messages.current.graded.points(points)}`}
+  </header>
   <p class="question" id={uid}><RichText spans={words.question} /></p>
   {#if quiz.type === 'single'}
     {#each quiz.options as option (option)}
-      {@const isChosen = quiz.answer?.[0] === option}
+      {@const isChosen = (quiz.answer ?? (isGraded ? draft : []))[0] === option}
       <button
         class="option"
         class:right={isChosen && quiz.isRight}
+        class:pending={isChosen && tries === 0}
         aria-pressed={isChosen}
         disabled={isOver}
         onclick={() => choose(option)}
@@ -149,7 +169,8 @@
       </label>
     {/each}
   {/if}
-  {#if quiz.type !== 'single' && !isOver}
+  {#if isGraded && !isOver}<p class="rule">{messages.current.graded.oneAnswer}</p>{/if}
+  {#if (quiz.type !== 'single' || isGraded) && !isOver}
     <Button variant="strong" disabled={!isWhole} onclick={() => answer(draft)}>
       {messages.current.answer}
     </Button>
@@ -157,7 +178,11 @@
   <div class="verdict" bind:this={verdict}>
     {#if quiz.answer !== undefined}
       <p class="word" class:good={quiz.isRight}>
-        {quiz.isRight ? messages.current.quizRight : messages.current.quizWrong}
+        {quiz.isRight
+          ? messages.current.quizRight
+          : isGraded
+            ? messages.current.graded.wrong
+            : messages.current.quizWrong}
       </p>
       {#each withFeedback as option (option)}<p>
           <RichText spans={words.feedback[option] ?? []} />
@@ -200,6 +225,14 @@
   }
   .ask .option[aria-pressed='true'] {
     border-color: var(--warning);
+  }
+  .ask .option.pending {
+    border-color: var(--accent);
+    background: color-mix(in srgb, var(--accent) 12%, transparent);
+  }
+  .rule {
+    color: var(--quiet);
+    font-size: var(--type-small);
   }
   .ask .option.right {
     border-color: var(--ready);
