@@ -9,6 +9,7 @@
   import { restartLesson } from '../progress/resets.ts';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
+  import PlanNext from './PlanNext.svelte';
   import Blocks from './text/Blocks.svelte';
   import RichText from './text/RichText.svelte';
   import ScrollingText from './text/ScrollingText.svelte';
@@ -51,7 +52,8 @@
     <Button onclick={() => void restartLesson()}>{messages.current.anew}</Button>
   </div>
 </ScrollingText>
-{#if can.handIn}
+{#if lesson.plan}<div class="foot"><PlanNext /></div>
+{:else if can.handIn}
   <div class="foot">
     <Button variant="strong" size="big" onclick={() => void openHandIn()}>
       {messages.current.handIn}
