@@ -86,7 +86,9 @@ test('a learner hands in partial work in one file, and restores it elsewhere @st
   await expect(page.locator('#hand-in-note')).toContainText('New work on 1 task');
   expect(errors).toEqual([]);
 
-  const elsewhere = await (await browser.newContext({ baseURL, serviceWorkers: 'block' })).newPage();
+  const elsewhere = await (
+    await browser.newContext({ baseURL, serviceWorkers: 'block' })
+  ).newPage();
   await openHeld(elsewhere);
   await importFile(elsewhere, text);
   await elsewhere.getByRole('button', { name: 'It is my work' }).click();
@@ -102,7 +104,10 @@ test('a new revision names its changes, and keeps the work on a removed task @st
   await openPlan(page);
   await listNodes(page);
   const [first, second] = samplePlan.weeks;
-  const weeks = [{ ...first, tasks: [] }, { ...second, due: '2099-04-01' }];
+  const weeks = [
+    { ...first, tasks: [] },
+    { ...second, due: '2099-04-01' },
+  ];
   const revised = { ...samplePlan, revision: 2, weeks, retired: [tasks.lesson] };
   await openPlan(page, revised);
   const changes = page.getByRole('region', { name: 'Your teacher has changed' });

@@ -3,28 +3,10 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { pressNext } from './lesson-panel.ts';
 import { scormFiles } from '../../src/cli/lesson/scorm-package.ts';
-import { collectErrors } from './page.ts';
+import { cmiOf, launchItem, leave, startPlatform } from './mock-platform.ts';
 
 const launchPage = 'launch-what-is-kubernetes.html';
 const examPage = 'launch-kcna.html';
-
-/** Launches an item for a student, with the data that the platform has stored. */
-async function launchItem(
-  page: Page,
-  item: string,
-  student: string,
-  stored = { core: {}, suspend_data: '' },
-) {
-  await page.evaluate(
-    ([cmi, src]) => {
-      window.API = new Scorm12API({ logLevel: 4 });
-      API.loadFromJSON({ cmi });
-      document.body.innerHTML = `<iframe src="${src}" width="1300" height="800"></iframe>`;
-    },
-    [{ ...stored, core: { ...stored.core, student_id: student } }, item],
-  );
-  return page.frameLocator('iframe').frameLocator('iframe');
-}
 
 async function launch(page: Page, student: string, stored?: object) {
   const lesson = await launchItem(page, launchPage, student, stored);
@@ -32,19 +14,8 @@ async function launch(page: Page, student: string, stored?: object) {
   return lesson;
 }
 
-const cmiOf = (page: Page) => page.evaluate(() => API.renderCMIToJSONObject().cmi);
-
-async function leave(page: Page) {
-  await page.evaluate(() => (document.querySelector('iframe').src = 'about:blank'));
-  await page.waitForFunction(() => API.isTerminated());
-  return cmiOf(page);
-}
-
 /** Serves the launch pages of a package, and opens the platform. Returns the page's errors. */
 async function openPlatform(page: Page, ids: string[], seed?: number): Promise<string[]> {
-  const errors = collectErrors(page);
-  // The runtime logs each call that it refuses.
-  page.on('console', (message) => /LMS/.test(message.text()) && errors.push(message.text()));
   const options = { built: 'dist', bundled: 'lessons', folder: 'lessons', seed };
   const files = scormFiles(ids, options);
   for (const item of ids.map((id) => `launch-${id}.html`)) {
@@ -57,14 +28,7 @@ async function openPlatform(page: Page, ids: string[], seed?: number): Promise<s
     if (url.includes('/launch-')) return route.fallback();
     await route.fulfill({ response: await route.fetch({ url }) });
   });
-  await page.route('**/lms', (route) =>
-    route.fulfill({ contentType: 'text/html', body: '<body>' }),
-  );
-  await page.goto('lms');
-  await page.addScriptTag({
-    content: readFileSync('node_modules/scorm-again/dist/scorm12.js', 'utf8'),
-  });
-  return errors;
+  return startPlatform(page);
 }
 
 test('a SCORM package reports the score, resumes, and keeps learners apart', async ({ page }) => {

@@ -67,3 +67,60 @@ it('does not overwrite another file', () => {
   writeFileSync(file, 'mine');
   expect(() => writeScormPackage(['your-first-pod'], file, options)).toThrow('it exists');
 });
+
+const task = (id, lesson, points, kind = 'lesson') => ({ id, kind, lesson, points });
+const set = { id: 'c', kind: 'exam', exam: 'cka-practice-15', seed: 4, tasks: ['x'], points: 100 };
+const plan = {
+  id: 'term',
+  revision: 1,
+  language: 'en',
+  title: '<b> & \u0001',
+  weeks: [
+    { id: 'one', title: 'One', outcomes: [], tasks: [task('a', 'scale-web', 60)] },
+    {
+      id: 'two',
+      title: 'Two',
+      outcomes: [],
+      tasks: [task('b', 'incident-1-1-monday', 40, 'incident'), set],
+    },
+  ],
+};
+
+function filesOfPlan(changes, packChanges) {
+  const file = join(root, 'plan.json');
+  const whole = { ...pack, version: 3, plan: { ...plan, ...changes }, ...packChanges };
+  writeFileSync(file, JSON.stringify(whole));
+  const files = scormFiles([file], options);
+  return (path) => strFromU8(files[path]);
+}
+
+const itemsIn = (read) =>
+  read('imsmanifest.xml')
+    .match(/(?<=<item identifier=")[^"]+/g)
+    .join(' ');
+
+it("groups a plan's tasks by week, and scales more than 100 points", () => {
+  const read = filesOfPlan();
+  expect(itemsIn(read)).toBe(
+    'item-plan group-week-one item-task-a group-week-two item-task-b item-task-c',
+  );
+  expect(read('imsmanifest.xml')).toContain('<title>&#60;b&#62; &#38;  </title>');
+  expect(read('launch-task-a.html')).toContain('data-plan="term" data-max-score="30"');
+  expect(read('launch-task-c.html')).toMatch(/data-seed="4" data-tasks="x" data-set-code="\w{6}"/);
+  expect(JSON.parse(read('lessons.json')).plan.id).toBe('term');
+});
+
+it('keeps the item of a task that was moved, replaced or removed', () => {
+  const weeks = [{ ...plan.weeks[1], tasks: [task('a', 'helm', 10)] }];
+  const read = filesOfPlan({ weeks, retired: plan.weeks[1].tasks });
+  expect(itemsIn(read)).toBe(
+    'item-plan group-week-two item-task-a group-retired item-task-b item-task-c',
+  );
+  expect(read('launch-task-a.html')).toContain('data-max-score="10"');
+  expect(read('launch-task-b.html')).toContain('data-max-score="0"');
+});
+
+it("refuses the teacher's copy of a plan, and a pack without a plan", () => {
+  expect(() => filesOfPlan({}, { teacher: {} })).toThrow('use the file for learners');
+  expect(() => filesOfPlan({}, { version: 1 })).toThrow('no course plan');
+});

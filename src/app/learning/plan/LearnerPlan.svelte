@@ -166,7 +166,7 @@
   .hand-in {
     display: grid;
     justify-items: end;
-    max-width: 280px;
+    max-width: 340px;
     font-size: var(--type);
     text-align: right;
   }

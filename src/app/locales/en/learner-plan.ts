@@ -19,6 +19,8 @@ export const messages = {
   resume: 'Continue',
   allDone: 'You have done every task that has points.',
   useMenu: 'Open each task from your learning platform’s menu, so that it records your score.',
+  demoAbout: 'Your teacher shows this demo in class. Below are the speaker’s notes.',
+  watchDemo: 'Watch it',
   overdue: 'Overdue',
   overdueCount: (tasks: number) => `${count(tasks, 'task')} overdue`,
   more: (tasks: number) => `and ${tasks} more`,

@@ -11,6 +11,8 @@
   import { download } from '../../ui/download.ts';
   import Button from '../../ui/Button.svelte';
   import LinkWarning from '../../ui/LinkWarning.svelte';
+  import ScormButton from '../scorm/ScormButton.svelte';
+  import { ownAssignments } from './own-assignments.ts';
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
 
@@ -46,6 +48,11 @@
     download(`${id}.json`, pack);
     note = { pack, text: words.downloaded };
     void library.add(pack);
+  }
+
+  function sharePack(): string {
+    void library.add(pack);
+    return pack;
   }
 
   async function copyLink(): Promise<void> {
@@ -99,6 +106,11 @@
     <Button variant="outlined" disabled={pack === ''} onclick={copyLink}>
       {words.copyLink}
     </Button>
+    <ScormButton
+      disabled={pack === ''}
+      firstId={ownAssignments.find(id)?.earlierIds[0]}
+      getPack={sharePack}
+    />
     {#if draft.saved.isGraded}<b class="total">{words.total(draft.maxPoints)}</b>{/if}
   </div>
 </div>

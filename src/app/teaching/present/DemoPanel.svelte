@@ -3,6 +3,7 @@
    * The presenter's panel: speaker notes, the next action, and controls. The audience does not see
    * it.
    */
+  import Lazy from '../../ui/Lazy.svelte';
   import Button from '../../ui/Button.svelte';
   import { addressOfHandout } from '../../route/address.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -80,6 +81,13 @@
   </div>
   <StepProgress />
 </header>
+{#if lesson.plan}
+  <Lazy
+    load={() => import('../../learning/plan/WatchDemo.svelte')}
+    isAtEnd={phase === 'end'}
+    onwatch={present}
+  />
+{/if}
 
 {#key step}<ScrollingText>
     {#if demo.isBlack}<p class="black" role="status">{messages.current.isBlack}</p>{/if}
