@@ -12,6 +12,7 @@ const releaseTag = /@release/;
 const storedWorkFiles = [
   'classroom',
   'earlier-releases',
+  'gradebook',
   'interleaved-tabs',
   'marks',
   'new-cluster',

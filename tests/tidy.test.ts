@@ -60,6 +60,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
     'worker/builtins',
     'worker/editor-yaml',
     'worker/fault-syntax',
+    'worker/for-gradebook',
     'worker/for-lessons',
     'worker/for-marks',
     'worker/for-plans',

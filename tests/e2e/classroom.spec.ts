@@ -142,6 +142,8 @@ test("a second tab, a restart and a classmate's link change no mark", async ({ p
   await expect(page.getByRole('link', { name: /^Bo/ })).toContainText('from a link or a file');
   expect(await marksOn(page)).toEqual(['Anna what-is-kubernetes 1']);
   await button(page, 'Marks').click();
+  await expect(page.locator('.grades tbody tr')).toHaveText([/Anna\s+1\s+1\s+\d+%/]);
+  await page.getByRole('tab', { name: 'Files' }).click();
   await expect(page.locator('.marks tbody tr')).toHaveText([/Anna.*1 of \d/s]);
   expect(errors).toEqual([]);
 });
@@ -229,6 +231,7 @@ test('every attempt at an exam reaches the board, also one handed in offline', a
   await start(address.port);
   await expect(row).toContainText(/Handed in .*: \d%, \d%/);
   await button(board, 'Marks').click();
+  await board.getByRole('tab', { name: 'Files' }).click();
   await expect(board.locator('.marks tbody tr')).toHaveText([/Anna.*of 60/s, /Anna.*of 60/s]);
   await page.evaluate((hash) => (location.hash = hash), firstLesson);
   await expectAllSent(page);
@@ -258,6 +261,7 @@ test('the board and the marks tell practice sets apart @release', async ({ page,
   }
   await button(board, 'Marks').click();
   await expect(board.locator('.marks .sets')).toContainText('different practice sets');
+  await board.getByRole('tab', { name: 'Files' }).click();
   await expect(board.locator('.marks tbody')).not.toContainText(/passed/i);
 });
 

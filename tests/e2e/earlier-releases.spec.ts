@@ -414,12 +414,15 @@ test.describe('stored by 1.1.0', () => {
         buffer: Buffer.from(JSON.stringify(json)),
       })),
     );
+    await page.getByRole('tab', { name: 'Files' }).click();
     const rows = page.locator('.marks tbody tr');
     await expect(rows).toHaveText([
       /1 of 1\s*Not verified.*Replayed mark: 0.*one-more.*1\.1\.0.*kubectl resize.* fails now/s,
       /7 of 13.*Not verified.*Replayed mark: 6/s,
     ]);
-    await expect(page.locator('.marks [role=status]')).toHaveText('0 marked, 2 not verified');
+    await expect(page.locator('.marks .status [role=status]')).toHaveText(
+      '0 marked, 2 not verified',
+    );
 
     const review = page.frameLocator('.review iframe');
     await rows.first().click();

@@ -93,6 +93,7 @@ test('a certificate of an earlier edition is still valid, and its lesson offers 
   await openHeld(page);
   await importFile(page, readFileSync('tests/sessions/cd656bc/your-first-pod.result.json', 'utf8'));
   await page.locator('.marks tbody button').click();
+  await page.getByRole('button', { name: 'Watch the replay' }).click();
   await page.getByRole('button', { name: 'Continue as my own' }).click();
   // The page first replays 26 simulated minutes, which takes long on a busy computer.
   const verdict = /solved 4 of 4 steps. The lesson has gained/;

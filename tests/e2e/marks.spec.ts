@@ -40,6 +40,7 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
     'c.json': text.slice(0, 200),
     'd.json': JSON.stringify({ ...saved, lesson: { id: 'scale-web', moves: [] } }),
   });
+  await page.getByRole('tab', { name: 'Files' }).click();
   const rows = page.locator('.marks tbody tr');
   await expect(rows).toHaveText([
     /小明.*1 of 6/s,
@@ -50,7 +51,7 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
   ]);
   await drop(page, { 'pack.json': readFileSync('tests/fixtures/pack-version-1.json', 'utf8') });
   await expect(rows.last()).toContainText(/增加一个副本\s*0 of 1/);
-  expect(await downloadBy(page, 'Download CSV')).toContain(
+  expect(await downloadBy(page, 'Download this table')).toContain(
     `\r\n"'=1+1 小明","what-is-kubernetes",1,6,17,"yes",`,
   );
 
@@ -69,7 +70,7 @@ test('an unfinished lesson is handed in, marked by replay, and reviewed without 
   await page.getByRole('button', { name: 'Back to the table' }).click();
   await expect(rows).toHaveCount(4);
   expect(await stored()).toEqual(before);
-  await drop(page, { 'e.json': text });
+  await drop(page, { 'e.json': text.replace('=1+1 小明', 'Cy') });
   await expect(rows.filter({ hasText: 'same history: a.json, e.json' })).toHaveCount(2);
   expect(errors).toEqual([]);
 });

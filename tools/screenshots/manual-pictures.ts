@@ -210,7 +210,8 @@ export const manualPictures: readonly Picture[] = [
     async arrange({ page }) {
       await page.locator('article').first().waitFor();
       await page.locator('.board .tools button').first().click();
-      await page.getByRole('button', { name: 'Download CSV', disabled: false }).waitFor();
+      await page.locator('.status progress').waitFor({ state: 'attached' });
+      await page.locator('.status button').waitFor({ state: 'detached' });
     },
   }),
 ];

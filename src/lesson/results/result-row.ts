@@ -18,6 +18,7 @@ export interface ResultRow {
   readonly name?: string | undefined;
   /** The id of the lesson or the exam. */
   readonly lesson?: string;
+  readonly title?: string | undefined;
   /** When it was handed in, in ISO 8601. */
   readonly at?: string | undefined;
   /** Absent if the file cannot be marked. */
@@ -62,7 +63,7 @@ export function statusOfRow({ mark, exam }: ResultRow): MarkStatus | undefined {
 export const setGroupsOf = (rows: readonly ResultRow[]): SetGroups =>
   new SetGroups(rows.map(({ exam }) => exam?.setCode));
 
-/** The columns of assignments and exams follow those of lessons, if there are any. Releases, help and the review come last. */
+/** The columns of assignments and exams follow those of lessons, if there are any. Releases, help, the review and the title come last. */
 export function marksCsv(rows: readonly ResultRow[]): string {
   const marks = rows.flatMap(({ exam }) => exam ?? []);
   const hasExams = marks.length > 0;
@@ -78,7 +79,7 @@ export function marksCsv(rows: readonly ResultRow[]): string {
       ...(hasSets ? ['Set'] : []),
       ...domains,
       ...releaseHeader,
-      ...['Help used (not verified)', 'Review'],
+      ...['Help used (not verified)', 'Review', 'Title'],
     ],
     ...rows.map((row) => {
       const points = row.exam && domainColumns(row.exam);
@@ -91,6 +92,7 @@ export function marksCsv(rows: readonly ResultRow[]): string {
         ...releaseCells(row),
         row.mark && describeHelp(row.mark.help).join('; '),
         row.mark?.review && describeMarkReview(row.mark.review),
+        oneLine(row.title ?? ''),
       ];
     }),
   ]);

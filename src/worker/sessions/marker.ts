@@ -1,30 +1,22 @@
 /** Marks handed-in files for the page, in a worker that the page ends if a file takes too long. */
 import type { Descriptions } from '../../api/open-api.ts';
-import { decodeTextFile } from '../../api/text-file.ts';
-import { type TypedLines, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
 import { compareWithSolution } from '../../lesson/comparison/compare-with-solution.ts';
 import type { Comparison } from '../../lesson/comparison/comparison.ts';
 import type { SolvedLesson } from '../../lesson/comparison/solved-step.ts';
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
-import { typedLinesOfExam } from '../../lesson/exam/exam-mark.ts';
 import type { Task } from '../../lesson/exam/exam.ts';
-import { parseExamFile } from '../../lesson/exam/read-exam-file.ts';
 import type { TaskScore } from '../../lesson/exam/score.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { type Mark, markOf } from '../../lesson/results/marks.ts';
-import { resultOf } from '../../lesson/results/result.ts';
 import {
-  describeSessionProblem,
   isSessionProblem,
-  parseSession,
   readSession,
   type SessionFile,
   type SessionProblem,
   type TrialMove,
-  unknownWorld,
 } from '../../session/session-file.ts';
-import { worldByName } from '../../world/index.ts';
 import { judgeSession } from './judge-session.ts';
+import { examIn, type HandedInFile, readHandedIn, sessionIn } from './read-handed-in.ts';
 import { replayResult, verifySolvedSteps } from './verify-result.ts';
 import type { RepairReview } from '../../lesson/review/review.ts';
 import type { Reviewed } from '../../lesson/review/reviewed-task.ts';
@@ -34,21 +26,9 @@ import type { MarkReview } from '../../lesson/results/mark-review.ts';
 import { reviewResult } from './review-result.ts';
 import { reviewSession } from './review-session.ts';
 
-export interface HandedInFile {
-  /** The id of the lesson, or with `isExam` that of the exam. */
-  readonly lesson: string | undefined;
-  readonly isExam?: true;
-  readonly name: string | undefined;
-  readonly at: string | undefined;
-  readonly lines: TypedLines;
-}
-
 export interface Marker {
-  /** Returns whose file it is, or why it cannot be read. */
-  read(
-    file: string,
-    bytes: Uint8Array,
-  ): HandedInFile | { readonly refusal: SessionProblem; readonly message: string };
+  /** Returns whose file it is, and its work or why that cannot be read. */
+  read(file: string, bytes: Uint8Array): HandedInFile;
   /** Returns the stored mark of a file that `read` has accepted. */
   readMark(bytes: Uint8Array, lesson: Lesson): Mark;
   /** Replays a file that `read` has accepted. */
@@ -70,16 +50,7 @@ export interface Marker {
 
 export function createMarker(descriptions: () => Descriptions): Marker {
   return {
-    read(file, bytes) {
-      const found = examIn(bytes) ?? sessionIn(bytes);
-      if ('error' in found) return { refusal: found, message: describeSessionProblem(file, found) };
-      if (found.format === 'kubarium-exam') {
-        const { exam, name, at } = found;
-        return { lesson: exam, isExam: true, name, at, lines: typedLinesOfExam(found) };
-      }
-      const { name, at } = resultOf(found) ?? {};
-      return { lesson: found.lesson?.id, name, at, lines: typedLinesOf(found) };
-    },
+    read: readHandedIn,
     readExam: examIn,
     readMark: (bytes, lesson) => markOf(accepted(sessionIn(bytes)), lesson),
     verify(bytes, lesson) {
@@ -103,17 +74,4 @@ const reopen = (stored: SessionFile): SessionFile => accepted(readSession(stored
 function accepted(session: SessionFile | SessionProblem): SessionFile {
   if (isSessionProblem(session)) throw new Error(session.detail);
   return session;
-}
-
-function examIn(bytes: Uint8Array): ExamFile | SessionProblem | undefined {
-  const text = decodeTextFile(bytes);
-  return typeof text === 'string' ? parseExamFile(text) : undefined;
-}
-
-function sessionIn(bytes: Uint8Array): SessionFile | SessionProblem {
-  const text = decodeTextFile(bytes);
-  if (typeof text !== 'string') return { error: 'damaged', detail: 'it is not Unicode text' };
-  const session = parseSession(text);
-  if (isSessionProblem(session) || worldByName(session.world) !== undefined) return session;
-  return unknownWorld(session.world);
 }

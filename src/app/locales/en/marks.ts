@@ -1,20 +1,148 @@
 /** The messages of the marks page. */
+import { englishTableWords } from '../../../worker/for-gradebook.ts';
 
 export const messages = {
+  table: englishTableWords,
+  tabs: {
+    grades: 'Gradebook',
+    names: 'Names',
+    struggle: 'Where the class struggled',
+    files: 'Files',
+  },
+  emptyPack: 'You can also drop your class list, and the file of your plan or your own lessons.',
+  kept: 'The gradebook is stored in this browser, and is part of your exported progress.',
+  unsaved:
+    'This browser cannot store the gradebook: its storage is full or blocked. The latest changes last only until you close or reload the page. Download the CSV, and keep the learners’ files.',
+  book: 'Class',
+  bookMenu: 'Create, rename or delete a gradebook',
+  bookName: 'Name of the class',
+  untitledBook: 'My class',
+  boardBook: 'Live class',
+  newBook: 'New gradebook',
+  renameBook: 'Rename the gradebook',
+  deleteBook: 'Delete the gradebook',
+  confirmDelete: (title: string) =>
+    `This deletes “${title}” from this browser: its class list, files, marks and notes. You cannot undo it. These are personal data, so also delete the CSV files and exported progress that you no longer need.`,
+  plan: 'Plan',
+  noPlan: 'No plan',
+  planAdded: (title: string) => `The gradebook uses the plan “${title}”.`,
+  planMissing: (title: string) =>
+    `This browser does not have the plan “${title}”. Drop its file on this page, to get its tasks, points and due dates.`,
+  classList: (count: number) => (count === 0 ? 'Add a class list…' : `Class list (${count})…`),
+  added: (count: number, book: string) =>
+    count === 0
+      ? `“${book}” already has these files.`
+      : `Added ${count === 1 ? '1 new result' : `${count} new results`} to “${book}”.`,
+  reading: 'Reading the files',
+  verifying: 'Verifying',
+  paused: 'Verification is paused',
+  pause: 'Pause',
+  resume: 'Continue',
+  timeLeft: (minutes: number) =>
+    minutes < 1 ? 'less than a minute left' : `about ${minutes} min left`,
+  reviewsLeft: (count: number) => `Reviews left: ${count}. They change no mark.`,
+  retry: (count: number) =>
+    `Try ${count === 1 ? 'the failed replay' : `${count} failed replays`} again`,
+  learner: 'Learner',
+  points: (points: number) => (points === 1 ? '1 point' : `${points} points`),
+  notCounted: 'not in the total',
+  notInPlan: 'Not in the plan',
+  notHandedIn: 'Not handed in',
+  notDue: 'optional or not due yet',
+  flags: { copy: 'copy', note: 'see note' },
+  show: 'Show',
+  showAll: 'Show everyone',
+  everyone: (count: number) => `Everyone (${count})`,
+  withoutFile: (count: number) => `No file handed in (${count})`,
+  toCheck: (count: number) => `Marks to check (${count})`,
+  withoutTask: (title: string, count: number) => `Not handed in: ${title} (${count})`,
+  unclearNames: (count: number) =>
+    count === 1 ? 'Check 1 unclear name' : `Check ${count} unclear names`,
+  noMark: 'No mark',
+  outOf: (points: number, all: number) => `${points} of ${all} points`,
+  due: (day: string) => `due ${day}`,
+  lateByClock: 'The time is from the learner’s own clock. Late work keeps its points.',
+  bestCounts: 'The best result counts.',
+  firstCounts: 'The first attempt counts, because the review after it shows the solutions.',
+  counts: 'This one counts',
+  replay: 'Watch the replay',
+  belongsTo: 'Whose work is it?',
+  assign: 'Assign',
+  editFile: 'Details of the file',
+  removeFile: 'Remove the result',
+  confirmRemoveFile: 'Its mark leaves the gradebook. It comes back if you add its file again.',
+  ownPoints: (all: number) => `Your own mark (of ${all})`,
+  aboveFull: 'That is more than the task’s points.',
+  saveOverride: 'Set the mark',
+  removeOverride: 'Remove my mark',
+  onlyProblems: (count: number) => `Only files with a problem (${count})`,
+  showMore: (count: number) => `Show more (${count} left)`,
+  week: 'Week',
+  allWeeks: 'All weeks',
+  downloadFiles: 'Download this table',
+  notUnpacked:
+    'This file was not unpacked. It is not a result, or its zip is damaged or too large.',
+  noWork: 'This submission has no results.',
+  learnersPack: 'This is a course plan or a lesson pack, not a result.',
+  names: {
+    about:
+      'Until you answer, this work has a row of its own. Your answers also apply to later files.',
+    none: 'Every file has its learner.',
+    whoIs: (name: string) => `Who is “${name}”?`,
+    why: {
+      conflict: 'The name, the number and the file’s path do not agree.',
+      several: 'Several learners in the class list fit.',
+      similar: 'The class list has only a similar name.',
+      unlisted: 'Nobody in the class list fits.',
+    },
+    another: 'Choose a learner…',
+    ownRow: 'Keep as an extra learner',
+    remove: 'Remove the files',
+    confirmRemove: (count: number) =>
+      `This removes ${count === 1 ? '1 result' : `${count} results`} from the gradebook.`,
+    answers: 'Your answers',
+    askAgain: 'Take back',
+  },
+  list: {
+    title: (book: string) => `Class list of “${book}”`,
+    about:
+      'Use an Excel or CSV file from your spreadsheet or learning platform. It needs the names. Student numbers and email addresses help to match the files.',
+    choose: 'Choose a file…',
+    paste: 'Or paste the cells, or type one name on each line',
+    found: (count: number) => `Learners found: ${count}`,
+    current: (count: number) => `Learners in the current list: ${count}`,
+    leaving: (names: string) => `Not in the new list: ${names}. Their files stay.`,
+    use: 'Use this list',
+    replace: 'Replace the list',
+    remove: 'Remove the list',
+    problems: {
+      format: 'This kind of file cannot be read. Save it as .xlsx or CSV, or paste its cells.',
+      encoding:
+        'The file’s encoding is unknown. Save it as .xlsx or “CSV UTF-8”, or paste its cells.',
+      'too-large': 'The file is larger than 4 MB. Paste only the columns with names and numbers.',
+      'too-many': 'The list has more than 1,000 learners.',
+      'no-names': 'No names were found. Give their column the heading “Name”.',
+      failed: 'The list could not be read. Try again, or paste its cells.',
+    },
+    notes: {
+      'guessed-columns': (_: string) => 'The list has no known headings. Check the columns below.',
+      'several-sheets': (_: string) => 'Only the first sheet with names was read.',
+      'rounded-numbers': (_: string) =>
+        'The spreadsheet has shortened the student numbers, as in 2.02E+11, so they are not used. Choose the original .xlsx file.',
+      duplicate: (text: string) => `Several learners have “${text}”. Each gets a row.`,
+      'skipped-row': (text: string) => `This row was left out: ${text}`,
+    },
+  },
   about:
     'Each file is replayed in this browser, to verify the steps and tasks that it solves. Nothing is uploaded.',
   empty: 'Drop the files that your learners handed in, their folder or their zip on this page.',
-  emptyPack: 'For your own lessons, add their pack too.',
   chooseFiles: 'Choose files…',
   chooseFolder: 'Choose a folder…',
   download: 'Download CSV',
-  clear: 'Clear the table',
-  progress: (done: number, all: number) => `${done} of ${all} files checked`,
   summary: (marked: number, unverified: number, failed: number) =>
     `${marked} marked` +
     (unverified > 0 ? `, ${unverified} not verified` : '') +
     (failed > 0 ? `, ${failed} not marked` : ''),
-  notKept: 'The table is not kept when you close or reload the page.',
   name: 'Name and file',
   lesson: 'Lesson',
   steps: 'Steps solved',

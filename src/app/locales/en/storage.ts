@@ -37,6 +37,7 @@ export const messages = {
     assignments: 'assignments',
     plans: 'course plans',
     planRecords: 'notes on handed-in work',
+    gradebooks: 'gradebooks',
     history: 'command history',
     settings: 'settings',
   },

@@ -34,6 +34,7 @@ export const messages: typeof english = {
     assignments: '作业',
     plans: '教学计划',
     planRecords: '交作业记录',
+    gradebooks: '成绩册',
     history: '命令历史',
     settings: '设置',
   },

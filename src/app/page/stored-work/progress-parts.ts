@@ -42,6 +42,8 @@ interface Part {
   import(json: unknown): Promise<boolean>;
 }
 
+const gradebooks = () => import('../../teaching/marks/transfer.ts');
+
 export type PartName = keyof typeof parts;
 
 export const parts = {
@@ -111,6 +113,10 @@ export const parts = {
       const own = readOwnPlan(json);
       return own !== undefined && ownPlans.add(own);
     }),
+  },
+  gradebooks: {
+    export: async (onError) => (await gradebooks()).exportBooks(onError),
+    import: eachItem(async (json) => (await gradebooks()).importBook(json)),
   },
   history: {
     export: () => storedHistory.read(),

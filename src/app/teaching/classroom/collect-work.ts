@@ -17,15 +17,14 @@ export async function downloadWork(learners: readonly BoardRow[]): Promise<void>
   download('kubarium-class.zip', new Uint8Array(zipSync(Object.fromEntries(files))));
 }
 
-/** Fills the marks page with the files of the zip. Rejects if the server does not send everything. */
+/** Fills the class's gradebook with the files of the zip. Rejects if the server does not send everything. */
 export async function markWork(learners: readonly BoardRow[]): Promise<void> {
-  const { markBook } = await import('../marks/mark-book.svelte.ts');
+  const { replaceBoardFiles } = await import('../marks/add-files.svelte.ts');
   const files = (await collect(learners)).map(({ path, kind, text }) => {
     const file = new File([text], path, { lastModified: 0 });
     return { path, kind, file, size: file.size };
   });
-  markBook.clear();
-  await markBook.add(files);
+  await replaceBoardFiles(files);
 }
 
 async function collect(learners: readonly BoardRow[]): Promise<readonly CollectedFile[]> {

@@ -105,6 +105,10 @@
     await lifecycle.started;
     switch (asked.do) {
       case 'open':
+        if (pageOptions.isReview && asked.pack !== undefined) {
+          const { library } = await import('../../learning/packs/library.svelte.ts');
+          await library.openLessons('review', asked.pack);
+        }
         if (pageOptions.isReview && asked.session !== undefined)
           return openReviewed(asked.lesson, asked.session, asked.at);
         if ((await fetchLesson(asked.lesson)) === undefined) return noLesson(asked.lesson);

@@ -16,6 +16,8 @@ export type EmbedCommand =
       readonly session?: string;
       /** For the marks page's frame: the simulated ms to show. */
       readonly at?: number;
+      /** For that frame too: the text of a pack with the lesson, if the browser stores none. */
+      readonly pack?: string;
     }
   | { readonly do: 'run'; readonly command: string }
   | { readonly do: 'look'; readonly language?: Language; readonly theme?: Theme }
@@ -53,6 +55,7 @@ export function parseEmbedCommand(data: unknown): EmbedCommand | EmbedRefusal | 
     anew,
     session,
     at,
+    pack,
     name,
     command,
     language,
@@ -69,6 +72,7 @@ export function parseEmbedCommand(data: unknown): EmbedCommand | EmbedRefusal | 
             isAnew: anew === true,
             ...(session !== undefined && { session }),
             ...(Number.isFinite(at) && { at: Number(at) }),
+            ...(typeof pack === 'string' && { pack }),
           }
         : { why: '"open" needs the id of a lesson: {kubarium: "open", lesson: "your-first-pod"}' };
     case 'run':

@@ -1,9 +1,6 @@
 <script lang="ts">
   /** One file in the marks table. On a narrow screen it is a card. */
   import {
-    copyNote,
-    domainsOf,
-    minutesUsed,
     minuteOf,
     oneLine,
     sanitize,
@@ -12,31 +9,43 @@
   } from '../../../worker/for-lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
-  import MarkNotes from '../../learning/marking/MarkNotes.svelte';
+  import FileNotes from './FileNotes.svelte';
+  import { verifier } from './verifier.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { markMessages } from './messages.ts';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
 
-  let { entry, sets, onopen }: { entry: MarkEntry; sets: SetGroups; onopen: () => void } = $props();
+  interface Props {
+    entry: MarkEntry;
+    sets: SetGroups;
+    onopen: () => void;
+    onedit: () => void;
+  }
+
+  let { entry, sets, onopen, onedit }: Props = $props();
 
   const words = $derived(markMessages.current);
   const { row, module } = $derived(entry);
-  const { mark, exam } = $derived(row);
-  const comparison = $derived((mark ?? exam)?.comparison);
+  const { mark, exam } = $derived(
+    entry.state === 'done' ? row : { mark: undefined, exam: undefined },
+  );
   const isUnverified = $derived(statusOfRow(row) === 'unverified');
-  const copies = $derived(copyNote(row, noteMessages.current));
   const otherSet = $derived(sets.noteOn(exam?.setCode, noteMessages.current));
   const title = $derived(
     module?.words[i18n.lessonLanguage].title ?? entry.exam?.title[i18n.lessonLanguage],
   );
   const name = $derived(sanitize(row.name ?? '') || words.noName);
   const status = $derived(
-    { new: words.waiting, read: words.waiting, replaying: words.replaying, done: words.notMarked }[
-      entry.state
-    ],
+    entry.state === 'done'
+      ? words.notMarked
+      : verifier.isReplaying(entry)
+        ? words.replaying
+        : words.waiting,
   );
 
   /** A click anywhere in the row opens it, unless it selects text. */
-  function click(): void {
+  function click({ target }: MouseEvent): void {
+    if ((target as Element).closest('button')) return;
     if (title !== undefined && getSelection()?.isCollapsed !== false) onopen();
   }
 </script>
@@ -68,25 +77,10 @@
   </td>
   <td class="labelled" data-label={words.handedIn}>{minuteOf(row)}</td>
   <td class="notes">
-    {#if entry.explain}<p class="warning">{entry.explain()}</p>{/if}
     {#if otherSet}<p class="warning">{otherSet}</p>{/if}
-    {#if comparison}<MarkNotes {comparison} />{/if}
-    {#if copies}<p class="warning">{copies}</p>{/if}
-    {#if mark?.isGivenUp}<p class="warning">{words.gaveUp}</p>
-    {:else if mark?.missing.length}<p>{words.missing(mark.missing.join(', '))}</p>{/if}
-    {#if mark?.earlierEdition}<p>{words.earlierEdition(mark.earlierEdition)}</p>{/if}
-    {#if exam}
-      <p>{words.attempt(exam.isPractice, minutesUsed(exam), exam.seed)}</p>
-      <p>
-        {domainsOf(exam)
-          .map(
-            (domain) =>
-              `${domain.title[i18n.lessonLanguage]}\u00a0${domain.points}/${domain.maxPoints}`,
-          )
-          .join(' · ')}
-      </p>
-    {/if}
+    <FileNotes {entry} />
   </td>
+  <td class="edit"><Button icon="pencil" label={words.editFile} onclick={onedit} /></td>
 </tr>
 
 <style>
@@ -117,14 +111,14 @@
     width: 29%;
     font-size: var(--type);
   }
-  button {
+  th button {
     min-height: 24px;
     padding: 0;
     color: var(--accent);
     font-weight: 620;
     text-align: left;
   }
-  .opens:hover button {
+  .opens:hover th button {
     text-decoration: underline;
   }
   small {
@@ -173,6 +167,7 @@
     .steps {
       grid-area: 1 / 2;
     }
+    .edit,
     .lesson,
     .labelled,
     .notes {

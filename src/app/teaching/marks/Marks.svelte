@@ -1,53 +1,92 @@
 <script lang="ts">
-  /** The marks page: a row for each file that learners handed in. */
+  /** The marks page: a gradebook of learners by tasks, with the files that it is made from. */
+  import './marks.css';
   import { onMount } from 'svelte';
-  import { marksCsv, setGroupsOf, statusOfRow } from '../../../worker/for-lessons.ts';
+  import { gradebookCsv } from '../../../worker/for-gradebook.ts';
+  import { setGroupsOf } from '../../../worker/for-lessons.ts';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
-  import { download } from '../../ui/download.ts';
+  import StorageWarning from '../../learning/progress/StorageWarning.svelte';
+  import { can } from '../../route/capabilities.ts';
   import Button from '../../ui/Button.svelte';
+  import { download } from '../../ui/download.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
+  import Tabs from '../../ui/Tabs.svelte';
+  import StruggleTable from '../struggle/StruggleTable.svelte';
+  import BookBar from './BookBar.svelte';
+  import { books } from './books.svelte.ts';
+  import CellDialog from './CellDialog.svelte';
+  import { chooseFiles } from './choose-files.ts';
+  import { classListDraft } from './class-list-draft.svelte.ts';
+  import ClassListDialog from './ClassListDialog.svelte';
+  import FileTable from './FileTable.svelte';
+  import GradeTable from './GradeTable.svelte';
   import { markBook, type MarkEntry } from './mark-book.svelte.ts';
   import { markFiles } from './mark-files.ts';
-  import MarkRow from './MarkRow.svelte';
   import { markMessages } from './messages.ts';
+  import NameQuestions from './NameQuestions.svelte';
   import Review from './Review.svelte';
-  import ManualLink from '../../ui/ManualLink.svelte';
+  import { isUnsaved } from './store.ts';
+  import VerificationStatus from './VerificationStatus.svelte';
+  import { verifier } from './verifier.svelte.ts';
+
+  type Tab = 'grades' | 'names' | 'struggle' | 'files';
 
   let { title }: { title: string } = $props();
 
   let main: HTMLElement;
-  let reviewed = $state.raw<MarkEntry | undefined>();
+  let chosenTab = $state<Tab>('grades');
+  let opened = $state.raw<{ readonly learner: string; readonly column: string }>();
+  let reviewed = $state.raw<{ readonly entry: MarkEntry; readonly at?: number | undefined }>();
   const words = $derived(markMessages.current);
-  const { entries } = $derived(markBook);
-  const done = $derived(entries.filter(({ state }) => state === 'done').length);
-  const marked = $derived(entries.filter(({ row }) => row.mark ?? row.exam).length);
-  const unverified = $derived(
-    entries.filter(({ row }) => statusOfRow(row) === 'unverified').length,
-  );
-  const hasExams = $derived(entries.some(({ exam }) => exam !== undefined));
-  const headings = $derived([
-    words.name,
-    ...(hasExams ? [words.lessonOrExam, words.stepsOrPoints] : [words.lesson, words.steps]),
-    ...[words.questions, words.handedIn, words.note],
+  const { entries, table, roster } = $derived(markBook);
+  const isEmpty = $derived(entries.length === 0 && table.rows.length === 0);
+  const tabs = $derived<Tab[]>([
+    'grades',
+    ...(books.open.learners.length > 0 ? (['names'] as const) : []),
+    'struggle',
+    'files',
   ]);
-  const isDone = $derived(done === entries.length);
+  const tab = $derived(
+    table.rows.length === 0 ? 'files' : tabs.includes(chosenTab) ? chosenTab : 'grades',
+  );
+  const openedRow = $derived(table.rows.find(({ learner }) => learner.key === opened?.learner));
+  const openedCell = $derived(openedRow?.cells.find(({ column }) => column.id === opened?.column));
   const sets = $derived(setGroupsOf(entries.map(({ row }) => row)));
-  /** Only the last file can confirm that all are of one set. */
+  /** A plan names each task's set. Otherwise only the last file can confirm that all are of one set. */
   const setSummary = $derived(
-    isDone || sets.isMixed ? sets.summary(noteMessages.current) : undefined,
+    !markBook.plan && (verifier.done === verifier.total || sets.isMixed)
+      ? sets.summary(noteMessages.current)
+      : undefined,
   );
 
-  function choose(webkitdirectory: boolean): void {
-    const options = { type: 'file', multiple: true, webkitdirectory };
-    const input = Object.assign(document.createElement('input'), options);
-    input.addEventListener('change', () => void markFiles([...(input.files ?? [])]));
-    input.click();
+  const choose = (webkitdirectory: boolean): void =>
+    chooseFiles({ multiple: true, webkitdirectory }, (files) => markFiles(files, true));
+
+  function downloadCsv(): void {
+    const name = books.titleOf(books.open).replaceAll(/[^\p{L}\p{N}]+/gu, '-');
+    download(`${name}.csv`, gradebookCsv(table, words.table), 'text/csv');
   }
 
-  const downloadCsv = (): void =>
-    download('marks.csv', marksCsv(entries.map(({ row }) => row)), 'text/csv');
+  /** Cells that are pasted outside a field are a class list. */
+  function paste(event: ClipboardEvent): void {
+    const text = event.clipboardData?.getData('text') ?? '';
+    if (!text.trim().includes('\n') || document.querySelector('dialog[open]')) return;
+    event.preventDefault();
+    classListDraft.open(text);
+  }
 
-  onMount(() => main.focus({ preventScroll: true }));
+  // A cell goes away with its last file, and must not open by itself when a file comes.
+  $effect(() => {
+    if (openedCell === undefined) opened = undefined;
+  });
+
+  onMount(() => {
+    main.focus({ preventScroll: true });
+    void books.load();
+  });
 </script>
+
+<svelte:document onpastecapture={paste} />
 
 {#snippet choosers()}
   <Button variant="outlined" size="medium" onclick={() => choose(false)}>
@@ -60,108 +99,136 @@
 
 <main class="marks" tabindex="-1" bind:this={main}>
   <div class="hero">
-    <div class="columns">
+    <div class="columns top">
       <h1>{title}</h1>
-      <p>{words.about} <ManualLink to="marks" /></p>
+      {#if books.isLoaded}<BookBar />{/if}
     </div>
   </div>
-  <div class="columns">
-    {#if entries.length === 0}
-      <div class="target">
-        <p>{words.empty}<br /><span class="quiet">{words.emptyPack}</span></p>
-        <div class="tools">{@render choosers()}</div>
-      </div>
-    {:else}
+  {#if books.isLoaded}
+    <div class="columns">
+      {#if isUnsaved()}<p class="message warning" role="alert">{words.unsaved}</p>{/if}
+      {#if books.open.plan && !markBook.plan}
+        <p class="message warning">{words.planMissing(books.open.plan.title)}</p>
+      {/if}
       <div class="tools">
-        <p role="status">
-          {isDone
-            ? words.summary(marked - unverified, unverified, done - marked)
-            : words.progress(done, entries.length)}
-        </p>
-        {@render choosers()}
-        <Button variant="outlined" size="medium" onclick={() => markBook.clear()}>
-          {words.clear}
-        </Button>
-        <Button variant="strong" size="medium" disabled={!isDone} onclick={downloadCsv}>
-          {words.download}
-        </Button>
+        <VerificationStatus />
+        {#if !isEmpty}
+          {@render choosers()}
+          <Button variant="strong" size="medium" onclick={downloadCsv}>{words.download}</Button>
+        {/if}
       </div>
-      {#if setSummary}<p class="sets" class:warning={sets.isMixed}>{setSummary}</p>{/if}
-      <table>
-        <thead>
-          <tr>
-            {#each headings as heading (heading)}
-              <th scope="col">{heading}</th>
-            {/each}
-          </tr>
-        </thead>
-        <tbody>
-          {#each entries as entry (entry)}
-            <MarkRow {entry} {sets} onopen={() => (reviewed = entry)} />
-          {/each}
-        </tbody>
-      </table>
-      <p class="quiet last">{words.notKept}</p>
-    {/if}
-  </div>
+      {#if entries.length === 0}
+        <div class="target" class:small={!isEmpty}>
+          <p>{words.empty}<br /><span class="quiet">{words.emptyPack}</span></p>
+          {#if isEmpty}<div class="tools">{@render choosers()}</div>{/if}
+        </div>
+      {/if}
+      {#if !isEmpty}
+        {#if setSummary}<p class="message sets" class:warning={sets.isMixed}>{setSummary}</p>{/if}
+        <div class="tabs">
+          <Tabs
+            {tabs}
+            selected={tab}
+            label={title}
+            idPrefix="marks-tab"
+            panelId="marks-panel"
+            onselect={(each) => (chosenTab = each)}
+          >
+            {#snippet children(each)}{words.tabs[each]}{/snippet}
+          </Tabs>
+          {#if roster.questions.length > 0 && tab !== 'names'}
+            <Button variant="underlined" class="questions" onclick={() => (chosenTab = 'names')}>
+              {words.unclearNames(roster.questions.length)}
+            </Button>
+          {/if}
+        </div>
+        <div id="marks-panel" role="tabpanel" aria-labelledby="marks-tab-{tab}">
+          {#key markBook.id}
+            {#if tab === 'grades'}
+              <GradeTable onopen={(learner, column) => (opened = { learner, column })} />
+            {:else if tab === 'names'}<NameQuestions />
+            {:else if tab === 'struggle'}
+              <StruggleTable
+                entries={entries.map((entry) => ({
+                  ...entry,
+                  learner: roster.owners.get(entry.id),
+                }))}
+                onopen={(entry, at) => (reviewed = { entry, at })}
+              />
+            {:else}<FileTable onreplay={(entry) => (reviewed = { entry })} />{/if}
+          {/key}
+        </div>
+      {/if}
+      <div class="quiet last">
+        <p>{words.about} {words.kept} <ManualLink to="marks" /></p>
+        {#if !isEmpty && can.openSessions}<StorageWarning hasButton />{/if}
+      </div>
+    </div>
+  {/if}
 </main>
-{#if reviewed}<Review entry={reviewed} onclose={() => (reviewed = undefined)} />{/if}
+{#if classListDraft.isOpen}<ClassListDialog />{/if}
+{#if openedRow && openedCell}
+  <CellDialog
+    learner={openedRow.learner}
+    cell={openedCell}
+    onreplay={(entry) => (reviewed = { entry })}
+    onclose={() => (opened = undefined)}
+  />
+{/if}
+{#if reviewed}<Review {...reviewed} onclose={() => (reviewed = undefined)} />{/if}
 
 <style>
+  .hero {
+    padding: var(--s3) 0;
+  }
+  .columns {
+    max-width: 1600px;
+  }
+  .top,
+  .tools,
+  .tabs {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+  }
+  h1 {
+    margin-right: auto;
+    font-size: 25px;
+  }
+  .tools {
+    margin: var(--s3) 0 var(--s1);
+  }
   .target {
-    margin: 32px 0;
+    margin: var(--s4) 0;
     padding: 56px 20px 40px;
     border: 2px dashed var(--rim);
     border-radius: 16px;
     text-align: center;
   }
-  .tools {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px;
-    margin: 18px 0;
+  .target.small {
+    margin: var(--s2) 0;
+    padding: var(--s3);
   }
   .target .tools {
     justify-content: center;
+    margin: 18px 0;
   }
-  .tools p {
-    flex: 1 0 220px;
+  .tabs {
+    gap: 0 var(--s4);
+    border-bottom: 1px solid var(--hairline);
+    font-size: 14px;
+  }
+  .tabs > :global(button.questions) {
+    color: var(--warning);
     font-weight: 600;
   }
-  .quiet {
-    color: var(--quiet);
-  }
-  .sets {
-    margin: 0 0 12px;
-  }
-  .warning {
-    color: var(--warning);
+  .message {
+    margin: var(--s2) 0;
+    font-size: 14px;
   }
   .last {
     margin: 16px 0 40px;
     font-size: var(--type);
-  }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    font-size: 14px;
-  }
-  th {
-    position: sticky;
-    top: 0;
-    padding: 8px 10px;
-    background: var(--paper);
-    box-shadow: 0 1px var(--rim);
-    color: var(--quiet);
-    font-size: var(--type);
-    font-weight: 600;
-    text-align: left;
-    white-space: nowrap;
-  }
-  @media (--tablet) {
-    thead {
-      display: none;
-    }
   }
 </style>

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** A learner's session, in a frame of its own that stores nothing. The teacher's session stays as it is. */
   import { sanitize, statusOfRow } from '../../../worker/for-lessons.ts';
+  import { learnersPackOf } from '../../../worker/for-plans.ts';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
-  import { readFileText } from '../../session/read-file.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
   import { sessionParts } from '../../state/parts.ts';
   import { adoptSession } from '../../state/sessions/lesson-sessions.ts';
@@ -12,6 +12,7 @@
   import { settings } from '../../state/settings.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import { ownPlans } from '../plan/own-plans.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
 
@@ -36,17 +37,19 @@
 
   async function onMessage({ source, data }: MessageEvent<{ kubarium?: string }>): Promise<void> {
     if (source !== frame.contentWindow || data.kubarium !== 'ready') return;
-    const session = await readFileText(entry.source.file);
+    const session = await entry.readText().catch(() => undefined);
     if (session === undefined) return dialog.close();
-    source?.postMessage({ kubarium: 'open', lesson: row.lesson, session, at });
+    const own = ownPlans.all.find(({ sources }) => Object.hasOwn(sources, row.lesson ?? ''));
+    const pack = own && JSON.stringify(learnersPackOf(own));
+    source?.postMessage({ kubarium: 'open', lesson: row.lesson, session, at, pack });
     isReady = true;
   }
 
   /** For a learner who has only the handed-in file of their work. */
   async function continueAsOwn(): Promise<void> {
-    const text = await readFileText(entry.source.file);
+    const text = await entry.readText().catch(() => undefined);
     if (text === undefined) return;
-    const { name: file } = entry.source.file;
+    const { file } = row;
     if (entry.exam === undefined) closeCatalogue();
     const { slot } = keeper;
     await sessionParts.current.openFileText(text, file);

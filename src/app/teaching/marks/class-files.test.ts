@@ -38,9 +38,23 @@ it('unpacks the sessions in a zip, except hidden and huge files', async () => {
   new DataView(zip.buffer).setUint32(entry + 24, 33 * 2 ** 20, true);
   const files = await listFiles([new File([zip], 'class.zip'), new File(['x'], 'damaged.zip')]);
   expect(files.map(({ path, kind, size, file }) => [path, kind, size, file.size])).toEqual([
+    ['class.zip/huge.json', 'other', 33 * 2 ** 20, 0],
+    ['class.zip/小明/a.json', 'session', session.length, session.length],
     ['damaged.zip', 'other', 1, 1],
-    ['huge.json', 'other', 33 * 2 ** 20, 0],
-    ['小明/a.json', 'session', session.length, session.length],
+  ]);
+});
+
+it("unpacks the learners' zips in a platform's zip, and leaves out its receipts", async () => {
+  const own = zipSync({ 'work.json': strToU8('{"format":"kubarium-submission"}') });
+  const zip = zipSync({
+    'Ada_1_assignsubmission_file/own.zip': own,
+    'Week 1_bo_attempt_2027-03-01-09-30-00.txt': strToU8('Name: Bo'),
+    'marks.csv': strToU8('Name'),
+  });
+  const files = await listFiles([new File([zip], 'class.zip')]);
+  expect(files.map(({ path, kind }) => [path, kind])).toEqual([
+    ['Ada_1_assignsubmission_file/own.zip/work.json', 'result'],
+    ['marks.csv', 'other'],
   ]);
 });
 

@@ -1,202 +1,169 @@
-/** The marks of the files that a teacher has added. They are kept until the page is closed. */
+/** The open gradebook: its files with their marks, its table, and the teacher's decisions. */
+import {
+  buildTable,
+  type Cell,
+  type GradedFile,
+  type ListedLearner,
+  rosterOf,
+} from '../../../worker/for-gradebook.ts';
 import {
   CopyGroups,
   type ExamEntry,
-  examMarkOf,
-  maxReplaySeconds,
-  oneLine,
   type ResultRow,
   sanitize,
-  type TaskScore,
   withFailedReplay,
 } from '../../../worker/for-lessons.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
-import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
-import { library } from '../../learning/packs/library.svelte.ts';
-import { packMessages } from '../../learning/packs/messages.ts';
-import { examEntries, loadExam } from '../../learning/practice/library.ts';
-import { readFileText, FILE_MAX } from '../../session/read-file.ts';
-import { refusalText } from '../../session/refusals.ts';
-import { notify } from '../../ui/notices.svelte.ts';
-import { type ClassFile, maxFiles } from './class-files.ts';
-import { TaskWorker, TimeLimitError } from '../../state/connection/task-worker.ts';
-import { markMessages } from './messages.ts';
+import { books, findPlan } from './books.svelte.ts';
+import { problemOf } from './problems.ts';
+import {
+  ownMarks,
+  type Problem,
+  readText,
+  type StoredFile,
+  type StoredMark,
+  stores,
+  valuesIn,
+  verifiedScoreOf,
+} from './store.ts';
+import { subjects } from './subjects.svelte.ts';
 
-export class MarkEntry {
-  readonly source: ClassFile;
-  row: ResultRow;
-  /** The stored mark, in case the replay fails. */
-  claim: Pick<ResultRow, 'mark' | 'exam'> = {};
-  state = $state<'new' | 'read' | 'replaying' | 'done'>('new');
-  module = $state.raw<LessonModule | undefined>();
+export interface MarkEntry extends GradedFile {
+  readonly stored: StoredFile;
+  /** Its stored mark, unless that is from another release or version of the lesson. */
+  readonly current: StoredMark | undefined;
+  /** `new`: its mark is not read yet. `read`: the mark is only the file's claim. */
+  readonly state: 'new' | 'read' | 'done';
+  readonly module: LessonModule | undefined;
   /** Set instead of `module` for the file of an exam. */
-  exam = $state.raw<ExamEntry | undefined>();
-  /** Returns the row's problem in the page's language. The row itself has it in English, for the CSV file. */
-  explain = $state.raw<(() => string) | undefined>();
-
-  constructor(source: ClassFile) {
-    this.source = source;
-    this.row = $state.raw({ file: source.path });
-  }
-
-  fail(message: string, explain: () => string): void {
-    this.row = withFailedReplay({ ...this.row, ...this.claim }, message);
-    this.explain = explain;
-    this.state = 'done';
-  }
+  readonly exam: ExamEntry | undefined;
+  readonly problem: Problem | undefined;
+  /** Returns the work as a file of its own. Rejects if there is none. */
+  readonly readText: () => Promise<string>;
 }
 
-/** One core is left for the page. */
-const maxWorkers = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
+const twoDigits = (number: number): string => String(number).padStart(2, '0');
+
+/** The class is taken to be in the teacher's time zone. An invalid time has no day. */
+function dayOf(at: string | number): string {
+  const date = new Date(at);
+  if (Number.isNaN(date.getTime())) return '';
+  return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
+}
 
 class MarkBook {
-  entries = $state.raw<readonly MarkEntry[]>([]);
-  readonly #busy = new Set<TaskWorker>();
-  #copies = new CopyGroups<MarkEntry>();
-  #isReading = false;
+  readonly id = $derived(books.open.id);
+  readonly plan = $derived(findPlan(books.open.plan?.id));
+  readonly #list = $derived(books.open.learners);
 
-  /** Adds the packs to the catalogue, and starts to mark the other files. */
-  async add(files: readonly ClassFile[]): Promise<void> {
-    if (files.length >= maxFiles) notify(markMessages.current.tooMany(maxFiles), 'bad');
-    for (const pack of files) if (pack.kind === 'pack') await this.#addPack(pack);
-    const known = new Set(this.entries.map(({ source }) => keyOf(source)));
-    const added = files.filter((file) => file.kind !== 'pack' && !known.has(keyOf(file)));
-    this.entries = [...this.entries, ...added.map((file) => new MarkEntry(file))];
-    if (this.#busy.size < maxWorkers) void this.#work();
-  }
-
-  clear(): void {
-    this.entries = [];
-    this.#copies = new CopyGroups();
-    for (const worker of this.#busy) worker.stop();
-  }
-
-  async #addPack({ path, file }: ClassFile): Promise<void> {
-    const text = await readFileText(file);
-    if (text === undefined) return;
-    const contents = await library.add(text);
-    const words = packMessages.current;
-    if ('problem' in contents)
-      return notify(words.unreadable(path, contents.problem.slice(0, 300)), 'bad');
-    notify(words.added(contents.lessons.length), 'good');
-    // The files of these lessons are marked again.
-    const ids = contents.lessons.map(({ entry }) => entry.id);
-    this.entries = this.entries.map((entry) =>
-      ids.includes(entry.row.lesson ?? '') ? new MarkEntry(entry.source) : entry,
-    );
-  }
-
-  /** Runs one worker until nothing is left. Files are read first and in order, so that names appear at once. */
-  async #work(): Promise<void> {
-    const worker = new TaskWorker();
-    this.#busy.add(worker);
-    for (;;) {
-      const unread = this.#isReading ? undefined : this.#next('new');
-      const entry = unread ?? this.#next('read');
-      if (entry === undefined) break;
-      if (unread) {
-        this.#isReading = true;
-        await this.#read(entry, worker).catch((error: unknown) => failWith(entry, error));
-        this.#isReading = false;
-      } else {
-        entry.state = 'replaying';
-        if (this.#busy.size < maxWorkers && this.#next('read')) void this.#work();
-        const replay = entry.exam ? verifyExam : verify;
-        await replay(entry, worker).catch((error: unknown) => failWith(entry, error));
-      }
-    }
-    worker.stop();
-    this.#busy.delete(worker);
-  }
-
-  #next(state: MarkEntry['state']): MarkEntry | undefined {
-    return this.entries.find((entry) => entry.state === state);
-  }
-
-  async #read(entry: MarkEntry, worker: TaskWorker): Promise<void> {
-    const { file } = entry.row;
-    const megabytes = FILE_MAX / 2 ** 20;
-    if (entry.source.size > FILE_MAX) {
-      return entry.fail(`${file} is too large: the limit is ${megabytes} MB`, () =>
-        markMessages.current.tooLarge(megabytes),
-      );
-    }
-    const bytes = await bytesIn(entry);
-    const found = await worker.call(async (marker) => await marker.read(file, bytes));
-    if ('refusal' in found) {
-      const { refusal, message } = found;
-      return entry.fail(message, () =>
-        refusal.limit || refusal.error === 'other-version'
-          ? refusalText(refusal, 'file')
-          : markMessages.current.damaged(oneLine(refusal.detail).slice(0, 120)),
-      );
-    }
-    const { lines, lesson, name, at } = found;
-    if (lesson === undefined) {
-      const message = `${file} is a session without a lesson`;
-      return entry.fail(message, () => markMessages.current.noLesson);
-    }
-    entry.row = { file, name, lesson, at };
-    this.#copies.add(entry, lesson, lines);
-    // A pack replaces the entries of its lessons.
-    const group = this.#copies.groupOf(entry).filter((one) => this.entries.includes(one));
-    const copies = group.map(({ row }) => row.file);
-    for (const one of group) one.row = { ...one.row, copies };
-    if (found.isExam) entry.exam = examEntries.find(({ id }) => id === lesson);
-    else entry.module = await fetchLesson(lesson);
-    entry.state = 'read';
-    if (entry.module ?? entry.exam) return;
-    if (found.isExam)
-      return entry.fail(
-        `${file}: unknown exam "${lesson}"`,
-        () => markMessages.current.unknownExam,
-      );
-    const message = `${file}: unknown lesson "${sanitize(lesson)}"; add its pack`;
-    entry.fail(message, () => markMessages.current.unknownLesson);
-  }
-}
-
-async function verify(entry: MarkEntry, worker: TaskWorker): Promise<void> {
-  const { lesson } = entry.module as LessonModule;
-  const bytes = await bytesIn(entry);
-  entry.claim = { mark: await worker.call((marker) => marker.readMark(bytes, lesson)) };
-  const mark = await worker.call((marker) => marker.verify(bytes, lesson));
-  entry.row = { ...entry.row, mark };
-  entry.state = 'done';
-}
-
-/** Each task has the time limit for itself. The first that exceeds it ends the file's replay. */
-async function verifyExam(entry: MarkEntry, worker: TaskWorker): Promise<void> {
-  const bytes = await bytesIn(entry);
-  const file = await worker.call(async (marker) => await marker.readExam(bytes));
-  if (file === undefined || 'error' in file) throw new Error('the file has changed');
-  const exam = await loadExam(file.exam, file.seed, file);
-  entry.claim = { exam: examMarkOf(file, exam) };
-  const scores: Record<string, TaskScore> = {};
-  for (const task of exam.tasks) {
-    const session = file.sessions[task.id];
-    if (!markBook.entries.includes(entry)) return;
-    if (session) scores[task.id] = await worker.call((marker) => marker.judge(session, task));
-  }
-  entry.row = { ...entry.row, exam: examMarkOf(file, exam, scores) };
-  entry.state = 'done';
-}
-
-function failWith(entry: MarkEntry, error: unknown): void {
-  const { file } = entry.row;
-  if (error instanceof TimeLimitError) {
-    const message = `${file} was not verified within the limit of ${maxReplaySeconds} s`;
-    return entry.fail(message, () => markMessages.current.tooSlow(maxReplaySeconds));
-  }
-  entry.fail(`${file} cannot be replayed: ${String(error)}`, () =>
-    markMessages.current.failed(oneLine(String(error)).slice(0, 120)),
+  /** By path. */
+  readonly files = $derived(
+    valuesIn(stores.files, this.id).toSorted((a, b) =>
+      `${a.sender.path}\n${a.lesson}\n${a.at}` < `${b.sender.path}\n${b.lesson}\n${b.at}` ? -1 : 1,
+    ),
   );
+
+  readonly roster = $derived(
+    rosterOf(
+      this.files.map(({ id, sender, lesson }) => ({
+        id,
+        sender,
+        isUnreadable: !lesson && !sender.name,
+      })),
+      this.#list,
+      valuesIn(stores.owners, this.id),
+    ),
+  );
+
+  readonly #groups = $derived.by(() => {
+    const groups = new Map<string | undefined, CopyGroups<StoredFile>>();
+    for (const file of this.files) {
+      if (!groups.has(file.lesson)) groups.set(file.lesson, new CopyGroups());
+      if (file.lines) groups.get(file.lesson)?.add(file, '', file.lines);
+    }
+    return groups;
+  });
+
+  /** The paths of each file's copies. A learner's later work continues their own history, and is none. */
+  readonly #copies = $derived(
+    new Map(
+      this.files.flatMap((file) => {
+        const group = this.#groups.get(file.lesson)?.groupOf(file) ?? [];
+        const learners = new Set(group.map(({ id }) => this.roster.owners.get(id)));
+        const paths = group.map(
+          ({ id, sender }) =>
+            [`${this.roster.owners.get(id)} ${sender.path}`, sender.path] as const,
+        );
+        return learners.size > 1 ? [[file.id, [...new Map(paths).values()]] as const] : [];
+      }),
+    ),
+  );
+
+  readonly entries: readonly MarkEntry[] = $derived(this.files.map((file) => this.#entryOf(file)));
+
+  readonly table = $derived(
+    buildTable({
+      plan: this.plan,
+      roster: this.roster,
+      files: this.entries,
+      overrides: valuesIn(stores.overrides, this.id).toSorted((a, b) => a.changedAt - b.changedAt),
+      titleOf: (lesson) => subjects.titleOf(lesson) ?? sanitize(lesson),
+      dayOf,
+      today: dayOf(Date.now()),
+    }),
+  );
+
+  /** Gives one file, or all files of a sender, to a learner. Undefined takes the decision back. */
+  assign(of: string, learner: ListedLearner | undefined): void {
+    const isUnlisted = !this.#list.some(({ key }) => key === learner?.key);
+    void stores.owners.set([[`${this.id}/${of}`, learner && { of, learner, isUnlisted }]]);
+  }
+
+  /** Sets a mark by hand, in the column's points. Undefined restores the mark of the files. */
+  override(
+    learner: ListedLearner,
+    { column, override }: Cell,
+    mark: { readonly points: number; readonly note: string } | undefined,
+  ): void {
+    const [before] = stores.overrides.under(`${this.id}/`).find(([, it]) => it === override) ?? [];
+    const cell = { learner, column: column.id, work: column.work, maxPoints: column.points };
+    void stores.overrides.set([
+      [
+        before ?? `${this.id}/${column.id} ${learner.key}`,
+        mark && { ...cell, ...mark, changedAt: Date.now() },
+      ],
+    ]);
+  }
+
+  #entryOf(stored: StoredFile): MarkEntry {
+    const { id, sender, lesson, seed, attempt, at, digest = '' } = stored;
+    const book = this.id;
+    const subject = lesson && digest ? subjects.find(lesson, seed !== undefined) : undefined;
+    const { module, exam } = subject ?? {};
+    const saved = stores.marks.all.get(`${book}/${digest}`);
+    const current =
+      saved &&
+      [saved, ownMarks.get(`${book}/${digest}`)].find(
+        (each) => subject && each?.markedBy === subject.version,
+      );
+    const unknown = seed === undefined ? 'unknownLesson' : 'unknownExam';
+    const problem =
+      subject && !module && !exam
+        ? problemOf(unknown, sender.path, sanitize(lesson ?? ''))
+        : (stored.problem ?? current?.problem);
+    const row: ResultRow = {
+      ...{ file: sender.path, name: sender.name, at, copies: this.#copies.get(id) ?? [] },
+      ...{ mark: current?.mark, exam: current?.exam },
+      ...(lesson && { lesson, title: subjects.titleOf(lesson) }),
+    };
+    return {
+      ...{ id, seed, attempt, stored, current, module, exam, problem },
+      row: problem ? withFailedReplay(row, problem.message) : row,
+      state: problem || current?.isDone ? 'done' : current ? 'read' : 'new',
+      earlierScore: saved && (current ? current.earlierScore : verifiedScoreOf(saved)),
+      readText: () => readText(book, digest),
+    };
+  }
 }
-
-const bytesIn = async ({ source }: MarkEntry): Promise<Uint8Array> =>
-  new Uint8Array(await source.file.arrayBuffer());
-
-/** A file that is added twice gets one row. */
-const keyOf = ({ path, size, file }: ClassFile): string => `${size} ${file.lastModified} ${path}`;
 
 export const markBook = new MarkBook();

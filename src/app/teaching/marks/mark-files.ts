@@ -1,15 +1,22 @@
 /** Sends dropped or chosen files to the marks page, if they are a class's results. */
 import type { Source } from '../../workspace/home-files/read-sources.ts';
+import { can } from '../../route/capabilities.ts';
+import { sessionParts } from '../../state/parts.ts';
 import { showCatalogue, navigation } from '../../state/navigation.svelte.ts';
 import { areHandedIn, listFiles } from './class-files.ts';
 
-/** Returns false if the files are not for marking. While the marks page is open, all files are. */
+/** Returns false if the files are not for marking. While the marks page is open, all files are, except exported progress. */
 export async function markFiles(sources: readonly Source[], isSure = false): Promise<boolean> {
   const isForMarking = isSure || navigation.page === 'marks';
   const files = await listFiles(sources, isForMarking);
+  const [first] = files;
+  if (isForMarking && files.length === 1 && first?.kind === 'progress' && can.openSessions) {
+    await sessionParts.current.importProgress(first.file);
+    return true;
+  }
   if (!isForMarking && !areHandedIn(files)) return false;
-  const { markBook } = await import('./mark-book.svelte.ts');
+  const { addFiles } = await import('./add-files.svelte.ts');
   showCatalogue('marks');
-  await markBook.add(files);
+  await addFiles(files);
   return true;
 }

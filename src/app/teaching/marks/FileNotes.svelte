@@ -1,0 +1,54 @@
+<script lang="ts">
+  /** What a teacher should know about one file's mark. */
+  import { copyNote, domainsOf, minutesUsed } from '../../../worker/for-lessons.ts';
+  import MarkNotes from '../../learning/marking/MarkNotes.svelte';
+  import { noteMessages } from '../../learning/marking/note-messages.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import type { MarkEntry } from './mark-book.svelte.ts';
+  import { markMessages } from './messages.ts';
+  import { explainProblem } from './problems.ts';
+
+  interface Props {
+    entry: MarkEntry;
+    /** Whether the missed goals follow, which say more than the ids of steps. */
+    hasDetails?: boolean;
+  }
+
+  let { entry, hasDetails = false }: Props = $props();
+
+  const words = $derived(markMessages.current);
+  const { mark, exam } = $derived<Partial<MarkEntry['row']>>(
+    entry.state === 'done' ? entry.row : {},
+  );
+  const comparison = $derived((mark ?? exam)?.comparison);
+  const copies = $derived(copyNote(entry.row, noteMessages.current));
+</script>
+
+{#if entry.problem}<p class="warning">{explainProblem(entry.problem)}</p>{/if}
+{#if comparison}<MarkNotes {comparison} />{/if}
+{#if copies}<p class="warning">{copies}</p>{/if}
+{#if mark?.isGivenUp}<p class="warning">{words.gaveUp}</p>
+{:else if mark?.missing.length && !(hasDetails && mark.missed.length > 0)}<p>
+    {words.missing(mark.missing.join(', '))}
+  </p>{/if}
+{#if mark?.earlierEdition}<p>{words.earlierEdition(mark.earlierEdition)}</p>{/if}
+{#if exam}
+  <p>{words.attempt(exam.isPractice, minutesUsed(exam), exam.seed)}</p>
+  <p>
+    {domainsOf(exam)
+      .map(
+        (domain) =>
+          `${domain.title[i18n.lessonLanguage]}\u00a0${domain.points}/${domain.maxPoints}`,
+      )
+      .join(' · ')}
+  </p>
+{/if}
+
+<style>
+  p {
+    margin: 0;
+  }
+  .warning {
+    color: var(--warning);
+  }
+</style>

@@ -1,0 +1,244 @@
+/** A gradebook: the marks of learners by tasks, on the page and in the terminal. */
+import { groupFiles } from '../../lib/import/listing.ts';
+import { type CoursePlan, isWorkOfTask, type PlanTask, type WorkName } from '../plan/plan.ts';
+import { type ResultRow, statusOfRow } from '../results/result-row.ts';
+import type { ListedLearner } from './learner.ts';
+import { findAgain, type Roster } from './table-learners.ts';
+
+export interface Score {
+  readonly points: number;
+  readonly maxPoints: number;
+}
+
+/** One result that somebody handed in, alone or in a submission. */
+export interface GradedFile {
+  readonly id: string;
+  readonly row: ResultRow;
+  /** Set for an exam. */
+  readonly seed?: number | undefined;
+  /** Which of the learner's attempts at an exam it is, if a submission says so. */
+  readonly attempt?: number | undefined;
+  /** The score that an earlier replay gave. It replaces the file's claim while no replay confirms that. */
+  readonly earlierScore?: Score | undefined;
+}
+
+/** A mark that the teacher gave by hand. It is scaled if the task's points change. */
+export interface Override extends Score {
+  readonly learner: ListedLearner;
+  readonly column: string;
+  /** Finds the column again after another plan was chosen. */
+  readonly work: WorkName;
+  readonly note: string;
+}
+
+export interface Column {
+  readonly id: string;
+  readonly title: string;
+  readonly work: WorkName;
+  /** The points of a full mark. */
+  readonly points: number;
+  /** Only a `required` task adds to the total. An `extra` one is no longer in the plan, or never was. */
+  readonly kind: 'required' | 'optional' | 'extra';
+  readonly task?: PlanTask | undefined;
+  /** Its week, counted from 0. */
+  readonly week?: number | undefined;
+  readonly due?: string | undefined;
+}
+
+export interface Cell<File extends GradedFile = GradedFile> {
+  readonly column: Column;
+  /** Oldest first. */
+  readonly files: readonly File[];
+  /** The file whose mark counts, unless there is an override. */
+  readonly counted: File | undefined;
+  readonly override: Override | undefined;
+  /** In the column's points. Undefined without a mark. */
+  readonly points: number | undefined;
+  /** `unmarked`: there are files, but none has a mark. `open`: there is none, and the task is optional or not due yet. */
+  readonly state: 'verified' | 'unverified' | 'overridden' | 'unmarked' | 'missing' | 'open';
+  readonly isLate: boolean;
+  /** Whether another learner has the same history. */
+  readonly isCopy: boolean;
+}
+
+export interface TableRow<File extends GradedFile = GradedFile> {
+  readonly learner: ListedLearner;
+  readonly isUnlisted: boolean;
+  readonly hasFiles: boolean;
+  /** The learner's files that name no task. */
+  readonly unreadable: readonly File[];
+  readonly cells: readonly Cell<File>[];
+  readonly total: number;
+}
+
+export interface Table<File extends GradedFile = GradedFile> {
+  readonly columns: readonly Column[];
+  readonly rows: readonly TableRow<File>[];
+  readonly maxTotal: number;
+}
+
+export interface TableInput<File extends GradedFile> {
+  readonly plan: CoursePlan | undefined;
+  readonly roster: Roster;
+  readonly files: readonly File[];
+  /** A later one replaces an earlier one of the same cell. */
+  readonly overrides?: readonly Override[];
+  /** Returns the title of a lesson or an exam. */
+  readonly titleOf: (lesson: string) => string;
+  /** Returns the day of a time in ISO 8601, in the class's time zone: `2027-03-14`. */
+  readonly dayOf: (at: string) => string;
+  readonly today: string;
+}
+
+export const roundPoints = (points: number): number => Math.round(100 * points) / 100;
+
+/** Returns a file's points as they are shown in its column. */
+export function pointsIn(column: Column, score: Score | undefined): number | undefined {
+  return score && roundPoints((column.points * score.points) / (score.maxPoints || 1));
+}
+
+/** Whether a replay gave a file's mark. Questions need none. */
+export function isVerified({ row }: GradedFile): boolean {
+  const status = statusOfRow(row);
+  return status === 'verified' || status === 'contradicted' || row.exam?.certification === 'KCNA';
+}
+
+export function scoreOf(file: GradedFile): Score | undefined {
+  const score = file.row.mark?.score ?? file.row.exam;
+  const own = score && { points: score.points, maxPoints: score.maxPoints };
+  return isVerified(file) ? own : (file.earlierScore ?? own);
+}
+
+export function buildTable<File extends GradedFile>(input: TableInput<File>): Table<File> {
+  const { roster, files, overrides = [] } = input;
+  const columns = columnsOf(input);
+  const ofLearner = groupFiles(files, ({ id }) => [roster.owners.get(id)]);
+  const overridden = new Map(
+    overrides.map((override) => {
+      const column = columns.find(({ id }) => id === override.column);
+      const { id } = column ?? columnsWith(columns, override.work)[0] ?? {};
+      return [`${findAgain(override.learner, roster.learners)?.key}\n${id}`, override];
+    }),
+  );
+  const rows = roster.learners.map((learner): TableRow<File> => {
+    const own = (ofLearner.get(learner.key) ?? []).toSorted(byTime);
+    const placed = own.map((file) => ({ file, places: columnsWith(columns, workOf(file)) }));
+    const cells = columns.map((column) => {
+      const handedIn = placed.flatMap(({ file, places }) => (places.includes(column) ? file : []));
+      return cellOf(column, handedIn, overridden.get(`${learner.key}\n${column.id}`), input);
+    });
+    return {
+      learner,
+      isUnlisted: roster.unlisted.has(learner.key),
+      hasFiles: own.length > 0,
+      unreadable: own.filter(({ row }) => !row.lesson),
+      cells,
+      total: totalOf(cells),
+    };
+  });
+  const maxTotal = totalOf(columns.map((column) => ({ column, points: column.points })));
+  return { columns, rows, maxTotal };
+}
+
+const totalOf = (cells: readonly Pick<Cell, 'column' | 'points'>[]): number =>
+  roundPoints(
+    cells.reduce(
+      (sum, { column, points = 0 }) => sum + (column.kind === 'required' ? points : 0),
+      0,
+    ),
+  );
+
+const workOf = ({ row, seed }: GradedFile): WorkName => ({ lesson: row.lesson ?? '', seed });
+
+/** A file without a time comes last. */
+function byTime({ row: a }: GradedFile, { row: b }: GradedFile): number {
+  const [first, second] = [a.at || '~', b.at || '~'];
+  return first === second ? 0 : first < second ? -1 : 1;
+}
+
+/** A plan may set one lesson twice. Work that fits no task has a column for all its seeds. */
+function columnsWith(columns: readonly Column[], work: WorkName): Column[] {
+  const planned = columns.filter(({ task }) => task && isWorkOfTask(task, work));
+  return planned.length > 0
+    ? planned
+    : columns.filter((column) => !column.task && column.work.lesson === work.lesson);
+}
+
+function columnsOf({ plan, files, titleOf }: TableInput<GradedFile>): Column[] {
+  const fullMark = (isOfColumn: (work: WorkName) => boolean): number =>
+    files.reduce(
+      (most, file) => Math.max(most, (isOfColumn(workOf(file)) && scoreOf(file)?.maxPoints) || 0),
+      0,
+    );
+  const columnOf = (task: PlanTask, kind: Column['kind']): Column => {
+    const work =
+      task.kind === 'exam' ? { lesson: task.exam, seed: task.seed } : { lesson: task.lesson };
+    const points = task.points || fullMark((each) => isWorkOfTask(task, each));
+    return { id: task.id, title: titleOf(work.lesson), work, points, kind, task };
+  };
+  const current = (plan?.weeks ?? []).flatMap(({ tasks, due }, week) =>
+    tasks
+      .filter(({ kind }) => kind !== 'demo')
+      .map((task) => ({ ...columnOf(task, task.points > 0 ? 'required' : 'optional'), week, due })),
+  );
+  const unplanned = files
+    .map(workOf)
+    .filter((work) => work.lesson !== '' && columnsWith(current, work).length === 0);
+  const retired = (plan?.retired ?? [])
+    .filter((task) => unplanned.some((work) => isWorkOfTask(task, work)))
+    .map((task) => columnOf(task, 'extra'));
+  const others = unplanned.filter((work) => columnsWith(retired, work).length === 0);
+  return [
+    ...current,
+    ...retired,
+    ...[...new Set(others.map(({ lesson }) => lesson))].toSorted().map((lesson): Column => ({
+      id: `work:${lesson}`,
+      title: titleOf(lesson),
+      work: { lesson },
+      points: fullMark((work) => work.lesson === lesson),
+      kind: plan ? 'extra' : 'required',
+    })),
+  ];
+}
+
+function cellOf<File extends GradedFile>(
+  column: Column,
+  files: readonly File[],
+  override: Override | undefined,
+  { dayOf, today }: TableInput<File>,
+): Cell<File> {
+  const { due, kind } = column;
+  const counted = countedFile(files);
+  const at = counted?.row.at;
+  const stateOf = (): Cell['state'] => {
+    if (override) return 'overridden';
+    if (counted) return isVerified(counted) ? 'verified' : 'unverified';
+    if (files.length > 0) return 'unmarked';
+    return kind === 'required' && (due === undefined || due < today) ? 'missing' : 'open';
+  };
+  return {
+    column,
+    files,
+    counted,
+    override,
+    points: pointsIn(column, override ?? (counted && scoreOf(counted))),
+    state: stateOf(),
+    isLate: due !== undefined && !!at && dayOf(at) > due,
+    isCopy: files.some(({ row }) => (row.copies?.length ?? 0) > 1),
+  };
+}
+
+/**
+ * Returns the best result of a lesson; of equal ones a verified one, and then the oldest. Of an exam
+ * it returns the first attempt, because the review after it shows the solutions.
+ */
+function countedFile<File extends GradedFile>(files: readonly File[]): File | undefined {
+  const first = files.find(({ seed }) => seed !== undefined);
+  const share = (file: File): number => {
+    const { points = 0, maxPoints = 0 } = scoreOf(file) ?? {};
+    return points / (maxPoints || 1);
+  };
+  return files
+    .filter((file) => scoreOf(file) && (first === undefined || file.row.at === first.row.at))
+    .toSorted((a, b) => share(b) - share(a) || Number(isVerified(b)) - Number(isVerified(a)))[0];
+}
