@@ -14,7 +14,7 @@ export const manualTopics = {
   assignment: 'teaching.md#make-an-assignment-on-the-page',
   presenting: 'teaching.md#present-a-demo',
   figure: 'teaching.md#put-a-live-figure-into-your-notes',
-  marks: 'teaching.md#mark-homework',
+  marks: 'gradebook.md',
   hosting: 'hosting.md',
   class: 'classroom.md',
   board: 'classroom.md#the-board',

@@ -1,6 +1,7 @@
 /** A gradebook as a CSV file, and the notes on its marks. */
 import { formatCsv } from '../../lib/formats/csv.ts';
 import { shortList } from '../results/mark-notes.ts';
+import { englishVerdicts } from '../results/mark-review.ts';
 import { oneLine, statusOfRow } from '../results/result-row.ts';
 import type { Cell, Column, Table, TableRow } from './table.ts';
 
@@ -30,6 +31,9 @@ export const englishTableWords = {
   practice: 'practice mode',
   laterAttempt: 'not the first attempt',
   gaveUp: 'gave up',
+  sawSolution: 'watched the solution',
+  verdicts: englishVerdicts,
+  review: (verdict: string): string => `review: ${verdict}`,
 };
 
 export type TableWords = typeof englishTableWords;
@@ -37,13 +41,18 @@ export type TableWords = typeof englishTableWords;
 /** Returns what a teacher should know before accepting a mark. */
 export function cellNotes(cell: Cell, words: TableWords = englishTableWords): string[] {
   const { state, counted, override } = cell;
+  const { help, review = 'failed', isGivenUp } = counted?.row.mark ?? {};
   return [
     state !== 'verified' && state !== 'open' && words[state],
     override && oneLine(override.note),
     cell.isLate && words.late,
     cell.isCopy && words.copy,
     counted && statusOfRow(counted.row) === 'contradicted' && words.contradicted,
-    counted?.row.mark?.isGivenUp && words.gaveUp,
+    (isGivenUp || help?.used.some((step) => step.help['give-up'])) && words.gaveUp,
+    help?.used.some((step) => step.help.show) && words.sawSolution,
+    review !== 'failed' &&
+      review.verdict !== 'clean' &&
+      words.review(words.verdicts[review.verdict]),
     counted?.row.exam?.isPractice && words.practice,
     (counted?.attempt ?? 1) > 1 && words.laterAttempt,
   ].filter((note): note is string => !!note);

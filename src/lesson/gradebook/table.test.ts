@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CoursePlan } from '../plan/plan.ts';
 import type { ListedLearner } from './learner.ts';
-import { gradebookCsv } from './table-csv.ts';
+import { cellNotes, gradebookCsv } from './table-csv.ts';
 import { keyOfSender, type Owner, rosterOf } from './table-learners.ts';
 import { buildTable, type Override } from './table.ts';
 
@@ -93,6 +93,13 @@ describe('the mark of a cell', () => {
       state: 'overridden',
     });
   });
+});
+
+it("a cell's notes name a watched solution and the review's verdict", () => {
+  const work = file(ada.name, 'web', 4);
+  const help = { used: [{ step: 'task', help: { show: 1 } }] };
+  Object.assign(work.row['mark'], { help, review: { verdict: 'not-lasting' } });
+  expect(cellNotes(firstCell([work]))).toEqual(['watched the solution', 'review: does not last']);
 });
 
 describe('the rows', () => {

@@ -110,7 +110,7 @@ export function scoreOf(file: GradedFile): Score | undefined {
 }
 
 export function buildTable<File extends GradedFile>(input: TableInput<File>): Table<File> {
-  const { roster, files, overrides = [] } = input;
+  const { roster, files, overrides = [], dayOf, today } = input;
   const columns = columnsOf(input);
   const ofLearner = groupFiles(files, ({ id }) => [roster.owners.get(id)]);
   const overridden = new Map(
@@ -120,12 +120,17 @@ export function buildTable<File extends GradedFile>(input: TableInput<File>): Ta
       return [`${findAgain(override.learner, roster.learners)?.key}\n${id}`, override];
     }),
   );
+  const places = new Map(files.map((file) => [file, columnsWith(columns, workOf(file))]));
+  const begun = new Set([...places.values()].flat());
+  // Without a date, a task is due once somebody has handed it in.
+  const isDue = (column: Column): boolean =>
+    column.kind === 'required' && (column.due ? column.due < today : begun.has(column));
   const rows = roster.learners.map((learner): TableRow<File> => {
     const own = (ofLearner.get(learner.key) ?? []).toSorted(byTime);
-    const placed = own.map((file) => ({ file, places: columnsWith(columns, workOf(file)) }));
+    const ofColumn = groupFiles(own, (file) => places.get(file) ?? []);
     const cells = columns.map((column) => {
-      const handedIn = placed.flatMap(({ file, places }) => (places.includes(column) ? file : []));
-      return cellOf(column, handedIn, overridden.get(`${learner.key}\n${column.id}`), input);
+      const override = overridden.get(`${learner.key}\n${column.id}`);
+      return cellOf(column, ofColumn.get(column) ?? [], override, { dayOf, isDue: isDue(column) });
     });
     return {
       learner,
@@ -205,16 +210,16 @@ function cellOf<File extends GradedFile>(
   column: Column,
   files: readonly File[],
   override: Override | undefined,
-  { dayOf, today }: TableInput<File>,
+  { dayOf, isDue }: { readonly dayOf: (at: string) => string; readonly isDue: boolean },
 ): Cell<File> {
-  const { due, kind } = column;
+  const { due } = column;
   const counted = countedFile(files);
   const at = counted?.row.at;
   const stateOf = (): Cell['state'] => {
     if (override) return 'overridden';
     if (counted) return isVerified(counted) ? 'verified' : 'unverified';
     if (files.length > 0) return 'unmarked';
-    return kind === 'required' && (due === undefined || due < today) ? 'missing' : 'open';
+    return isDue ? 'missing' : 'open';
   };
   return {
     column,

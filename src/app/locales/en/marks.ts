@@ -79,6 +79,7 @@ export const messages = {
   showMore: (count: number) => `Show more (${count} left)`,
   week: 'Week',
   allWeeks: 'All weeks',
+  usedHelp: 'Used help',
   downloadFiles: 'Download this table',
   notUnpacked:
     'This file was not unpacked. It is not a result, or its zip is damaged or too large.',

@@ -3,6 +3,8 @@
   import { copyNote, domainsOf, minutesUsed } from '../../../worker/for-lessons.ts';
   import MarkNotes from '../../learning/marking/MarkNotes.svelte';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
+  import { reviewWords } from '../../learning/review/messages.ts';
+  import { describeVerdict } from '../../locales/describe-review.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
@@ -31,6 +33,10 @@
 {:else if mark?.missing.length && !(hasDetails && mark.missed.length > 0)}<p>
     {words.missing(mark.missing.join(', '))}
   </p>{/if}
+{#if !hasDetails && typeof mark?.review === 'object' && mark.review.verdict !== 'clean'}
+  <p class="warning">{describeVerdict(mark.review, reviewWords.current)}</p>
+{/if}
+{#if !hasDetails && mark?.help.used.length}<p>{words.usedHelp}</p>{/if}
 {#if mark?.earlierEdition}<p>{words.earlierEdition(mark.earlierEdition)}</p>{/if}
 {#if exam}
   <p>{words.attempt(exam.isPractice, minutesUsed(exam), exam.seed)}</p>

@@ -22,9 +22,13 @@
   const failed = $derived(entries.filter(({ problem }) => problem));
   const listed = $derived(showsProblems && failed.length > 0 ? failed : entries);
   const hasExams = $derived(entries.some(({ exam }) => exam !== undefined));
+  const hasPoints = $derived(
+    hasExams || entries.some(({ module }) => module?.lesson.kind === 'assignment'),
+  );
   const headings = $derived([
     words.name,
-    ...(hasExams ? [words.lessonOrExam, words.stepsOrPoints] : [words.lesson, words.steps]),
+    hasExams ? words.lessonOrExam : words.lesson,
+    hasPoints ? words.stepsOrPoints : words.steps,
     ...[words.questions, words.handedIn, words.note],
   ]);
   const sets = $derived(setGroupsOf(entries.map(({ row }) => row)));

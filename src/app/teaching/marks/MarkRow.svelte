@@ -61,9 +61,9 @@
   </td>
   <td class="steps" class:unverified={isUnverified}>
     {#if mark}
-      {@const steps = mark.steps ?? 0}
-      <b>{words.count(mark.solved, steps)}</b>
-      <span class="bar"><i style:width="{(100 * mark.solved) / (steps || 1)}%"></i></span>
+      {@const { points, maxPoints } = mark.score}
+      <b>{words.count(points, maxPoints)}</b>
+      <span class="bar"><i style:width="{(100 * points) / (maxPoints || 1)}%"></i></span>
     {:else if exam}
       <b>{words.count(exam.points, exam.maxPoints)}</b>
       <span class="bar"><i style:width="{exam.percent}%"></i></span>
