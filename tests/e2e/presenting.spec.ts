@@ -98,7 +98,7 @@ test("a demo's handout has each step's picture, and only the solution shows an o
   await page.goto('/?lang=en#demos');
   const opened = context.waitForEvent('page');
   await page
-    .locator('#demos')
+    .locator('#catalogue-demos')
     .getByRole('link', { name: /^Handout: Self-healing/ })
     .click();
   const handout = await opened;

@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { checkFolder } from '../../src/cli/lesson/check-folder.ts';
 import { LessonFolder } from '../../src/cli/lesson/folder.ts';
-import { readCourse } from '../../src/lesson/read/index.ts';
+import { readCourse, readLesson } from '../../src/lesson/read/index.ts';
 
 it('the courses are valid, and every translation lock is up to date', () => {
   expect(checkFolder('lessons')).toEqual({ problems: [] });
@@ -27,6 +27,22 @@ it('the folders of a course with an order are named and numbered as its file say
         ...sandboxes.map(({ id }) => [id, 'sandbox']),
       ]),
     );
+  }
+});
+
+it('each course has a demo of about ten minutes, in which each step has notes and a subject', () => {
+  const folder = new LessonFolder('lessons');
+  for (const course of folder.ids('courses')) {
+    const { demos } = readCourse(folder.read, course).value;
+    expect(demos, course).not.toEqual([]);
+    for (const { id } of demos) {
+      const { lesson, words } = readLesson(folder.read, id).value;
+      expect(Math.abs(lesson.minutes - 10), id).toBeLessThanOrEqual(2);
+      for (const step of lesson.steps) {
+        expect(['picture', 'diagram'], `${id}/${step.id}`).toContain(step.subject?.show);
+        expect(words.en.steps[step.id].notes[step.id], `${id}/${step.id}`).toBeDefined();
+      }
+    }
   }
 });
 
