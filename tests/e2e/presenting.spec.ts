@@ -110,7 +110,7 @@ test("a demo's handout has each step's picture, and only the solution shows an o
   await expect(steps.nth(2).locator('.subject-picture')).toContainText('0 → 1');
   await expect(steps.nth(2)).toHaveCSS('break-inside', 'avoid');
   await handout.getByRole('checkbox').uncheck();
-  await expect(handout.locator('.subject-picture')).toHaveCount(4);
+  await expect(handout.locator('.subject-picture')).toHaveCount(1);
   await expect(handout.locator('article')).not.toContainText('0 → 1');
   expect(errors).toEqual([]);
 });

@@ -61,11 +61,16 @@ steps:
       - {id: never-closed, always: 'serving >= 3'}
   - id: recreate
     edition: 2
-    setup: {}
+    setup:
+      # Deletes the ReplicaSets without Pods, which would crowd the picture.
+      run:
+        - "kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 0}'"
+        - {wait: 2s}
+        - "kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 10}'"
     subject: {show: replicas, of: deploy/web, fields: [rollout], numbers: [template, stuck]}
     predict:
       id: with-recreate
-      done: 'wanted == "nginx:1.81"'
+      done: 'wanted == "nginx:1.91"'
       after: 20s
       options:
         nothing: 'serving == 0'
@@ -82,4 +87,4 @@ solutions:
     never-mind: ['kubectl rollout undo deployment/web', 'kubectl rollout history deployment/web']
     recreate:
       - "kubectl patch deployment web -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'"
-      - 'kubectl set image deployment/web nginx=nginx:1.81'
+      - 'kubectl set image deployment/web nginx=nginx:1.91'

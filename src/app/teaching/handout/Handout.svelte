@@ -53,7 +53,11 @@
       </select>
     </label>
     <label>
-      <input type="checkbox" bind:checked={hasSolution} />
+      <input
+        type="checkbox"
+        bind:checked={hasSolution}
+        disabled={handoutPlayer.isOver && handoutPlayer.steps.length === 0}
+      />
       {messages.current.withSolution}
     </label>
     <span role="status">
@@ -78,7 +82,7 @@
         isDemo={lesson.module.lesson.kind === 'demo'}
         isSandbox={lesson.isSandbox}
         end={handoutPlayer.end}
-        hasSolution={hasSolution && !lesson.isSandbox}
+        hasSolution={hasSolution && handoutPlayer.steps.length > 0}
       />
     {/if}
     {#if !handoutPlayer.isOver && !hasFailed}

@@ -93,7 +93,10 @@
       {#each steps as { id, goals, said, done } (id)}
         <li>
           {@render blocks(said.task, done?.names ?? {})}
-          {#if done?.before}<HandoutPicture picture={done.before} />{/if}
+          {#if done?.before}<HandoutPicture
+              picture={done.before}
+              versions={done.visitors?.versions}
+            />{/if}
           {#if said.predict}
             <p><b><HandoutText spans={said.predict.question} names={done?.names ?? {}} /></b></p>
             <ul>

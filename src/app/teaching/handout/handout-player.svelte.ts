@@ -3,7 +3,7 @@
  * names in its text, and the outcome of each prediction.
  */
 import { terminalName } from '../../../lib/terminal/terminal-name.ts';
-import type { LearnerAction } from '../../../worker/protocol.ts';
+import type { LearnerAction, Lesson, Solutions } from '../../../worker/protocol.ts';
 import { showSession } from '../../state/sessions/switch-session.ts';
 import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
@@ -52,13 +52,22 @@ class HandoutPlayer {
   /** @param stage returns the element that draws the node view. */
   async play(id: string, stage: () => Element | undefined): Promise<void> {
     const { loadLesson, loadSolutions } = await import('../../learning/library/lessons.ts');
-    const [{ lesson: played }, [solution = {}]] = await Promise.all([
-      loadLesson(id),
-      loadSolutions(id),
-    ]);
+    const [{ lesson: played }, [solution]] = await Promise.all([loadLesson(id), loadSolutions(id)]);
     const { name, seed } = played.world;
     // The text can be read while the cluster starts.
     await Promise.all([showSession({ lesson: played, world: name, seed }), lesson.fetch(id)]);
+    // A graded assignment comes without a solution.
+    if (solution !== undefined || lesson.isSandbox)
+      await this.#playSteps(played, solution ?? {}, stage);
+    world.pause();
+    this.isOver = true;
+  }
+
+  async #playSteps(
+    played: Lesson,
+    solution: Solutions[number],
+    stage: () => Element | undefined,
+  ): Promise<void> {
     const clock = setInterval(() => this.#grantTime(), GRANT_MS);
     for (const { id: step } of played.steps) {
       this.#actedAt = world.now;
@@ -72,8 +81,6 @@ class HandoutPlayer {
       this.end = await takeNodes(stage());
     }
     clearInterval(clock);
-    world.pause();
-    this.isOver = true;
   }
 
   /** Lets time pass in small amounts, so that a picture is not taken minutes after its step. */
@@ -97,7 +104,8 @@ class HandoutPlayer {
     stage: () => Element | undefined,
   ): Promise<void> {
     const { isDemo, begunAt } = lesson;
-    const hasVote = isDemo && lesson.prediction !== undefined;
+    // Right after another vote, the picture would give its answer away.
+    const hasVote = isDemo && !!lesson.prediction && this.steps.at(-1)?.outcome === undefined;
     if (hasVote) await this.#holdAfter(LOOK_MS);
     const before = hasVote ? await takeSubject() : undefined;
     const { names = {} } = world.lesson ?? {};

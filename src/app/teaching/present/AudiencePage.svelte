@@ -30,8 +30,7 @@
   import type { MirroredPart, MirrorPlace } from './mirror.ts';
   import Mirrored from './Mirrored.svelte';
   import Caption from './Caption.svelte';
-  import { innerHeight, innerWidth } from 'svelte/reactivity/window';
-  import { layOutPicture } from '../../../lib/picture/layout.ts';
+  import { innerHeight } from 'svelte/reactivity/window';
   import { fonts } from '../../../lib/picture/text-size.ts';
   import { audienceRowsFor } from '../../workspace/console/console-rows.ts';
   import { dictionary } from '../../workspace/picture/messages.ts';
@@ -39,6 +38,7 @@
   import Button from '../../ui/Button.svelte';
   import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
   import type { PresenterState } from './channel.ts';
+  import { projectedPicture } from './projected-picture.ts';
   import { remoteCommandOf } from './remote.ts';
   import { messages } from './messages.ts';
 
@@ -95,13 +95,17 @@
       partsAt('bottom').length === 0,
   );
 
-  /** The close-up's height at a scale of 1. It does not depend on the room that the console leaves. */
-  const pictureHeight = $derived.by(() => {
-    const picture = presenter?.view === 'close-up' && shownPicture.closeUp?.view?.picture;
-    if (!picture) return 0;
-    const room = { width: innerWidth.current ?? 0, height: innerHeight.current ?? 0 };
-    return layOutPicture(picture, room, dictionary.current).height;
+  const projected = $derived.by(() => {
+    const picture = shownPicture.closeUp?.view?.picture;
+    return picture && projectedPicture(picture, dictionary.current);
   });
+  const closeUp = $derived.by(() => {
+    const open = shownPicture.closeUp;
+    return open?.view && projected
+      ? { ...open, view: { ...open.view, picture: projected.picture } }
+      : open;
+  });
+  const pictureHeight = $derived(presenter?.view === 'close-up' ? (projected?.height ?? 0) : 0);
 
   function fitRows(): void {
     if (!consoleBox || consoleWidth === 0) return;
@@ -193,7 +197,7 @@
         bind:this={mainPane}
         view={presenter?.view ?? 'nodes'}
         diagram={presenter?.diagram}
-        closeUp={shownPicture.closeUp}
+        {closeUp}
         browserWidth={presenter?.isBrowserBeside ? '30vw' : ''}
         isReadOnly
       />
