@@ -10,19 +10,20 @@ setup:
     - {path: shop/Dockerfile, from: shop.Dockerfile}
     - {path: shop/index.html, from: index.html}
     - pods.yaml
+  run: ['docker login -u learner -p secret', 'docker build -q -t learner/shop:v1 shop', 'touch kernel.txt']
+  until: '"kernel.txt" in files'
 steps:
   - id: build
-    subject: {show: image-layers}
-    goals:
-      - {id: built, cel: 'builds.exists(b, "learner/shop:v1" in b.names)'}
-    wait: 5s
-  - id: build-again
     subject: {show: image-layers}
     goals:
       - {id: built, cel: 'builds.exists(b, "learner/shop:v2" in b.names && b.built == 1)'}
     wait: 5s
   - id: run
-    setup: {run: ['docker login -u learner -p secret']}
+    subject: {show: image-layers, of: pod/shop-a}
+    goals:
+      - {id: running, cel: 'isReady(po["shop-a"]) && isReady(po["shop-b"])'}
+    wait: 15s
+  - id: kernel
     subject: {show: pod, of: [pod/shop-a, pod/shop-b], fields: [pods, node, distribution], laterFields: [kernel], numbers: []}
     predict:
       id: which-kernel
@@ -32,15 +33,15 @@ steps:
         node: 'files["kernel.txt"].contains("-generic")'
       answer: node
     goals:
-      - {id: running, cel: 'isReady(po["shop-a"]) && isReady(po["shop-b"]) && files["kernel.txt"].contains(".")', outline: [pod/shop-a, pod/shop-b]}
+      - {id: printed, cel: 'files["kernel.txt"].contains(".")'}
     wait: 5s
   - id: processes
-    subject: {show: pod, of: [pod/shop-a, pod/shop-b], fields: [pods, node, processes], numbers: []}
+    subject: {show: pod, of: pod/shop-a, fields: [node, processes], numbers: []}
     goals:
       - {id: listed, history: {used: [ps]}}
     wait: 5s
   - id: change-a-file
-    subject: &page
+    subject:
       show: files
       files: ['pod/shop-a:/usr/share/nginx/html/index.html', 'pod/shop-b:/usr/share/nginx/html/index.html']
       fields: [lines, image]
@@ -57,7 +58,13 @@ steps:
       - {id: changed, cel: *changed, holdFor: 2s}
     wait: 5s
   - id: restart
-    subject: *page
+    subject:
+      show: compare
+      of: pod/shop-a
+      rows:
+        - [{file: /usr/share/nginx/html/index.html}]
+        - [{cel: 'po["shop-a"].status.containerStatuses[0].restartCount', label: RESTARTS}]
+      numbers: []
     predict:
       id: after-restart
       done: &restarted 'po["shop-a"].status.containerStatuses.exists(c, c.ready && c.restartCount > 0)'
@@ -76,13 +83,10 @@ steps:
     wait: 20s
 solutions:
   shown:
-    build: ['docker build -t learner/shop:v1 shop']
-    build-again: ['echo Tea: 4 euros > shop/index.html', 'docker build -t learner/shop:v2 shop']
-    run:
-      - 'docker push learner/shop:v2 && kubectl apply -f pods.yaml'
-      - 'kubectl wait -f pods.yaml --for=condition=Ready'
-      - 'kubectl exec shop-a -- uname -r | tee kernel.txt'
+    build: ['echo Tea: 4 euros > shop/index.html', 'docker build -q -t learner/shop:v2 shop']
+    run: ['docker push learner/shop:v2', 'kubectl apply -f pods.yaml']
+    kernel: ['kubectl exec shop-a -- uname -r | tee kernel.txt']
     processes: ["ssh worker-1 ps -ef | grep 'nginx: master'"]
     change-a-file: ["kubectl exec shop-a -- sh -c 'echo Tea: free > /usr/share/nginx/html/index.html'"]
-    restart: ['kubectl exec shop-a -- kill 1', {wait: 4s}, 'kubectl get pods']
+    restart: ['kubectl exec shop-a -- kill 1', {wait: 3s}, 'kubectl get pods']
     orchestrate: ['kubectl create deployment shop --image=learner/shop:v2 --replicas=4']

@@ -11,9 +11,7 @@ setup:
     - 'kubectl create namespace shop'
     - 'kubectl create deployment db -n shop --image=redis:7.4'
     - 'kubectl expose deployment db -n shop --port=6379'
-    - 'kubectl rollout status deployment db -n shop'
-    - 'kubectl apply -f orders.yaml'
-  until: 'crashing'
+  until: 'isReady(allDeployments.byName("shop", "db")) && allServices.exists(s, s.metadata.name == "db")'
 names:
   orders: 'allDeployments.filter(d, d.metadata.name == "orders")'
   crashing: 'podsOf(orders).exists(p, p.status.containerStatuses.exists(c, !c.ready && c.restartCount > 0))'
@@ -21,10 +19,10 @@ steps:
   - id: find-it
     subject: {of: [ns/default, deploy/orders -n shop, deploy/db -n shop], fields: [namespace, pods], numbers: []}
     goals:
-      - {id: listed, history: {used: [kubectl get pods -n shop]}}
-    wait: 5s
+      - {id: crashes, cel: 'crashing', outline: none}
+    wait: 15s
   - id: switch-namespace
-    subject: {show: files, files: ['.kube/config#namespace#current-context'], fields: [lines], numbers: []}
+    subject: {show: files, of: [machine/laptop, ns/shop], files: ['.kube/config#namespace'], fields: [lines], laterFields: [files], numbers: []}
     predict:
       id: who-is-affected
       done: &switched 'files[".kube/config"].contains("namespace: shop")'
@@ -49,7 +47,7 @@ steps:
       - {id: replaced, cel: *replaced, holdFor: 6s}
     wait: 15s
   - id: read-the-log
-    subject: {show: pod, of: deploy/orders -n shop, fields: [events, log], numbers: [events-read, log-read]}
+    subject: {show: pod, of: deploy/orders -n shop, fields: [events, log], numbers: []}
     goals:
       - {id: read, history: {used: [kubectl describe, kubectl logs]}}
     wait: 5s
@@ -80,10 +78,10 @@ steps:
     wait: 15s
 solutions:
   shown:
-    find-it: ['kubectl get pods', 'kubectl get pods -n shop']
-    switch-namespace: ['kubectl config set-context --current --namespace=shop', 'kubectl get pods']
+    find-it: ['kubectl apply -f orders.yaml', {wait: 5s}, 'kubectl get pods; kubectl get pods -n shop']
+    switch-namespace: ['kubectl config set-context --current --namespace=shop; kubectl get pods']
     delete-the-pod: ['kubectl delete pod -l app=orders', {wait: 6s}, 'kubectl get pods']
-    read-the-log: ['kubectl describe pod -l app=orders | tail -4', 'kubectl logs deploy/orders']
-    quick-fix: ['kubectl set env deploy/orders DB_HOST=db', {wait: 4s}, 'kubectl logs deploy/orders']
+    read-the-log: ['kubectl describe pod -l app=orders', 'kubectl logs deploy/orders']
+    quick-fix: ['kubectl set env deploy/orders DB_HOST=db']
     apply-the-old-file: ['kubectl apply -f orders.yaml']
-    fix-the-file: ['sed -i s/old-db/db/ orders.yaml', 'kubectl diff -f orders.yaml | grep value:', 'kubectl apply -f orders.yaml']
+    fix-the-file: ['sed -i s/old-db/db/ orders.yaml', 'kubectl diff -f orders.yaml | grep value:; kubectl apply -f orders.yaml']

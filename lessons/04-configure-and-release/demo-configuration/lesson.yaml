@@ -17,12 +17,11 @@ steps:
       - {id: runs, cel: 'isReady(deploy["shop"], 2)', outline: [cm/shop, deploy/shop]}
     wait: 20s
   - id: change-a-setting
-    subject: &names
+    subject:
       show: compare
       of: [cm/shop, deploy/shop]
       rows:
-        - - {cel: 'runningContainersOf(deploy["shop"])[0].env["NAME"]', label: NAME, of: deploy/shop}
-          - {field: data.NAME, of: cm/shop}
+        - [data.NAME, {env: NAME}]
       numbers: []
     predict:
       id: what-pods-use
@@ -65,7 +64,7 @@ steps:
     subject: &release {of: ['secrets -l owner=helm', cm/shop, deploy/shop], fields: [revisions, .data, pods], numbers: []}
     predict:
       id: which-port
-      done: 'size(pods) == 2'
+      done: 'size(podsOf(deploy["shop"])) == 2'
       options:
         old: 'cm["shop"].data["PORT"] == "8080"'
         wrong: 'cm["shop"].data["PORT"] == "8008"'
@@ -80,7 +79,6 @@ steps:
     wait: 5s
   - id: restart
     subject: {show: config, of: cm/shop}
-    setup: {visitors: {to: svc/shop, rate: 0}}
     goals:
       - {id: all-new, cel: 'isReady(deploy["shop"], 2) && size(pods) == 2 && runningContainersOf(deploy["shop"]).all(c, c.env["NAME"] == "Coffee")'}
     wait: 20s

@@ -8,11 +8,7 @@ world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup:
   files: [spread.yaml]
   apply: [shop.yaml]
-  run:
-    - 'kubectl expose deployment shop --port=80 --target-port=8080'
-    - 'kubectl rollout status deployment shop'
-    - {wait: 2s}
-    - {visitors: svc/shop, rate: 2}
+  run: ['kubectl expose deployment shop --port=80 --target-port=8080', {wait: 15s}, {visitors: svc/shop, rate: 2}]
   until: 'visitors.served > 0'
 names:
   settled: 'isReady(deploy["shop"]) && size(pods) == deploy["shop"].spec.replicas'
@@ -71,9 +67,12 @@ steps:
       - {id: sale-is-on, cel: *sale, holdFor: 20s}
     wait: 25s
   - id: autoscale
-    subject: {show: traffic, of: [svc/shop, hpa/shop], fields: [rate, autoscaler, times], numbers: []}
+    subject: {show: traffic, of: [svc/shop, hpa/shop], fields: [rate, autoscaler], numbers: []}
     setup:
-      run: ['kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml']
+      run:
+        - >-
+          curl -sL https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
+          | sed 's/--kubelet-use-node-status-port/--kubelet-insecure-tls/' | kubectl apply -f -
       until: 'isReady(allDeployments.byName("kube-system", "metrics-server"))'
     camera:
       - {cue: measuring, when: '"shop" in hpa', speed: 6}

@@ -31,6 +31,10 @@ spec:
               path: /healthz
               port: 8080
             periodSeconds: 2
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 2
 ---
 apiVersion: v1
 kind: Service
