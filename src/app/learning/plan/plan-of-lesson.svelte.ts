@@ -26,7 +26,7 @@ export async function loadPlans(): Promise<void> {
   await (loading ??= load().catch(() => (loading = undefined)));
 }
 
-/** It is reactive, and undefined until the plans have loaded. */
+/** Returns undefined until the plans have loaded. It is reactive. */
 export function planOfLesson(lesson: string | undefined): CoursePlan | undefined {
   void loadPlans();
   return lesson === undefined ? undefined : findPlan?.(lesson);

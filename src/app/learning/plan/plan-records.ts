@@ -1,4 +1,4 @@
-/** What this browser remembers about a learner's plans: the revision that they saw, and what they handed in. */
+/** The stored notes on a learner's plans: the revision that they saw, and what they handed in. */
 import { isObject } from '../../../lib/json.ts';
 import { type CoursePlan, maxLearnerIdLength, readPlan } from '../../../worker/for-plans.ts';
 import { storageKey } from '../../storage/profile.ts';
