@@ -8,7 +8,7 @@ const read = (file: string): string => readFileSync(file, 'utf8');
 
 const folder = new LessonFolder('lessons');
 const lessons = folder.entries.filter(
-  ({ kind, file }) => kind === 'lessons' && !/^kind: (demo|sandbox)/m.test(read(file)),
+  ({ kind, file }) => kind === 'lessons' && !/^kind: (demo|sandbox|assignment)/m.test(read(file)),
 ).length;
 const courses = readdirSync('lessons').filter((name) => /^\d+-/.test(name)).length;
 const challenges = folder.ids('challenges').length;

@@ -31,7 +31,10 @@ export async function showView(page: Page, view: string): Promise<void> {
   if ((await editor.count()) > 0) await editor.dispatchEvent('click');
 }
 
-export const lessonPictures: readonly Picture[] = folder.ids('lessons').map((id) => ({
+/** An assignment has no page of its own on the site. */
+const ids = folder.ids('lessons').filter((id) => lessonNamed(id).lesson.kind !== 'assignment');
+
+export const lessonPictures: readonly Picture[] = ids.map((id) => ({
   name: id,
   files: filesIn(picturesFolder, id),
   viewport: { width: 1120, height: 760 },

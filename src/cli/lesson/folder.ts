@@ -155,7 +155,8 @@ function entriesIn(folder: string): FolderEntry[] {
   const isLesson = (path: string): boolean => existsSync(join(path, 'lesson.yaml'));
   const lessonIn = (path: string): FolderEntry => entryOf('lessons', join(path, 'lesson.yaml'));
   if (isLesson(folder)) return [lessonIn(folder)];
-  if (basename(folder) === 'practice' || existsSync(join(folder, 'editions.yaml'))) return [];
+  const hasNoLessons = ['practice', 'plans'].includes(basename(folder));
+  if (hasNoLessons || existsSync(join(folder, 'editions.yaml'))) return [];
   const kind = collections.get(basename(folder));
   if (kind !== undefined) {
     return pathsIn(folder)

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The text of a solved step, to be read again. The cluster stays in the present. */
+  /** The text of an earlier step, to be read again. The cluster stays in the present. */
   import type { Action } from '../../workspace/actions/actions.ts';
   import Blocks from './text/Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
@@ -13,6 +13,9 @@
   const step = $derived(lesson.module?.lesson.steps[index]);
   const words = $derived(lesson.words?.steps[step?.id ?? '']);
   const hints = $derived(step?.hints.filter(({ when }) => when === undefined) ?? []);
+
+  /** In an assignment, the learner may have skipped the step or answered wrongly. */
+  const isExplained = $derived(!lesson.isGraded || lesson.steps[index]?.solvedAt !== undefined);
 
   const close = (): void => void (lesson.rereadIndex = undefined);
 
@@ -32,7 +35,7 @@
         {@const asked = words?.questions?.[id]}
         <div>
           <p><strong><RichText spans={asked?.question ?? []} /></strong></p>
-          {#each answer as option, at (at)}
+          {#each isExplained ? answer : [] as option, at (at)}
             <p class="right">
               {#if type === 'match'}<RichText spans={asked?.options[options[at] ?? ''] ?? []} /> →{/if}
               <RichText spans={asked?.options[option] ?? [option]} />
@@ -50,7 +53,7 @@
           </div>
         </details>
       {/if}
-      {#if words?.done.length}
+      {#if isExplained && words?.done.length}
         <h3>{messages.current.explanation}</h3>
         <Blocks blocks={words.done} look="earlier" {onact} />
       {/if}

@@ -39,7 +39,7 @@
         {@const texts = lesson.words?.steps[step]}
         <li>
           <RichText spans={texts?.goals[goal] ?? texts?.questions?.[goal]?.question ?? [goal]} />
-          <small>{words.points(points)}</small>
+          <small>({words.points(points)})</small>
         </li>
       {/each}
     </ul>

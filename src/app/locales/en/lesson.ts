@@ -166,7 +166,7 @@ export const messages = {
     result: (points: number, all: number) =>
       `You have earned ${points} of ${all} ${all === 1 ? 'point' : 'points'}`,
     missed: 'These earned no points:',
-    bestCounts: 'You can start again. Your best result is handed in.',
+    bestCounts: 'You can start again. When you hand in, your best attempt counts.',
     back: 'Back to the last step',
     verified: (name: string, points: number, all: number) =>
       `The replay gives ${name} ${points} of ${all} points.`,

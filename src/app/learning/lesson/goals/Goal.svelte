@@ -77,7 +77,7 @@
   <div>
     <span id={uid} bind:this={label}><RichText spans={words.goals[goal.id] ?? [goal.id]} /></span>
     {#if points !== undefined}<span class="points">
-        {messages.current.graded.points(points)}
+        ({messages.current.graded.points(points)})
       </span>{/if}
     {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
     {#if brokenAt !== undefined}
