@@ -24,6 +24,7 @@ it.each([
   ['titles and empty rows', `Students,\nSpring 2027,\n,\n${plain},\n\n`],
   ['German headings', 'Name;Vorname;Matrikelnummer\nLovelace;Ada;7001\nNúñez;José;7002'],
   ['numbers kept as text', `Name,ID\n Ada\u00a0Lovelace ,="7001"\n"José\nNúñez",'7002\n`],
+  ['numbers with a tab in quotes', plain.replaceAll(/(\d+)/g, '"\t$1"')],
   ['a learner in two groups', `${plain}Ada Lovelace,7001\n`],
   ['headings on every page', plain.replace('José', 'Name,Student ID\r\nJosé')],
   ['two lists side by side', 'ID,Name,,ID,Name\n7001,Ada Lovelace,,7002,José Núñez\n'],

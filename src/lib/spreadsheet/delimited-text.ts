@@ -12,8 +12,10 @@ export function readDelimitedText(text: string): string[][] {
 
 /** Returns the separator that gives the most rows of one width. A comma may also be part of every name. */
 function guessSeparator(text: string): string {
+  // A tab inside quotes keeps a student number from being converted.
+  const sample = text.slice(0, 20_000).replaceAll(/"[^"\n]*"/g, 'x');
   const scores = separators.map((separator) => {
-    const widths = splitRows(text.slice(0, 20_000), separator).map(({ length }) => length);
+    const widths = splitRows(sample, separator).map(({ length }) => length);
     const countOf = (width: number): number => widths.filter((each) => each === width).length;
     return Math.max(0, ...[...new Set(widths)].filter((width) => width > 1).map(countOf));
   });
