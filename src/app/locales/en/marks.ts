@@ -66,7 +66,7 @@ export const messages = {
   firstCounts: 'The first attempt counts, because the review after it shows the solutions.',
   counts: 'This one counts',
   replay: 'Watch the replay',
-  belongsTo: 'Whose work is it?',
+  belongsTo: 'Belongs to',
   assign: 'Assign',
   editFile: 'Details of the file',
   removeFile: 'Remove the result',

@@ -89,7 +89,7 @@ export const messages: typeof english = {
   firstCounts: '以第一次作答为准，因为考后回顾会显示答案。',
   counts: '以此为准',
   replay: '查看重放',
-  belongsTo: '这是谁的作业？',
+  belongsTo: '属于',
   assign: '确定',
   editFile: '文件详情',
   removeFile: '移除这份作业',

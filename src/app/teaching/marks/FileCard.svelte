@@ -50,6 +50,7 @@
     {#if entry.module ?? entry.exam}
       <Button variant="outlined" icon="play" onclick={() => onreplay(entry)}>{words.replay}</Button>
     {/if}
+    <span class="quiet owner" aria-hidden="true">{words.belongsTo}</span>
     <LearnerSelect
       label={words.belongsTo}
       action={words.assign}
@@ -78,6 +79,10 @@
     flex-wrap: wrap;
     align-items: center;
     gap: var(--s1) var(--s3);
+  }
+  .owner {
+    margin-left: auto;
+    font-size: var(--type);
   }
   .counts {
     color: var(--accent);

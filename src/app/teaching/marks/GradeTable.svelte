@@ -132,8 +132,8 @@
           {#each groups as { title, span, due }, index (index)}
             <th scope="colgroup" colspan={span} class="first" {title}>
               <div>
-                {#if due}<b>{shortDay(due)}</b> ·
-                {/if}{title}
+                {#if due}<b>{shortDay(due)} ·</b>{/if}
+                {title}
               </div>
             </th>
           {/each}
@@ -315,6 +315,10 @@
   .name span,
   .total span {
     font-size: var(--type-small);
+  }
+  .total span {
+    display: inline-block;
+    min-width: 36px;
   }
   .total {
     right: 0;

@@ -52,7 +52,7 @@
           <small class="quiet">{oneLine(sender.path)}</small>
         </div>
         <div class="choices">
-          {#each match.is === 'unclear' ? match.candidates : [] as key (key)}
+          {#each match.is === 'unclear' ? match.candidates.slice(0, match.why === 'similar' ? 3 : undefined) : [] as key (key)}
             {@const candidate = learners.find((each) => each.key === key)}
             {#if candidate}
               <Button variant="outlined" size="medium" onclick={() => answer(senderKey, candidate)}>
@@ -114,6 +114,16 @@
   }
   li > :first-child {
     flex: 1 1 280px;
+    overflow-wrap: anywhere;
+  }
+  .choices {
+    min-width: 0;
+  }
+  .choices > :global(.medium) {
+    max-width: 100%;
+    height: auto;
+    min-height: 34px;
+    white-space: normal;
     overflow-wrap: anywhere;
   }
   small {

@@ -72,7 +72,9 @@
       {words.back}
     </Button>
     <b>{name}</b>
-    {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
+    {#if row.mark}<span class="mark">
+        {words.count(row.mark.score.points, row.mark.score.maxPoints)}
+      </span>{/if}
     {#if statusOfRow(row) === 'unverified'}<span class="mark">
         {noteMessages.current.notVerified}
       </span>{/if}
