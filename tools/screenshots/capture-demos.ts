@@ -111,10 +111,10 @@ async function presentDemo(
   try {
     await page.addInitScript(shortenPauses);
     await within(stepLimitMs, speaker.openLesson(url, packedId));
-    const [projector] = await within(
-      stepLimitMs,
-      Promise.all([page.waitForEvent('popup'), page.locator('.windows .button').first().click()]),
-    );
+    const [projector] = await Promise.all([
+      page.waitForEvent('popup', { timeout: stepLimitMs }),
+      page.locator('.windows .button').first().click({ timeout: stepLimitMs }),
+    ]);
     projector.on('pageerror', ({ message }) => report(`page error: ${message}`));
     await projector.setViewportSize({ width: 1280, height: 720 });
     await projector.locator('.caption').waitFor();

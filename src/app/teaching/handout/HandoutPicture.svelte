@@ -39,7 +39,11 @@
 <figure>
   {#if 'closeUp' in picture}
     {@const { closeUp } = picture}
-    <svg role="img" aria-label={describe(closeUp)} {@attach (svg) => draw(svg, closeUp)}></svg>
+    <svg
+      role="img"
+      aria-label={describe(closeUp)}
+      {@attach (svg: SVGSVGElement) => draw(svg, closeUp)}
+    ></svg>
   {:else if 'diagram' in picture}
     <div class="diagram-box"><Frame view={picture.diagram} option={undefined} isReadOnly /></div>
   {:else}
