@@ -134,3 +134,19 @@ test('a replay shows a moment without a number together with the one before it',
   const { shapes } = layOutPicture(picture, pictureRooms.full, {});
   expect(shapes.find(({ id }) => id === 'container/again')?.addedIn).toBe('exited');
 });
+
+test('an API server without power is marked as not running', async () => {
+  cluster.run('kubectl run alone --image=nginx', 'sleep 10');
+  const since = cluster.engine.now;
+  cluster.give({ type: 'fault', fault: { do: 'power-off', machine: 'control-plane' } });
+  cluster.advance(2_000);
+  expect(await print('Pod/alone', since, ['record', 'kubelet'])).toMatchInlineSnapshot(`
+    "API server, not running
+      record, Pod alone
+    kubelet, on worker-1
+    Pod alone
+      container, image nginx, Running
+    kubelet → Pod alone: watches
+    API server does not reach kubelet"
+  `);
+});

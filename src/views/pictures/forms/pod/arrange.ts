@@ -76,11 +76,17 @@ export function arrange(
   );
   if (!hasNeighbours) return { root: row([kubelet, pod], { gap: 100 }), links };
 
-  if (hasRecord)
-    links.push({ from: 'api-server', to: kubelet ? 'kubelet' : podId, style: 'dashed' });
+  const isApiDown = isApiServerDown(context) && !context.hidesCauses;
+  if (hasRecord) {
+    const to = kubelet ? 'kubelet' : podId;
+    links.push({ from: 'api-server', to, style: 'dashed', isBroken: isApiDown });
+  }
   const actors = grid(
     isTight ? 1 : 2,
-    [hasRecord && recordCard(facts), kubelet && { ...kubelet, grows: true, minHeight: 90 }],
+    [
+      hasRecord && recordCard(facts, isApiDown),
+      kubelet && { ...kubelet, grows: true, minHeight: 90 },
+    ],
     {
       gap: [56, 28],
     },
@@ -169,7 +175,20 @@ function kubeletLinks(facts: PodFacts, target: string, { fields }: FormContext):
   ];
 }
 
-function recordCard({ pod, isGone, deletedAt }: PodFacts): Group {
+/** Returns whether each control plane machine is off, or its API server has stopped. */
+function isApiServerDown({ observer }: FormContext): boolean {
+  const hosts = [...observer.machines.values()].filter(
+    ({ description }) => description.role === 'control-plane',
+  );
+  return (
+    hosts.length > 0 &&
+    hosts.every(
+      ({ isOn, components }) => !isOn || components.get('kube-apiserver')?.isRunning === false,
+    )
+  );
+}
+
+function recordCard({ pod, isGone, deletedAt }: PodFacts, isApiDown: boolean): Group {
   const record = box(
     'card',
     [
@@ -185,7 +204,8 @@ function recordCard({ pod, isGone, deletedAt }: PodFacts): Group {
       removedIn: isGone ? 'deleted' : undefined,
     },
   );
-  return box('card', [text('title', say('apiServer')), record], {
+  const state = isApiDown && text('caption', say('notRunning'), { tone: 'failed' });
+  return box('card', [text('title', say('apiServer')), state, record], {
     id: 'api-server',
     names: ['api-server'],
   });
