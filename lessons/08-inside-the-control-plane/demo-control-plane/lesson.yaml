@@ -29,10 +29,10 @@ steps:
       - {id: is-stored, cel: '"web" in deploy && size(pods) == 0', holdFor: 2s}
     wait: 10s
   - id: start-the-controllers
-    subject: {show: exchange, of: deploy/web, fields: [objects, controllers, watch]}
+    subject: {show: exchange, of: [deploy/web, pods], fields: [objects, controllers, watch]}
     predict:
       id: how-far
-      done: 'size(pods) > 0 || now > 600 && "kube-controller-manager" in host.daemons'
+      done: 'size(pods) > 0'
       after: 2s
       options:
         nothing: 'size(pods) == 0'
@@ -43,33 +43,34 @@ steps:
       - {id: pod-exists, cel: 'size(pods) == 1 && pod.spec.nodeName == ""', holdFor: 2s}
     wait: 40s
   - id: start-the-scheduler
-    subject: {show: exchange, of: deploy/web, fields: [objects, scheduler, kubelet, watch]}
+    subject: {show: exchange, of: [deploy/web, pods], fields: [objects, scheduler, kubelet, watch]}
     goals:
       - {id: pod-runs, cel: 'isReady(deploy["web"])'}
     wait: 40s
   - id: filter-the-nodes
-    subject: {show: placement, of: [deploy/web, node/control-plane], path: fit, fields: [labels, taints, verdicts], numbers: []}
+    subject: {show: placement, of: [deploy/web, node/control-plane], path: fit, fields: [labels, taints], laterFields: [verdicts], numbers: []}
     goals:
       - {id: two-run, cel: 'isReady(deploy["web"], 2)'}
     wait: 15s
   - id: lose-the-control-plane
-    subject: {show: pod, of: '{pod}', fields: [kubelet, restarts, record]}
+    subject: {show: pod, of: '{pod}', fields: [kubelet, restarts, record], numbers: []}
     predict:
       id: who-restarts
-      done: '!host.isOn'
-      after: 10s
+      done: &crashed '!host.isOn && size(runningContainersOf(deploy["web"])) < 2'
+      after: 3s
       options:
-        restarted: '"nginx" in machines["worker-2"].daemons'
-        stays-down: '!("nginx" in machines["worker-2"].daemons)'
+        restarted: &both-run 'size(runningContainersOf(deploy["web"])) == 2'
+        stays-down: 'size(runningContainersOf(deploy["web"])) < 2'
       answer: restarted
     goals:
-      - {id: runs-again, cel: '!host.isOn', holdFor: 10s}
+      - {id: has-crashed, eventually: *crashed}
+      - {id: runs-again, cel: *both-run, needs: [has-crashed], holdFor: 3s}
     wait: 20s
 solutions:
   shown:
     stop-two-components:
       - 'ssh control-plane "cd /etc/kubernetes/manifests; mv kube-scheduler.yaml kube-controller-manager.yaml /root"'
-    create-a-deployment: ['kubectl apply -f web.yaml --as=guest', 'kubectl apply -f web.yaml']
+    create-a-deployment: ['kubectl create -f web.yaml --as=guest', 'kubectl create -f web.yaml']
     start-the-controllers: ['ssh control-plane mv /root/kube-controller-manager.yaml /etc/kubernetes/manifests']
     start-the-scheduler: ['ssh control-plane mv /root/kube-scheduler.yaml /etc/kubernetes/manifests']
     filter-the-nodes: ['kubectl scale deployment web --replicas=2']

@@ -8,9 +8,10 @@ world: {name: prepared, seed: 1, version: 1.37, random: by-purpose}
 setup: {}
 names:
   host: 'machines["control-plane"]'
+  flannel: 'allPods.filter(p, p.metadata.namespace == "kube-flannel" && p.spec.nodeName == "worker-1")'
 steps:
   - id: init
-    subject: {show: files, of: machine/control-plane, files: ['control-plane:/etc/kubernetes/manifests'], fields: [kubelet, static-pods], numbers: []}
+    subject: {show: files, of: machine/control-plane, files: ['control-plane:/etc/kubernetes/manifests'], fields: [containerd, kubelet, static-pods], laterFields: [files], numbers: []}
     predict:
       id: who-starts-it
       done: '"kube-apiserver" in host.daemons'
@@ -27,21 +28,21 @@ steps:
     subject: {show: trust, files: [.kube/config], path: request, fields: [issuer], numbers: []}
     goals:
       - {id: has-kubeconfig, cel: '".kube/config" in files'}
-      - {id: asked, history: {used: [kubectl get nodes]}}
+      - {id: asked, history: {used: [kubectl get namespaces]}}
     wait: 10s
   - id: join
     subject:
       show: files
       of: [machine/worker-1]
-      files: ['control-plane:/etc/kubernetes/pki/ca.crt', 'worker-1:/etc/kubernetes/pki/ca.crt', 'worker-1:/var/lib/kubelet/pki/kubelet-client-current.pem']
-      fields: [kinds, kubelet, node]
+      files: ['worker-1:/etc/kubernetes/pki/ca.crt', 'worker-1:/var/lib/kubelet/pki/kubelet-client-current.pem']
+      fields: [kinds, kubelet]
       numbers: []
     goals:
       - {id: joined, cel: '"worker-1" in no && machines["worker-1"].kubeadm.outcome == "done"'}
     camera:
       - {cue: joins, when: 'machines["worker-1"].kubeadm.command == "join"', speed: 2}
   - id: first-pod
-    subject: {show: placement, of: [deploy/web, nodes], path: fit, fields: [taints, verdicts], numbers: []}
+    subject: {show: files, of: [machine/control-plane, machine/worker-1, pods], fields: [kubelet], laterFields: [node], numbers: []}
     predict:
       id: where-it-runs
       done: 'size(pods) > 0'
@@ -57,8 +58,8 @@ steps:
   - id: network-plugin
     subject:
       show: files
-      of: [machine/control-plane, machine/worker-1, pods -n kube-flannel, pods]
-      files: ['control-plane:/etc/cni/net.d/*.conflist', 'worker-1:/etc/cni/net.d/*.conflist']
+      of: [machine/worker-1, '{flannel}', pods]
+      files: ['worker-1:/etc/cni/net.d/*.conflist']
       fields: [node, address]
       numbers: []
     goals:
@@ -83,7 +84,7 @@ steps:
 solutions:
   shown:
     init: ['ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16']
-    copy-the-kubeconfig: ['mkdir -p .kube; scp control-plane:/etc/kubernetes/admin.conf .kube/config', 'kubectl get nodes']
+    copy-the-kubeconfig: ['mkdir -p .kube; scp control-plane:/etc/kubernetes/admin.conf .kube/config', 'kubectl get namespace default']
     join: ['ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)']
     first-pod: ['kubectl create deployment web --image=nginx:1.30', 'kubectl get nodes']
     network-plugin: ['kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml']

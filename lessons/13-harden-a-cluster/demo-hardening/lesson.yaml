@@ -74,7 +74,7 @@ steps:
       - {id: is-forbidden, cel: 'files["answer.txt"].contains("forbidden")'}
     wait: 10s
   - id: mount-the-secret
-    subject: {of: [pod/spy, secret/db, role/run-pods], fields: [.rules, mounts, actors], numbers: []}
+    subject: {of: [rolebinding/ci, role/run-pods, pod/spy, secret/db], fields: [.subjects, .rules, mounts], numbers: []}
     predict:
       id: can-ci-read-it
       done: '"spy" in po'
@@ -88,10 +88,11 @@ steps:
       - {id: was-read, history: {used: [kubectl logs]}}
     wait: 15s
   - id: admission-policy
-    subject: {show: exchange, of: [pod/spy, validatingadmissionpolicy/no-secrets], fields: [admission, stage, reason]}
+    subject: {show: exchange, of: secret/db, fields: [admission, reason]}
+    setup:
+      run: ['kubectl apply -f policy.yaml', 'kubectl delete pod spy', {wait: 2s}]
     goals:
-      - {id: is-refused, cel: '!("spy" in po) && size(validatingadmissionpolicybindings) == 1'}
-      - {id: tried, cel: 'files["answer.txt"].contains("denied request")'}
+      - {id: is-refused, cel: 'files["answer.txt"].contains("denied request")'}
     wait: 15s
 solutions:
   shown:
@@ -101,4 +102,4 @@ solutions:
     read-the-audit-log: ['ssh control-plane cat /var/log/kubernetes/audit.log | jq -c "[.user.username, .verb, .requestURI]"']
     remove-the-binding: ['kubectl delete rolebinding web', *token]
     mount-the-secret: ['kubectl create -f spy.yaml --as=ci', {wait: 5s}, 'kubectl logs spy --as=ci']
-    admission-policy: ['kubectl delete pod spy', 'kubectl apply -f policy.yaml', {wait: 2s}, 'kubectl create -f spy.yaml --as=ci 2>&1 | tee answer.txt']
+    admission-policy: ['kubectl create -f spy.yaml --as=ci 2>&1 | tee answer.txt']

@@ -40,8 +40,13 @@ steps:
     goals:
       - {id: answered, cel: *web-answered}
     wait: 10s
+  - id: delete-kube-proxy
+    subject: {show: placement, of: ['pods -n kube-system -l k8s-app=kube-proxy', nodes], fields: [], numbers: []}
+    goals:
+      - {id: proxy-is-gone, cel: '!allPods.exists(p, p.metadata.name.startsWith("kube-proxy"))'}
+    wait: 15s
   - id: without-kube-proxy
-    subject: {show: overlay, of: [pod/client, pod/web], path: devices, fields: [], laterFields: [packet, conntrack, reply], numbers: []}
+    subject: {show: overlay, of: [pod/client, pod/web], path: devices, fields: [], laterFields: [rules, packet], numbers: []}
     predict:
       id: does-it-answer
       done: 'size(requests) > 0'
@@ -50,7 +55,6 @@ steps:
         fails: 'requests.all(r, r.status == 0)'
       answer: answers
     goals:
-      - {id: proxy-is-gone, cel: '!("kube-proxy" in machines["worker-1"].daemons)'}
       - {id: answered, cel: *web-answered}
     wait: 15s
   - id: block-the-tunnel
@@ -73,7 +77,8 @@ solutions:
     between-nodes: ['kubectl exec client -- curl -s {far} | grep -e Hostname -e RemoteAddr']
     through-a-service: [&service 'kubectl exec client -- curl -s 10.96.0.50 | grep -e Hostname -e RemoteAddr']
     from-outside: ['curl -s worker-1:30080 | grep -e Hostname -e RemoteAddr']
-    without-kube-proxy: ['kubectl delete daemonset kube-proxy -n kube-system', {wait: 3s}, *service]
+    delete-kube-proxy: ['kubectl delete daemonset kube-proxy -n kube-system']
+    without-kube-proxy: [*service]
     block-the-tunnel:
       - 'ssh worker-2 iptables -I INPUT -p udp --dport 8472 -j DROP'
       - 'kubectl exec client -- curl -sS -m 2 {far}'
