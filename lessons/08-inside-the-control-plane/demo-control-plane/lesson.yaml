@@ -41,11 +41,15 @@ steps:
       answer: pending
     goals:
       - {id: pod-exists, cel: 'size(pods) == 1 && pod.spec.nodeName == ""', holdFor: 2s}
+    camera:
+      - {cue: waits-for-lease, when: '"kube-controller-manager" in host.daemons', speed: 3}
     wait: 40s
   - id: start-the-scheduler
     subject: {show: exchange, of: [deploy/web, pods], fields: [objects, scheduler, kubelet, watch]}
     goals:
       - {id: pod-runs, cel: 'isReady(deploy["web"])'}
+    camera:
+      - {cue: waits-for-lease, when: '"kube-scheduler" in host.daemons', speed: 3}
     wait: 40s
   - id: filter-the-nodes
     subject: {show: placement, of: [deploy/web, node/control-plane], path: fit, fields: [labels, taints], laterFields: [verdicts], numbers: []}
