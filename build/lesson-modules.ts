@@ -1,7 +1,8 @@
 /** Reads lessons, and writes the code of their modules for build/lessons.ts. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Rolldown } from 'vite';
+import { parse } from 'yaml';
 import { LessonFolder } from '../src/cli/lesson/folder.ts';
 import { catalogueEntryOf, cheatSheetEntryOf } from '../src/lesson/catalogue-entry.ts';
 import { drillSet } from '../src/lesson/exam/exam.ts';
@@ -57,6 +58,10 @@ function createLoader() {
       return { code: indexCode(folder, index[1]), moduleType: 'js' };
     }
     const [, root = '', name = '', part] = yamlFile.exec(path) ?? [];
+    if (name.startsWith('plans/')) {
+      const plan: unknown = parse(readFileSync(path, 'utf8'));
+      return { code: `export default ${JSON.stringify(plan)};`, moduleType: 'js' };
+    }
     const folder = folderAt(root);
     const entry = folder.entryAt(join(root, name));
     const [, kind = entry?.kind, id = entry?.id] = practiceFile.exec(name) ?? [];

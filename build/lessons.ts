@@ -4,7 +4,7 @@
  * Solutions, with `?list` its CatalogueEntry, and with `?recap` its CheatSheetEntry. A course's file
  * is a Course. The page finds them through `virtual:lessons` (src/app/learning/library/built-in-lessons.d.ts).
  * An exam's file is its SourceFiles, and with `?list` its ExamEntry. A task's or a drill's with `?list`
- * is a TaskEntry. The build and the development server report errors with their lines.
+ * is a TaskEntry, and a plan's file a ReadyPlan. The build and the development server report errors with their lines.
  */
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';

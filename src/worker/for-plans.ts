@@ -4,3 +4,4 @@ export * from '../lesson/plan/plan.ts';
 export { isDay, planLimits, readPlan } from '../lesson/plan/read-plan.ts';
 export type { ReadSubmission, SubmittedWork } from '../lesson/plan/read-submission.ts';
 export * from '../lesson/plan/submission.ts';
+export * from '../lesson/plan/ready-plan.ts';

@@ -26,6 +26,7 @@ interface LearningParts {
   readonly isInRunningExam: (task: TaskName) => boolean;
   readonly examPages: LazyComponent<{ route: CatalogueRoute }>;
   readonly examStore: () => Promise<ExamStore>;
+  readonly plansPage: LazyComponent<{ title: string }>;
   readonly marksPage: LazyComponent<{ title: string }>;
   /** In a live class: the button of each top bar, and the note on work that is sent to the teacher. */
   readonly classButton?: LazyComponent;

@@ -13,6 +13,7 @@
   let { isOpen = $bindable(false) }: { isOpen: boolean } = $props();
 
   const pageTopics: Partial<Record<CataloguePage, HelpTopic>> = {
+    plans: 'plans',
     marks: 'marks',
     exams: 'exam',
     exam: 'exam',

@@ -2,6 +2,7 @@
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
 import { readFileText } from '../session/read-file.ts';
 import { lifecycle } from '../state/lifecycle.svelte.ts';
+import { navigation } from '../state/navigation.svelte.ts';
 import { sessionParts } from '../state/parts.ts';
 import { importSession } from '../state/sessions/saved-sessions.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
@@ -66,8 +67,14 @@ async function isBinary(file: File): Promise<boolean> {
 }
 
 export async function openSessionText(text: string, file: string): Promise<void> {
-  if (/"format"\s*:\s*"kubarium-lessons"/.test(text))
+  if (/"format"\s*:\s*"kubarium-lessons"/.test(text)) {
+    const isForTeacher =
+      /"teacher"\s*:\s*\{/.test(text) ||
+      (navigation.page === 'plans' && /"plan"\s*:\s*\{/.test(text));
+    if (isForTeacher)
+      return (await import('../teaching/plan/import-plan.ts')).importPlan(text, file);
     return (await import('../learning/packs/open-pack.ts')).openPackText(text, file);
+  }
   if (/"format"\s*:\s*"kubarium-exam"/.test(text)) {
     const { openExamText } = await import('../exams/review/open-exam-file.ts');
     if (await openExamText(text)) return;

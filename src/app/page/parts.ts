@@ -35,6 +35,7 @@ learningParts.provide({
   isInRunningExam: ({ set, seed }) => readAttempt(set)?.seed === seed,
   examPages: () => import('../exams/sitting/ExamPages.svelte'),
   examStore: async () => (await import('../exams/sitting/exam-store.ts')).examStore,
+  plansPage: () => import('../teaching/plan/Plans.svelte'),
   marksPage: () => import('../teaching/marks/Marks.svelte'),
   ...(can.joinClass && {
     classButton: () => import('../teaching/classroom/ClassButton.svelte'),

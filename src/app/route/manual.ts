@@ -12,6 +12,7 @@ export const manualTopics = {
   onCall: 'on-call.md',
   teaching: 'teaching.md',
   assignment: 'teaching.md#make-an-assignment-on-the-page',
+  plans: 'course-plans.md',
   presenting: 'teaching.md#present-a-demo',
   figure: 'teaching.md#put-a-live-figure-into-your-notes',
   marks: 'gradebook.md',

@@ -9,6 +9,7 @@ const CATALOGUE_PAGES = [
   'on-call',
   'demos',
   'cheat-sheet',
+  'plans',
   'marks',
   'exams',
   'exam',
@@ -39,6 +40,10 @@ export interface CatalogueRoute {
   readonly page: CataloguePage;
   readonly path: string | undefined;
   readonly plan: string | undefined;
+  /** `#plans=ID` is the editor of a teacher's plan, or a ready plan. */
+  readonly plans: string | undefined;
+  /** The id of the week that the editor starts at. */
+  readonly week: string | undefined;
   readonly exam: string | undefined;
   readonly seed: string | undefined;
   /** The ids of a practice set's tasks, separated by commas. */
@@ -53,8 +58,19 @@ export function parseRoute(fragment: string): Route {
   const page = CATALOGUE_PAGES.find((each) => each === name);
   if (page !== undefined) {
     const values = Object.fromEntries(new URLSearchParams(fragment.slice(1)));
-    const { path, plan, exam, attempt, seed, tasks, result } = values;
-    return { is: 'catalogue', page, path, plan, exam: exam ?? attempt, seed, tasks, result };
+    const { path, plan, plans, week, exam, attempt, seed, tasks, result } = values;
+    return {
+      is: 'catalogue',
+      page,
+      path,
+      plan,
+      plans,
+      week,
+      exam: exam ?? attempt,
+      seed,
+      tasks,
+      result,
+    };
   }
   if (value === undefined) return { is: 'unknown', fragment };
   if (name === 'lesson') return { is: 'lesson', id: percentDecode(value) };

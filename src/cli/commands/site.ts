@@ -36,14 +36,19 @@ export async function run(args: ParsedArguments): Promise<number> {
   const address = url === undefined ? undefined : parseSiteAddress(url);
   const bugAddress = 'bug-reports' in args.flags ? bugAddressFlag(args) : bugAddressIn(folder);
   const packs = new Map<string, string>();
-  const ids: string[] = [];
+  const fragments: string[] = [];
   for (const file of files) {
     const text = await readText(file);
     const contents = readPack(text);
     if ('problem' in contents) throw new UsageError(`cannot use ${file}: ${contents.problem}`, 1);
+    if (contents.isTeachersFile) {
+      const reason = "it is a teacher's own file, with notes. Use the plan's file for learners";
+      throw new UsageError(`cannot use ${file}: ${reason}`, 1);
+    }
     if (packs.has(basename(file))) throw new UsageError(`two packs are named ${basename(file)}`, 1);
     packs.set(basename(file), text);
-    ids.push(...contents.lessons.map(({ lesson }) => lesson.id));
+    if (contents.plan) fragments.push(`#plan=${contents.plan.id}`);
+    else fragments.push(...contents.lessons.map(({ lesson }) => `#lesson=${lesson.id}`));
   }
   const built = builtPage();
   const pages = hasPages ? pageOptionsFor(bundledLessons(), folder, packs, address) : undefined;
@@ -54,7 +59,7 @@ export async function run(args: ParsedArguments): Promise<number> {
     });
   }
   console.log(`Wrote the page to ${folder}. Copy that folder to any web server.`);
-  for (const id of ids) console.log(`  #lesson=${id}`);
+  for (const fragment of fragments) console.log(`  ${fragment}`);
   if (pages !== undefined) {
     console.log(`Each lesson has a plain page in ${join(folder, pagesFolder)}.`);
     console.log(

@@ -73,10 +73,16 @@ export const teachersPackOf = ({ plan, sources, given, changedAt }: OwnPlan): Le
 });
 
 function packOf(plan: CoursePlan, sources: OwnPlan['sources']): LessonPack {
-  const used = usedSources(plan, sources);
-  const files = mergePacks(Object.values(used));
-  return { format: 'kubarium-lessons', version: 3, plan, lessons: Object.keys(used), files };
+  return { ...packOfSources(usedSources(plan, sources)), version: 3, plan };
 }
+
+/** Returns a pack with some of a plan's lessons, and without the plan. */
+export const packOfSources = (sources: OwnPlan['sources']): LessonPack => ({
+  format: 'kubarium-lessons',
+  version: 2,
+  lessons: Object.keys(sources),
+  files: mergePacks(Object.values(sources)),
+});
 
 /** Returns the sources that a plan's tasks need, in their order. */
 export function usedSources(plan: CoursePlan, sources: OwnPlan['sources']): OwnPlan['sources'] {

@@ -7,12 +7,12 @@ import { type CoursePlan, type PlanTask, type PlanWeek, tasksOf } from './plan.t
 export const planLimits = {
   title: 200,
   about: 4_000,
-  outcome: 1_000,
+  outcome: 3_000,
   notes: 10_000,
   weeks: 60,
   outcomes: 30,
   tasks: 50,
-  retired: 1_000,
+  retired: 5_000,
   earlier: 200,
   points: 1_000,
 } as const;

@@ -28,11 +28,14 @@
     review: 'dailyReview',
     exams: 'mockExams',
     'cheat-sheet': 'cheatSheet',
+    plans: 'plans',
     marks: 'marks',
   } as const;
   type Page = keyof typeof PAGES;
 
-  const pages = (Object.keys(PAGES) as Page[]).filter((each) => each !== 'marks' || can.navigate);
+  const pages = (Object.keys(PAGES) as Page[]).filter(
+    (each) => can.navigate || (each !== 'marks' && each !== 'plans'),
+  );
   const page = $derived<Page>(
     navigation.page === 'exam'
       ? 'exams'
@@ -125,6 +128,8 @@
     <Lazy load={() => import('../plan/PlanPage.svelte')} id={navigation.catalogue?.plan} />
   {:else if page === 'review'}
     <Lazy load={() => import('../daily/Daily.svelte')} />
+  {:else if page === 'plans'}
+    <Lazy load={learningParts.current.plansPage} title={name} />
   {:else if page === 'marks'}
     <Lazy load={learningParts.current.marksPage} title={name} />
   {:else if navigation.page === 'path'}
@@ -212,7 +217,7 @@
     }
   }
   @media (--small-phone) {
-    nav [href='#marks'] {
+    nav :is([href='#plans'], [href='#marks']):not([aria-current]) {
       display: none;
     }
   }

@@ -36,8 +36,9 @@ const examSteps = ({ exams }: LearningPath): PathStep[] => [
 ];
 
 function teachingSteps(): PathStep[] {
-  const { demos, ownCluster, marks } = messages.current;
+  const { demos, ownCluster, plans, marks } = messages.current;
   return [
+    { id: 'plan', links: [{ text: plans, href: '#plans' }] },
     { id: 'present', links: contents.demos.length > 0 ? [{ text: demos, href: '#demos' }] : [] },
     { id: 'assign', links: [{ text: ownCluster, href: addressOf('#'), opensSession: true }] },
     {

@@ -38,6 +38,7 @@ const TARGETS: Readonly<Record<FeatureName, Target>> = {
   hardening: { href: '#path=run', section: `course-${HARDENING_COURSE}` },
   review: { href: '#review' },
   cheatSheet: { href: '#cheat-sheet' },
+  plans: { href: '#plans' },
   marks: { href: '#marks' },
   challenges: { href: '#challenges', section: 'challenges' },
   demos: { href: '#demos', section: 'demos' },
@@ -65,7 +66,7 @@ function isOffered(name: FeatureName, paths: readonly LearningPath[]): boolean {
   if (name === 'hardening')
     return paths.some(({ courses }) => courses.some(({ id }) => id === HARDENING_COURSE));
   if (name === 'testApplication') return can.openSessions;
-  return name !== 'marks' || can.navigate;
+  return (name !== 'marks' && name !== 'plans') || can.navigate;
 }
 
 const searchPlacementSets = (

@@ -37,7 +37,8 @@ class PackLibrary {
   /** The texts of the packs that this tab has seen in the store, by key. */
   readonly #stored = new Map<string, string>();
   /** Lessons that are neither stored nor listed, by the name that they were opened with. */
-  readonly #unlisted = new Map<string, Pick<OpenPack, 'text' | 'lessons'>>();
+  #unlisted = $state.raw<Readonly<Record<string, readonly PackedLesson[]>>>({});
+  readonly #unlistedRequests = new Map<string, { text: string; done: Promise<void> }>();
   #following = Promise.resolve();
   #loaded: Promise<void> | undefined;
 
@@ -56,16 +57,20 @@ class PackLibrary {
   }
 
   find(id: string): PackedLesson | undefined {
-    return [...this.#unlisted.values(), ...this.packs]
-      .flatMap(({ lessons }) => lessons)
+    return [...Object.values(this.#unlisted), ...this.packs.map(({ lessons }) => lessons)]
+      .flat()
       .findLast((one) => idOf(one) === id);
   }
 
   /** Lets `find` return a pack's lessons until the page closes, without storing or listing them. */
-  async openLessons(name: string, text: string): Promise<void> {
-    if (this.#unlisted.get(name)?.text === text) return;
-    const contents = await parsePack(text);
-    if ('lessons' in contents) this.#unlisted.set(name, { text, lessons: contents.lessons });
+  openLessons(name: string, text: string): Promise<void> {
+    const last = this.#unlistedRequests.get(name);
+    if (last?.text === text) return last.done;
+    const done = Promise.all([parsePack(text), last?.done]).then(([contents]) => {
+      if ('lessons' in contents) this.#unlisted = { ...this.#unlisted, [name]: contents.lessons };
+    });
+    this.#unlistedRequests.set(name, { text, done });
+    return done;
   }
 
   /** Returns the lesson that follows one in its pack. A plan has an order of its own. */

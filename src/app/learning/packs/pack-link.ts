@@ -6,9 +6,11 @@ const mark = '#pack=';
 /** Longer links break in many chats and learning platforms. */
 export const maxLinkLength = 8_000;
 
+export const fragmentOfPack = (text: string): string => mark + packText(text);
+
 /** Returns undefined if the pack is too large for a link. */
 export function linkToPack(text: string): string | undefined {
-  const link = linkTo(mark + packText(text));
+  const link = linkTo(fragmentOfPack(text));
   return link.length > maxLinkLength ? undefined : link;
 }
 

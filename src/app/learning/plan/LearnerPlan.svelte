@@ -21,7 +21,8 @@
   import PlanWeeks from './PlanWeeks.svelte';
   import { factsOf } from './task-facts.ts';
 
-  let { plan }: { plan: CoursePlan } = $props();
+  /** A teacher's preview can only be read, and stores nothing. */
+  let { plan, isPreview = false }: { plan: CoursePlan; isPreview?: boolean } = $props();
 
   /** The weeks below mark every overdue task. */
   const maxListedOverdue = 4;
@@ -43,6 +44,7 @@
   });
 
   onMount(() => {
+    if (isPreview) return;
     followPlan(plan.id);
     main.focus({ preventScroll: true });
   });
@@ -73,6 +75,7 @@
           variant={unsent > 0 ? 'strong' : 'outlined'}
           size="medium"
           icon="download"
+          disabled={isPreview}
           aria-describedby="hand-in-note"
           onclick={() => openPlanHandIn(plan)}
         >
@@ -83,7 +86,7 @@
     </div>
   </div>
   <div class="columns body">
-    <PlanChanges {plan} onread={() => main.focus({ preventScroll: true })} />
+    {#if !isPreview}<PlanChanges {plan} onread={() => main.focus({ preventScroll: true })} />{/if}
     {#if progress.work === undefined}<p role="status">{words.loading}</p>
     {:else}
       {#if next}
@@ -138,7 +141,7 @@
           </p>
         {/if}
         <!-- A published plan would return with the next visit. -->
-        {#if can.navigate && pack?.file === undefined}
+        {#if can.navigate && !isPreview && pack?.file === undefined}
           <Button variant="outlined" onclick={() => void remove()}>{words.remove}</Button>
         {/if}
       </div>

@@ -9,6 +9,7 @@ export const messages = {
   cheatSheet: 'Cheat sheet',
   mockExams: 'Mock exams',
   dailyReview: 'Daily review',
+  plans: 'Course plans',
   marks: 'Marks',
   pages: 'Pages',
   docs: 'Kubernetes docs',
@@ -115,6 +116,10 @@ export const messages = {
       title: 'Take a mock exam',
       about: 'A whole exam with a time limit, and a review afterwards.',
     },
+    plan: {
+      title: 'Plan the course',
+      about: 'Adapt a ready plan for a term or a workshop, and give your class one link.',
+    },
     present: {
       title: 'Present a demo',
       about:
@@ -219,6 +224,11 @@ export const messages = {
       title: 'Cheat sheet',
       about: 'The terms and commands of the lessons that you have finished.',
       keywords: 'cheatsheet glossary reference',
+    },
+    plans: {
+      title: 'Course plans',
+      about: 'For teachers: plan a term or a workshop, and give your class one link.',
+      keywords: 'syllabus curriculum term semester weeks workshop teacher SCORM Moodle',
     },
     marks: {
       title: 'Marks',

@@ -14,6 +14,7 @@ export const messages = {
     dailyReview: 'Daily review',
     onCall: 'On call',
     presenting: 'Presenting a demo',
+    plans: 'Course plans',
     marks: 'Marking homework',
     class: 'A live class',
     teaching: 'Teaching',

@@ -5,6 +5,7 @@ export const messages: typeof english = {
   cheatSheet: '速查表',
   mockExams: '模拟考试',
   dailyReview: '每日复习',
+  plans: '教学计划',
   marks: '成绩',
   pages: '页面',
   docs: 'Kubernetes 文档',
@@ -94,6 +95,10 @@ export const messages: typeof english = {
     practice: { title: '抽题练习', about: '每次重新抽题，优先抽没做过和做错的题。' },
     review: { title: '每天复习', about: '用五分钟巩固学过的课程和薄弱考点。' },
     mock: { title: '参加模拟考试', about: '限时完成一整套试卷，考后可以回顾。' },
+    plan: {
+      title: '制定教学计划',
+      about: '改编现成的学期或工作坊计划，再把一个链接发给全班。',
+    },
     present: {
       title: '在课堂上演示',
       about: '集群自动演示，你来讲解，附有讲稿。“演示”按钮可以放大任何会话，方便投影。',
@@ -182,6 +187,11 @@ export const messages: typeof english = {
       keywords: '每天 练习 间隔重复',
     },
     cheatSheet: { title: '速查表', about: '已完成课程中的术语和命令。', keywords: '术语表 备忘' },
+    plans: {
+      title: '教学计划',
+      about: '供老师使用：安排一个学期或一次工作坊，再把一个链接发给全班。',
+      keywords: '教学大纲 课表 学期 工作坊 老师 教师',
+    },
     marks: {
       title: '成绩',
       about: '供老师使用：检查学生交来的文件。',

@@ -13,6 +13,7 @@ export const messages: typeof english = {
     dailyReview: '每日复习',
     onCall: '值班',
     presenting: '课堂演示',
+    plans: '教学计划',
     marks: '批改作业',
     class: '实时课堂',
     teaching: '教学',

@@ -10,9 +10,11 @@
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import LinkWarning from '../../ui/LinkWarning.svelte';
   import ScormButton from '../scorm/ScormButton.svelte';
   import { ownAssignments } from './own-assignments.ts';
+  import { rememberedWeek } from '../plan/make-assignment.ts';
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
 
@@ -20,6 +22,7 @@
   const words = $derived(assignmentMessages.current);
   const pack = $derived(draft.verdict?.lesson?.pack ?? '');
   const id = $derived(draft.verdict?.lesson?.id ?? '');
+  const destination = rememberedWeek();
   const problems = $derived(draft.verdict?.problems ?? []);
   /** The result of the last button, with its pack. */
   let note = $state.raw<{ pack: string; text: string; link?: string } | undefined>();
@@ -111,6 +114,12 @@
       firstId={ownAssignments.find(id)?.earlierIds[0]}
       getPack={sharePack}
     />
+    {#if destination}<Lazy
+        load={() => import('../plan/AddToPlan.svelte')}
+        {id}
+        {destination}
+        {close}
+      />{/if}
     {#if draft.saved.isGraded}<b class="total">{words.total(draft.maxPoints)}</b>{/if}
   </div>
 </div>

@@ -6,9 +6,12 @@ import { messages as onCall } from '../../learning/on-call/messages.ts';
 import { setFragment } from '../../route/address.ts';
 import { followAddress } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { askToConfirm } from '../../ui/ask-to-confirm.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import AssignmentDialog from './AssignmentDialog.svelte';
 import { AssignmentDraft } from './draft.svelte.ts';
+import { assignmentMessages } from './messages.ts';
+import type { OwnAssignment } from './own-assignments.ts';
 
 export async function openAssignment(): Promise<void> {
   const { lessonId = '' } = world;
@@ -23,6 +26,22 @@ export async function openAssignment(): Promise<void> {
     setFragment(draft.saved.tried.from, true);
     await followAddress();
   } else if (draft.saved.isReopened && !draft.hasUnkeptText) draft.reset();
+  await showDialog(draft);
+}
+
+/** Opens the dialog with an assignment that the teacher made earlier. */
+export async function editAssignment(own: OwnAssignment): Promise<void> {
+  const draft = new AssignmentDraft();
+  const { edit, confirmReplace } = assignmentMessages.current;
+  const isInDraft = draft.saved.isReopened && draft.replaced?.id === own.id;
+  if (!isInDraft) {
+    if (draft.hasUnkeptText && !(await askToConfirm(edit, confirmReplace))) return;
+    draft.reset(own);
+  }
+  await showDialog(draft);
+}
+
+async function showDialog(draft: AssignmentDraft): Promise<void> {
   if (document.querySelector('dialog.assignment') !== null) return;
   const shown = mount(AssignmentDialog, {
     target: document.body,

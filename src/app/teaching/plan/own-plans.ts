@@ -1,9 +1,11 @@
 /** The course plans that the teacher has made in this browser. */
 import { isObject } from '../../../lib/json.ts';
 import {
+  givenOut,
   learnersPackOf,
   mergeCopies,
   type OwnPlan,
+  packOfSources,
   readOwnPlan,
 } from '../../../worker/for-plans.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
@@ -55,12 +57,23 @@ export const ownPlans = {
     );
   },
 
+  /** Records that the class gets a plan as it is now. Returns the text of the learners' pack. */
+  giveOut(own: OwnPlan): string {
+    const given = givenOut(own);
+    if (given !== own) ownPlans.update(own.plan.id, (here) => mergeCopies(here, given));
+    const text = JSON.stringify(learnersPackOf(given));
+    // The teacher can then open it as a learner does, and replay results without the editor.
+    void library.add(text);
+    return text;
+  },
+
   remove(id: string): void {
     stored.update((all) => all.filter(({ plan }) => plan.id !== id));
   },
 
   /** Lets `loadLesson` find a plan's own lessons, with their earlier versions, until the page closes. */
   async openLessons(own: OwnPlan): Promise<void> {
-    await library.openLessons(own.plan.id, JSON.stringify(learnersPackOf(own)));
+    if (Object.keys(own.sources).length === 0) return;
+    await library.openLessons(own.plan.id, JSON.stringify(packOfSources(own.sources)));
   },
 };
