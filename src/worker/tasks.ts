@@ -8,6 +8,7 @@ import { proposeGoals } from '../lesson/assignment/goals.ts';
 import { openExam, openTasks } from '../lesson/exam/read/from-sources.ts';
 import { readClassList } from '../lesson/gradebook/class-list.ts';
 import { openIncident } from '../lesson/incident/open-incident.ts';
+import { carriedPack } from '../lesson/assignment/assignment-id.ts';
 import { splitPack, unpack } from '../lesson/pack.ts';
 import { parseSubmission } from '../lesson/plan/read-submission.ts';
 import { createScormPackage } from '../lesson/scorm/package-files.ts';
@@ -17,6 +18,7 @@ export const tasks = {
   proposeGoals,
   checkAssignment,
   unpack,
+  carriedPack,
   splitPack,
   openExam,
   openTasks,

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { expect, type Page, test } from '@playwright/test';
-import { toFragment } from '../../src/app/session/share.ts';
+import { packText, toFragment } from '../../src/app/session/share.ts';
 import { button, collect, expectAllSent, joinAs, openAs, start, stop } from './classroom.ts';
 import { atStep, guess, inPanel } from './lesson-panel.ts';
 import { advanceUntil, consoleText, holdClock, inClusterView, run, storeText } from './page.ts';
@@ -81,6 +81,29 @@ test('a learner works through a restart, and the board shows a read-only copy', 
   expect(keys.join()).not.toMatch(/progress|finished|moment/);
   await teacher.close();
   expect(errors).toEqual([]);
+});
+
+test('the board shows and marks an assignment that only the learners have', async ({
+  page,
+  browser,
+}) => {
+  const address = await start('0');
+  await page.goto(address.origin);
+  await joinAs(page, 'Anna');
+  const pack = readFileSync('tests/sessions/681b9d90/formats/assignment.pack.json', 'utf8');
+  await page.evaluate((link) => (location.hash = link), `#pack=${packText(pack)}`);
+  await atStep(page, 0);
+  await run(page, 'kubectl get namespaces');
+  await expectAllSent(page);
+
+  const teacher = await browser.newPage();
+  await teacher.goto(address.href);
+  const title = /^# (.*)/.exec(JSON.parse(pack).files['assignment-eaa907b1595b/en.md'])[1];
+  await expect(teacher.getByRole('link', { name: 'Anna' })).toContainText(title);
+  await expect(teacher.getByRole('link', { name: 'Anna' })).not.toContainText('shop-deployment');
+  await button(teacher, 'Marks').click();
+  await expect(teacher.getByRole('columnheader', { name: title })).toBeVisible();
+  await teacher.close();
 });
 
 test('a class of 63f09cf5 keeps its learner, with their answer and sessions', async ({ page }) => {

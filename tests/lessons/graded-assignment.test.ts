@@ -5,6 +5,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import { listActions } from '../../src/lesson/assignment/actions.ts';
+import { carriedPack } from '../../src/lesson/assignment/assignment-id.ts';
 import { checkAssignment } from '../../src/lesson/assignment/check.ts';
 import { proposeGoals } from '../../src/lesson/assignment/goals.ts';
 import { Learner } from '../../src/lesson/check/learner.ts';
@@ -220,6 +221,12 @@ describe('a graded assignment from a session', { timeout: 240_000 }, () => {
     expect(problems).toEqual([]);
     pack = lesson?.pack ?? '';
   }, 240_000);
+
+  it("has an id that vouches for the learners' files", () => {
+    const { files, lessons } = JSON.parse(pack);
+    const carried = carriedPack(JSON.stringify({ assignment: files }), lessons[0]);
+    expect(JSON.parse(carried)).toEqual(JSON.parse(pack));
+  });
 
   it('has neither commands nor answers in its pack', () => {
     expect(pack).toContain('pods.txt');

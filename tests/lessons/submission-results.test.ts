@@ -1,4 +1,4 @@
-/** Submissions of a course plan in `lesson results`. */
+/** Submissions of a course plan, and results that carry their assignment, in `lesson results`. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -34,4 +34,11 @@ it('gives each result a row, and verifies those beside a damaged one', async () 
     'empty.json is a submission without any work',
     expect.stringContaining('newer version'),
   ]);
+});
+
+it('needs no pack for a result that carries its assignment', async () => {
+  const { files: assignment } = stored('assignment.pack.json');
+  const files = { 'ada.json': { assignment, ...stored('assignment.result.json') } };
+  const { code, csv } = await printedResults(folder, files, { isVerified: true });
+  expect([code, csv[1]]).toEqual([0, expect.stringContaining('1,1,100,"yes"')]);
 });

@@ -1,5 +1,7 @@
 /** `kubarium lesson results`: lists each learner's solved steps or exam points, from the files they handed in. */
 import { writeFile } from 'node:fs/promises';
+import { carriedPack } from '../../lesson/assignment/assignment-id.ts';
+import { readPack } from '../../lesson/pack.ts';
 import type { LessonReplay } from '../../lesson/results/compare-result.ts';
 import { needsAttention } from '../../lesson/results/comparison.ts';
 import { CopyGroups, typedLinesOf } from '../../lesson/results/copied-sessions.ts';
@@ -135,7 +137,8 @@ class Marker {
       if (lesson === undefined) throw new UsageError(`${file} is a session without a lesson`);
       const { name, at } = resultOf(session) ?? {};
       this.copies.add(file, lesson, typedLinesOf(session));
-      const mark = markOf(session, this.sourceOf(lesson)?.lesson);
+      const source = this.sourceOf(lesson) ?? this.openCarried(lesson, text);
+      const mark = markOf(session, source?.lesson);
       return { file, name, lesson, at, mark };
     } catch (problem) {
       return withError({ file }, problem);
@@ -196,6 +199,13 @@ class Marker {
     const exam = examOf(file, handedIn, this.folders);
     const scores = judgeExam(file, handedIn, exam, this.hasTimeLimit);
     return { ...claim, exam: examMarkOf(handedIn, exam, scores) };
+  }
+
+  /** Returns the assignment whose files are in a result. It then serves the other results too. */
+  private openCarried(id: string, result: string): LessonSource | undefined {
+    const contents = readPack(carriedPack(result, id) ?? '');
+    this.lessons.set(id, 'lessons' in contents ? contents.lessons[0] : undefined);
+    return this.lessons.get(id);
   }
 
   private sourceOf(id: string): LessonSource | undefined {

@@ -1,9 +1,8 @@
 /** Writes an assignment as the files of a lesson, in one language. */
 import { stringify } from 'yaml';
-import { bytesOf } from '../../kernel/bytes.ts';
 import type { Ms } from '../../kernel/index.ts';
-import { hexDigest } from '../../lib/hashes/sha256.ts';
-import { readerOfPack } from '../pack.ts';
+import { assignmentIdOf } from './assignment-id.ts';
+import { createPack, readerOfPack } from '../pack.ts';
 import type { ReadFile } from '../read/index.ts';
 import { wordsFiles } from '../read/languages.ts';
 import { namesIn } from '../read/names.ts';
@@ -105,17 +104,20 @@ export function writeLesson(assignment: Assignment): WrittenLesson {
     ...steps.flatMap(({ step, texts }) => ('goals' in step ? [...texts, '### done', done] : texts)),
     ...(isGraded ? [] : ['## end', end]),
   ].join('\n\n')}\n`;
-  const content = JSON.stringify([isGraded ? lesson : { ...lesson, ...tests }, text]);
-  const id = `assignment-${hexDigest(bytesOf(content)).slice(0, 12)}`;
-  const yaml = stringify(
-    { format: 1, id, ...lesson, ...tests },
-    { lineWidth: 0, aliasDuplicateObjects: false },
-  );
-  const files = { [`${id}/lesson.yaml`]: yaml, [`${id}/${wordsFiles[language]}`]: text };
-  return {
-    id,
-    read: readerOfPack({ format: 'kubarium-lessons', version: 1, lessons: [id], files }),
+  const readerFor = (id: string): ReadFile => {
+    const yaml = stringify(
+      { format: 1, id, ...lesson, ...tests },
+      { lineWidth: 0, aliasDuplicateObjects: false },
+    );
+    const files = { [`${id}/lesson.yaml`]: yaml, [`${id}/${wordsFiles[language]}`]: text };
+    return readerOfPack({ format: 'kubarium-lessons', version: 1, lessons: [id], files });
   };
+  const { files } = createPack(readerFor('draft'), ['draft']);
+  const id = assignmentIdOf(
+    files['draft/lesson.yaml'] ?? '',
+    files[`draft/${wordsFiles[language]}`] ?? '',
+  );
+  return { id, read: readerFor(id) };
 }
 
 function writeStep(assignment: Assignment, index: number): WrittenStep {

@@ -33,6 +33,8 @@ export interface LessonResult {
 }
 
 export interface ResultFile extends SessionFile {
+  /** The files of an assignment that was made on the page, by path. */
+  readonly assignment?: Readonly<Record<string, string>> | undefined;
   readonly result: LessonResult;
 }
 

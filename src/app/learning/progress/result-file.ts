@@ -61,9 +61,13 @@ export async function createResult(
   // Other branches are private, so they are left out.
   const { branches: _branches, at: _at, record, ...history } = session;
   const { end: _end, ...kept } = record ?? {};
+  const assignment = lesson.id.startsWith('assignment-')
+    ? (await import('../packs/carried-assignment.ts')).filesToCarry(lesson.id)
+    : undefined;
   const file = {
     ...history,
     ...(record === undefined ? {} : { record: kept as typeof record }),
+    assignment,
     result: {
       name: name.trim(),
       at: at.toISOString(),

@@ -10,6 +10,7 @@
   import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import Button from '../../ui/Button.svelte';
   import { askToConfirm } from '../../ui/ask-to-confirm.ts';
+  import { loadAssignments } from './lesson-texts.svelte.ts';
   import { messages } from './messages.ts';
   import Predictions from './Predictions.svelte';
   import type { RequestProblem } from './request.ts';
@@ -58,6 +59,7 @@
     problem = 'problem' in reply ? reply.problem : undefined;
     if ('value' in reply) board = reply.value;
     else if (problem === 'unknown') board = undefined;
+    await loadAssignments(board?.learners ?? []);
     setTimeout(() => void poll(), problem === undefined ? classTimes.poll : 2_000);
   }
 

@@ -1,11 +1,19 @@
 /** The texts for the ids in learners' reports. A lesson that the teacher does not have shows ids. */
-import { type Position, type RunningExam, sandboxKey, taskKey } from '../../../lib/classroom.ts';
+import {
+  type BoardRow,
+  type Position,
+  type RunningExam,
+  sandboxKey,
+  taskKey,
+} from '../../../lib/classroom.ts';
 import { plainText } from '../../../worker/for-lessons.ts';
 import type { LessonModule, Span, StepWords } from '../../../worker/protocol.ts';
 import { examEntries } from '../../learning/practice/library.ts';
 import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
+import { isMadeOnPage, openCarried } from '../../learning/packs/carried-assignment.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { messages } from './messages.ts';
+import { askAsTeacher } from './teacher.ts';
 
 let modules = $state.raw<ReadonlyMap<string, LessonModule>>(new Map());
 const requested = new Set<string>();
@@ -17,6 +25,24 @@ export function moduleOf(id: string): LessonModule | undefined {
     void fetchLesson(id).then((module) => module && (modules = new Map(modules).set(id, module)));
   }
   return modules.get(id);
+}
+
+/** The paths of the sessions that were searched for their assignment. */
+const searched = new Set<string>();
+
+/** Loads the assignments that came to learners by a link, from their sessions. */
+export async function loadAssignments(learners: readonly BoardRow[]): Promise<void> {
+  for (const { id, position } of learners) {
+    const lesson = position?.lesson ?? '';
+    const path = `learners/${id}/best/${lesson}`;
+    if (!isMadeOnPage(lesson) || modules.has(lesson) || searched.has(path)) continue;
+    const reply = await askAsTeacher(path);
+    if ('problem' in reply) continue;
+    searched.add(path);
+    await openCarried(lesson, async () => JSON.stringify(reply.value));
+    requested.delete(lesson);
+    moduleOf(lesson);
+  }
 }
 
 const own = <Value>(record: Readonly<Record<string, Value>> | undefined, key: string) =>

@@ -1,6 +1,7 @@
 /** Replays a learner's session in this page, read-only. The page is a guest, so it stores nothing. */
 import { type LearnerDetails, sandboxKey, taskKey } from '../../../lib/classroom.ts';
 import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
+import { openCarried } from '../../learning/packs/carried-assignment.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
 import { showSession } from '../../state/sessions/switch-session.ts';
 import { startPage, connectDirector } from '../../state/start-page.ts';
@@ -32,6 +33,7 @@ export async function openCopy(learner: LearnerDetails): Promise<boolean> {
   const saved = checkSession('value' in reply ? reply.value : undefined);
   if (isRefusal(saved)) return false;
   const lessonId = lessonOf(saved);
+  await openCarried(lessonId ?? '', async () => JSON.stringify('value' in reply && reply.value));
   const lesson = lessonId === undefined ? undefined : (await fetchLesson(lessonId))?.lesson;
   if (lessonId !== undefined && !lesson) notify(messages.current.unknownLesson, 'bad');
   const { lesson: _, ...withoutLesson } = saved;

@@ -4,9 +4,11 @@ import { currentRelease } from '../../../lib/release.ts';
 import type { ExamEntry } from '../../../worker/for-lessons.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
 import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
+import { openCarried } from '../../learning/packs/carried-assignment.ts';
 import { examEntries } from '../../learning/practice/library.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { ownPlans } from '../plan/own-plans.ts';
+import { readText, type StoredFile } from './store.ts';
 
 /** It has neither a module nor an exam if this page lacks it. */
 export interface Subject {
@@ -32,14 +34,16 @@ class Subjects {
     return this.#lessons.get(id)?.module?.words[language].title ?? exam?.title[language];
   }
 
-  /** Loads lessons, or their new versions. */
-  load(ids: readonly string[]): void {
+  /** Loads lessons, or their new versions. An assignment that is missing may come from one of the files. */
+  load(ids: readonly string[], book: string, files: readonly StoredFile[]): void {
     this.#loading = this.#loading.then(async () => {
       for (const own of ownPlans.all)
         if (ids.some((id) => Object.hasOwn(own.sources, id))) await ownPlans.openLessons(own);
       const loaded = new Map(this.#lessons);
       // One at a time, because each incident starts a worker.
       for (const id of ids) {
+        for (const { lesson, digest } of files)
+          if (lesson === id && digest) await openCarried(id, () => readText(book, digest));
         const module = await fetchLesson(id);
         if (loaded.has(id) && loaded.get(id)?.module === module) continue;
         const version = `${currentRelease} ${fnv1a(JSON.stringify(module?.lesson ?? ''))}`;

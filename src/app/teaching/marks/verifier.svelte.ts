@@ -270,7 +270,7 @@ $effect.root(() => {
   $effect(() => {
     // A pack or a plan may bring a lesson that was missing, or a new version.
     void [library.packs, ownPlans.all];
-    subjects.load(JSON.parse(lessons) as string[]);
+    subjects.load(JSON.parse(lessons) as string[], markBook.id, markBook.files);
   });
   $effect(() => verifier.run());
 });
