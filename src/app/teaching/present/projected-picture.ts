@@ -1,0 +1,17 @@
+import { layOutPicture } from '../../../lib/picture/layout.ts';
+import type { Dictionary } from '../../../lib/picture/phrase.ts';
+import type { Picture } from '../../../lib/picture/picture.ts';
+import { pictureRooms } from '../../../lib/picture/rooms.ts';
+
+/**
+ * Returns a picture with only the arrangement that a laptop shows, and its height at a scale of 1.
+ * The class's window enlarges that one. Left to itself, it would choose a wider one with small text.
+ */
+export function projectedPicture(
+  picture: Picture,
+  dictionary: Dictionary,
+): { readonly picture: Picture; readonly height: number } {
+  const { arrangement, height } = layOutPicture(picture, pictureRooms.full, dictionary);
+  const arrangements = picture.arrangements.slice(arrangement, arrangement + 1);
+  return { picture: { ...picture, arrangements }, height };
+}
