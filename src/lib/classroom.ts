@@ -44,6 +44,8 @@ export interface Position {
   /** The number of solved steps, and of all steps. */
   readonly solved: number;
   readonly steps: number;
+  /** In a graded assignment: the points of the open session, and all points. */
+  readonly points?: readonly [number, number];
   /** The first open goal or question. Absent if the step is solved or has none. */
   readonly goal?: string | undefined;
   /** Set if the learner gave up this incident. It then has no open goal. */
@@ -213,7 +215,8 @@ const isCount = (value: unknown): value is number =>
 
 function readPosition(value: unknown): Position | undefined {
   if (!isObject(value)) return undefined;
-  const { lesson, step, solved, steps, goal, names, isGivenUp } = value;
+  const { lesson, step, solved, steps, goal, names, isGivenUp, points } = value;
+  const [earned, all] = Array.isArray(points) ? (points as unknown[]) : [];
   if (!isId(lesson) || !isId(step) || !(goal === undefined || isId(goal))) return undefined;
   if (!isCount(solved) || !isCount(steps) || !Array.isArray(names)) return undefined;
   return {
@@ -224,6 +227,7 @@ function readPosition(value: unknown): Position | undefined {
     goal,
     names: limitNames(names),
     ...(isGivenUp === true && { isGivenUp }),
+    ...(isCount(earned) && isCount(all) && { points: [earned, all] }),
   };
 }
 

@@ -26,3 +26,16 @@ test.each([
     expect(await each.read('best', 'lesson')).toEqual(mark[1] === 4 ? older : newer);
   }
 });
+
+test('points without a solved step outlast a new, empty attempt', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'learner-work-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const work = new LearnerWork(folder);
+  const [partial, empty] = [4, 0].map((points) =>
+    fileOf(0, { grade: { points, maxPoints: 5, earned: [] } }),
+  );
+  await work.store('sessions', 'lesson', partial);
+  await work.store('sessions', 'lesson', empty);
+  expect(await work.read('best', 'lesson')).toEqual(partial);
+  expect(work.inventory.lessons).toEqual({ lesson: 4 });
+});

@@ -50,7 +50,8 @@ export function questionSteps(
     ],
     solution: typed.map(({ keys, answer = '' }) => ({
       answer: keys.id,
-      type: oneLine(answer),
+      // In a solution, `{word}` would be one of the lesson's names. An answer's full-width brace counts as `{`.
+      type: oneLine(answer).replaceAll('{', '\uff5b'),
     })),
   };
   const choiceStep = {

@@ -110,6 +110,7 @@ export const messages = {
   confirmRemove: (name: string) =>
     `Remove ${name} from the board and the marks? Their work moves to “removed” in the data folder, and returns if they join again.`,
   best: (solved: number, all: number) => `best result: ${solved} of ${all}`,
+  points: (points: number, all: number) => `${points} of ${all} points`,
   inForeign: 'In a session from a link or a file, which is not sent',
   inExam: 'In an exam',
   opened: (count: number, all: number) => `${count} of ${all} tasks opened`,

@@ -106,6 +106,7 @@ export const messages: typeof english = {
   confirmRemove: (name) =>
     `要将 ${name} 从看板和成绩中移除吗？其作业会移到数据目录的“removed”中，重新加入后即可恢复。`,
   best: (solved, all) => `最好成绩：${solved} / ${all}`,
+  points: (points, all) => `${points} / ${all} 分`,
   inForeign: '正在查看来自链接或文件的会话，该会话不会发送',
   inExam: '正在考试',
   opened: (count, all) => `已打开 ${count} / ${all} 题`,

@@ -59,7 +59,9 @@
         {@const bestSteps = learner.bestSteps ?? position.steps}
         <b class="number">{words.step(stepNumberOf(position), position.steps)}</b> ·
         {titleOf(position.lesson)}
-        {#if bestSolved / bestSteps > position.solved / position.steps}
+        {#if position.points}
+          · {words.points(...position.points)}
+        {:else if bestSolved / bestSteps > position.solved / position.steps}
           · {words.best(bestSolved, bestSteps)}
         {/if}
       {:else if learner.isForeign}{words.inForeign}

@@ -157,7 +157,15 @@ class Reporter {
     const { lesson, playback, transcript, model } = world;
     const inputs = model.ticks.filter(({ kind }) => kind === 'input' || kind === 'fault').length;
     const answers = [lesson?.prediction?.answer, lesson?.quiz, lesson?.questions];
-    const work = [lesson?.step, lesson?.steps, lesson?.isGivenUp, answers, playback.branch, inputs];
+    const work = [
+      lesson?.step,
+      lesson?.steps,
+      lesson?.grade,
+      lesson?.isGivenUp,
+      answers,
+      playback.branch,
+      inputs,
+    ];
     return JSON.stringify([
       work,
       usedHelp.of(lesson?.id ?? ''),

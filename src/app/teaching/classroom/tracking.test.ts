@@ -35,3 +35,9 @@ it('reports that the learner gave up, and no goal to be stuck at, also after a r
   expect(readReport(after(...views)).position).toMatchObject({ isGivenUp: true, goal: undefined });
   expect(after(...views, viewOf('', { id: 'other' })).position.isGivenUp).toBeUndefined();
 });
+
+it('reports the points of an assignment, and is not stuck at a question that was answered wrongly', () => {
+  const questions = [{ id: 'q', tries: 1, isRight: false }];
+  const view = viewOf('', { goals: [], questions, grade: { points: 3, maxPoints: 6 } });
+  expect(readReport(after(view)).position).toMatchObject({ points: [3, 6], goal: undefined });
+});

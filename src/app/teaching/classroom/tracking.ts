@@ -19,7 +19,7 @@ export function track(before: Tracking, view: LessonView | undefined, passedMs: 
   const open = [
     ...view.goals.filter(({ isMet, why }) => !isMet && why !== undefined),
     ...view.goals.filter(({ isMet, why }) => !isMet && why === undefined),
-    ...questions.filter(({ isRight }) => isRight !== true),
+    ...questions.filter(({ isRight, tries }) => (view.grade ? tries === 0 : isRight !== true)),
   ];
   const isSolved = solved.includes(step);
   const done = view.goals.length + questions.length - open.length;
@@ -37,6 +37,7 @@ export function track(before: Tracking, view: LessonView | undefined, passedMs: 
       solved: solved.length,
       steps: view.steps.length,
       ...(isGivenUp && { isGivenUp }),
+      ...(view.grade && { points: [view.grade.points, view.grade.maxPoints] }),
       goal: isSolved || isGivenUp ? undefined : (shownGoal ?? open[0]?.id),
       names: limitNames(Object.entries(view.names)),
     },
