@@ -75,7 +75,7 @@ export const messages = {
 
   handIn: 'Hand in',
   oneFile: 'You hand in one file for all tasks.',
-  neverHandedIn: 'You have not handed in your work yet.',
+  neverHandedIn: 'Nothing has been handed in from this browser yet.',
   lastHandIn: (time: string, tasks: number) =>
     tasks === 0
       ? `The file of ${time} has all your work.`

@@ -71,7 +71,7 @@ export const messages: typeof english = {
 
   handIn: '交作业',
   oneFile: '所有任务只需交一个文件。',
-  neverHandedIn: '你还没有交过作业。',
+  neverHandedIn: '还没有从这个浏览器交过作业。',
   lastHandIn: (time, tasks) =>
     tasks === 0
       ? `${time} 保存的文件已包含你的全部作答。`
