@@ -36,7 +36,7 @@
   let main: HTMLElement;
   let chosenTab = $state<Tab>('grades');
   let opened = $state.raw<{ readonly learner: string; readonly column: string }>();
-  let reviewed = $state.raw<{ readonly entry: MarkEntry; readonly at?: number | undefined }>();
+  let reviewed = $state.raw<{ readonly entry: MarkEntry; readonly at?: number | undefined; readonly task?: string | undefined }>();
   const words = $derived(markMessages.current);
   const { entries, table, roster } = $derived(markBook);
   const isEmpty = $derived(entries.length === 0 && table.rows.length === 0);
@@ -153,7 +153,7 @@
                   ...entry,
                   learner: roster.owners.get(entry.id),
                 }))}
-                onopen={(entry, at) => (reviewed = { entry, at })}
+                onopen={(entry, at, task) => (reviewed = { entry, at, task })}
               />
             {:else}<FileTable onreplay={(entry) => (reviewed = { entry })} />{/if}
           {/key}

@@ -2,6 +2,7 @@
   /** A learner's session, in a frame of its own that stores nothing. The teacher's session stays as it is. */
   import { sanitize, statusOfRow } from '../../../worker/for-lessons.ts';
   import { learnersPackOf } from '../../../worker/for-plans.ts';
+  import { usedHelp } from '../../learning/help/used-help.ts';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
@@ -13,6 +14,7 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { ownPlans } from '../plan/own-plans.ts';
+  import { sessionOfMoment } from '../struggle/session-of-moment.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
 
@@ -20,10 +22,12 @@
     entry: MarkEntry;
     /** The simulated ms to show. Defaults to the end. */
     at?: number | undefined;
+    /** The task of an exam to open, instead of the exam's review. */
+    task?: string | undefined;
     onclose: () => void;
   }
 
-  let { entry, at, onclose }: Props = $props();
+  let { entry, at, task, onclose }: Props = $props();
 
   let dialog: Dialog;
   let frame: HTMLIFrameElement;
@@ -37,8 +41,9 @@
 
   async function onMessage({ source, data }: MessageEvent<{ kubarium?: string }>): Promise<void> {
     if (source !== frame.contentWindow || data.kubarium !== 'ready') return;
-    const session = await entry.readText().catch(() => undefined);
-    if (session === undefined) return dialog.close();
+    const text = await entry.readText().catch(() => undefined);
+    if (text === undefined) return dialog.close();
+    const session = (at ?? task) === undefined ? text : sessionOfMoment(text, task);
     const own = ownPlans.all.find(({ sources }) => Object.hasOwn(sources, row.lesson ?? ''));
     const pack = own && JSON.stringify(learnersPackOf(own));
     source?.postMessage({ kubarium: 'open', lesson: row.lesson, session, at, pack });
@@ -53,7 +58,9 @@
     if (entry.exam === undefined) closeCatalogue();
     const { slot } = keeper;
     await sessionParts.current.openFileText(text, file);
-    if (keeper.slot !== slot) await adoptSession();
+    if (keeper.slot === slot) return;
+    await adoptSession();
+    for (const { step, help } of row.mark?.help.used ?? []) usedHelp.add(row.lesson ?? '', { [step]: help });
   }
 </script>
 
