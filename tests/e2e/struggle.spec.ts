@@ -36,7 +36,7 @@ test('help stays in the result after Show me, a restart and a reload @stored', a
   expect(Object.values(result.help)).toEqual([{ hint: 1, show: 1 }, {}]);
   await page.keyboard.press('Escape');
 
-  await page.getByRole('link', { name: 'Catalogue' }).click();
+  await page.evaluate(() => (location.hash = 'lessons'));
   const buffer = Buffer.from(await downloadBy(page, 'Export progress'));
   const stored = () => page.evaluate(() => localStorage['kubarium.help']);
   await page.getByRole('button', { name: 'Reset all progress' }).click();
@@ -62,7 +62,9 @@ test('the hardest step comes first, and a mistake is replayed at its moment', as
   await page.goto('./?lang=en#marks');
   const chooser = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Choose files…' }).click();
-  await (await chooser).setFiles(
+  await (
+    await chooser
+  ).setFiles(
     results.map((text, i) => ({ name: `${i}.json`, mimeType: '', buffer: Buffer.from(text) })),
   );
   await page.getByRole('tab', { name: 'Where the class struggled' }).click();

@@ -21,10 +21,8 @@ export function reviewedStepOf(
   }: { readonly records: readonly StepRecord[] | undefined; readonly missing: readonly string[] },
   { steps }: Lesson,
 ): StepRecord | undefined {
-  return records.findLast(
-    ({ step, solvedAt }) =>
-      solvedAt !== undefined && !missing.includes(step) && isLastTask(steps, step),
-  );
+  const last = records.findLast(({ step }) => isLastTask(steps, step));
+  return last?.solvedAt === undefined || missing.includes(last.step) ? undefined : last;
 }
 
 export const englishVerdicts: Readonly<Record<RepairReview['verdict'], string>> = {

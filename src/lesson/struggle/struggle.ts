@@ -151,10 +151,10 @@ function countTasks<Work extends MarkedWork>(
   }));
 }
 
-/** Puts the step first that most learners struggled with, and then the one with most mistakes. */
+/** Puts the step first that most learners struggled with, then the higher share, and then most mistakes. */
 export const byStruggle = (a: StepStruggle<unknown>, b: StepStruggle<unknown>): number =>
   b.struggled - a.struggled ||
-  a.solved - a.reached - (b.solved - b.reached) ||
+  (a.struggled > 0 ? a.reached - b.reached || a.solved - b.solved : 0) ||
   b.mistaken - a.mistaken;
 
 export const isTrouble = ({ struggled, mistaken }: StepStruggle<unknown>): boolean =>

@@ -36,7 +36,11 @@
   let main: HTMLElement;
   let chosenTab = $state<Tab>('grades');
   let opened = $state.raw<{ readonly learner: string; readonly column: string }>();
-  let reviewed = $state.raw<{ readonly entry: MarkEntry; readonly at?: number | undefined; readonly task?: string | undefined }>();
+  let reviewed = $state.raw<{
+    readonly entry: MarkEntry;
+    readonly at?: number | undefined;
+    readonly task?: string | undefined;
+  }>();
   const words = $derived(markMessages.current);
   const { entries, table, roster } = $derived(markBook);
   const isEmpty = $derived(entries.length === 0 && table.rows.length === 0);

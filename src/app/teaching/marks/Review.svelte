@@ -60,7 +60,8 @@
     await sessionParts.current.openFileText(text, file);
     if (keeper.slot === slot) return;
     await adoptSession();
-    for (const { step, help } of row.mark?.help.used ?? []) usedHelp.add(row.lesson ?? '', { [step]: help });
+    for (const { step, help } of row.mark?.help.used ?? [])
+      usedHelp.add(row.lesson ?? '', { [step]: help });
   }
 </script>
 

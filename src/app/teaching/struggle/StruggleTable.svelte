@@ -194,7 +194,7 @@
     vertical-align: bottom;
   }
   thead .number {
-    width: 100px;
+    width: 112px;
     text-align: right;
   }
   thead .legend {
@@ -216,7 +216,7 @@
     background: var(--failed);
   }
   .struggle :global(i.helped) {
-    background: var(--warning);
+    background: repeating-linear-gradient(135deg, var(--warning) 0 2px, var(--paper) 2px 4px);
   }
   .struggle :global(i.solved) {
     background: color-mix(in srgb, var(--ready) 45%, transparent);
