@@ -20,6 +20,8 @@ steps:
     wait: 5s
   - id: run
     subject: {show: image-layers, of: pod/shop-a}
+    camera:
+      - {cue: pulling, when: 'size(pods) > 0', speed: 1}
     goals:
       - {id: running, cel: 'isReady(po["shop-a"]) && isReady(po["shop-b"])'}
     wait: 15s
@@ -78,13 +80,15 @@ steps:
   - id: orchestrate
     subject: {show: machines, of: [machine/worker-1, machine/worker-2, deploy/shop], fields: [system, hypervisor, provider], numbers: []}
     setup: {run: ['kubectl delete -f pods.yaml']}
+    camera:
+      - {cue: placing, when: '"shop" in deploy', speed: 1}
     goals:
       - {id: four-run, cel: 'isReady(deploy["shop"], 4)'}
     wait: 20s
 solutions:
   shown:
     build: ['echo Tea: 4 euros > shop/index.html', 'docker build -q -t learner/shop:v2 shop']
-    run: ['docker push learner/shop:v2', 'kubectl apply -f pods.yaml']
+    run: ['docker push -q learner/shop:v2 && kubectl apply -f pods.yaml']
     kernel: ['kubectl exec shop-a -- uname -r | tee kernel.txt']
     processes: ["ssh worker-1 ps -ef | grep 'nginx: master'"]
     change-a-file: ["kubectl exec shop-a -- sh -c 'echo Tea: free > /usr/share/nginx/html/index.html'"]

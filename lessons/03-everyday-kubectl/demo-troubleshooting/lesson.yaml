@@ -18,6 +18,8 @@ names:
 steps:
   - id: find-it
     subject: {of: [ns/default, deploy/orders -n shop, deploy/db -n shop], fields: [namespace, pods], numbers: []}
+    camera:
+      - {cue: created, when: 'orders != null', speed: 1}
     goals:
       - {id: crashes, cel: 'crashing', outline: none}
     wait: 15s
@@ -43,6 +45,8 @@ steps:
         runs: '!crashing && size(podsOf(orders)) > 0'
         crashes: 'crashing'
       answer: crashes
+    camera:
+      - {cue: starting, when: *replaced, speed: 1}
     goals:
       - {id: replaced, cel: *replaced, holdFor: 6s}
     wait: 15s
@@ -53,6 +57,8 @@ steps:
     wait: 5s
   - id: quick-fix
     subject: &manifest {of: deploy/orders -n shop, fields: [env, pods], path: apply, numbers: []}
+    camera:
+      - {cue: replacing, when: 'envOf(orders)["DB_HOST"] == "db"', speed: 1}
     goals:
       - {id: runs, cel: &works 'isReady(orders) && envOf(orders)["DB_HOST"] == "db"', holdFor: 2s}
     wait: 15s
@@ -60,18 +66,22 @@ steps:
     subject: *manifest
     predict:
       id: what-wins
-      done: 'writes.exists(w, w.reason.startsWith("kubectl apply"))'
-      after: 6s
+      done: &applied 'writes.exists(w, w.reason.startsWith("kubectl apply"))'
+      after: 2s
       options:
         stays: 'envOf(orders)["DB_HOST"] == "db"'
         undone: 'envOf(orders)["DB_HOST"] == "old-db"'
         conflict: 'false'
       answer: undone
+    camera:
+      - {cue: configured, when: *applied, speed: 1}
     goals:
-      - {id: applied, cel: 'crashing'}
+      - {id: applied, cel: 'crashing', holdFor: 2s}
     wait: 15s
   - id: fix-the-file
     subject: *manifest
+    camera:
+      - {cue: replacing, when: 'envOf(orders)["DB_HOST"] == "db"', speed: 1}
     goals:
       - {id: runs, cel: *works, holdFor: 2s}
       - {id: file-fixed, cel: '!files["orders.yaml"].contains("old-db")'}

@@ -13,6 +13,8 @@ names:
 steps:
   - id: install
     subject: {of: ['secrets -l owner=helm', cm/shop, deploy/shop], fields: [.data, pods], numbers: []}
+    camera:
+      - {cue: creating, when: '"shop" in cm', speed: 1}
     goals:
       - {id: runs, cel: 'isReady(deploy["shop"], 2)', outline: [cm/shop, deploy/shop]}
     wait: 20s
@@ -39,6 +41,8 @@ steps:
     wait: 130s
   - id: replace-one-pod
     subject: {show: config, of: cm/shop}
+    camera:
+      - {cue: starting, when: 'pods.exists(p, has(p.metadata.deletionTimestamp))', speed: 1}
     goals:
       - {id: replaced, cel: 'isReady(deploy["shop"], 2) && size(pods) == 2 && pods.exists(p, !(p.metadata.name in start.po))'}
     wait: 15s
@@ -79,6 +83,8 @@ steps:
     wait: 5s
   - id: restart
     subject: {show: config, of: cm/shop}
+    camera:
+      - {cue: rolling, when: 'size(pods) > 2', speed: 1}
     goals:
       - {id: all-new, cel: 'isReady(deploy["shop"], 2) && size(pods) == 2 && runningContainersOf(deploy["shop"]).all(c, c.env["NAME"] == "Coffee")'}
     wait: 20s

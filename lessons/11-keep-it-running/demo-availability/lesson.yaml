@@ -24,6 +24,8 @@ steps:
     wait: 30s
   - id: drain
     subject: &workers {show: traffic, of: [svc/shop, machine/worker-1, machine/worker-2], fields: [node], numbers: []}
+    camera:
+      - {cue: evicting, when: 'no["worker-1"].spec.unschedulable', speed: 1}
     goals:
       - {id: drained, cel: 'settled && pods.all(p, p.spec.nodeName != "worker-1")'}
       - *none-failed
@@ -85,7 +87,7 @@ steps:
     predict:
       id: how-long
       done: &is-off '!machines["worker-2"].isOn'
-      after: 70s
+      after: 80s
       options:
         none: 'visitors.failed == 0'
         a-minute: 'visitors.failed > 0 && visitors.recent.failed == 0'
@@ -93,11 +95,11 @@ steps:
       ordered: true
       answer: a-minute
     camera:
-      - {cue: waiting, when: *is-off, speed: 6}
+      - {cue: waiting, when: *is-off, speed: 7}
     goals:
-      - {id: is-off, cel: *is-off, holdFor: 70s}
+      - {id: is-off, cel: *is-off, holdFor: 80s}
       - {id: recovered, cel: 'visitors.secondsWithoutFailure >= 10'}
-    wait: 80s
+    wait: 90s
 solutions:
   shown:
     release: ['kubectl set image deployment/shop shop=kubarium/shop:1.1']

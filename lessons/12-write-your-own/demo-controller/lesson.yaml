@@ -33,11 +33,15 @@ steps:
     wait: 10s
   - id: start-the-controller
     subject: {of: ['{blog}', deploy/site-controller, deploy/blog], fields: [spec.size, spec.replicas, pods, actors], numbers: []}
+    camera:
+      - {cue: starting, when: 'deploy["site-controller"].spec.replicas == 1', speed: 1}
     goals:
       - {id: runs, cel: 'isReady(deploy["blog"], 2)', outline: deploy/blog}
     wait: 30s
   - id: change-the-site
     subject: &messages {show: exchange, of: ['{blog}', deploy/blog], fields: [objects, watch]}
+    camera:
+      - {cue: stored, when: 'blog.spec.size == 3', speed: 1}
     goals:
       - {id: three-run, cel: 'isReady(deploy["blog"], 3)'}
     wait: 15s
@@ -52,6 +56,8 @@ steps:
         differ: 'blog.spec.size == 3 && deploy["blog"].spec.replicas == 1'
         both-three: 'blog.spec.size == 3 && deploy["blog"].spec.replicas == 3'
       answer: both-three
+    camera:
+      - {cue: accepted, when: *scaled, speed: 1}
     goals:
       - {id: scaled, cel: *scaled, holdFor: 3s}
     wait: 10s
@@ -72,8 +78,10 @@ steps:
         each: 'resizes > 1'
       ordered: true
       answer: once
+    camera:
+      - {cue: starting, when: 'deploy["site-controller"].spec.replicas == 1', speed: 1}
     goals:
-      - {id: four-run, cel: 'isReady(deploy["blog"], 4)', holdFor: 2s}
+      - {id: four-run, cel: 'isReady(deploy["blog"], 4)', holdFor: 3s}
     wait: 20s
   - id: delete-the-site
     subject: {show: exchange, of: ['{blog}', deploy/blog], fields: [objects, controllers]}
