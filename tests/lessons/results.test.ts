@@ -190,8 +190,9 @@ it('writes CSV, with partial credit for an exported session', async () => {
   const { printed, errors } = await results(files, { csv });
   const rows = readFileSync(csv, 'utf8').split('\r\n');
   expect(rows[1]).toMatch(/^,"your-first-pod",1,6,17,"yes",0,0,,,/);
+  expect(rows[1]).toMatch(/,"Pods: [^"]+"$/);
   expect(rows[2]).toMatch(
-    /^"'=1\+1","\S+",2,,,"no",.*"unknown lesson",2,"\t0.1.0",,"[^"]+","not recorded",$/,
+    /^"'=1\+1","\S+",2,,,"no",.*"unknown lesson",2,"\t0.1.0",,"[^"]+","not recorded",,$/,
   );
   expect(rows[3]).toContain('unknown world');
   expect(printed).toContain(' 2 of ? ');

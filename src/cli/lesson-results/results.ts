@@ -139,7 +139,8 @@ class Marker {
       this.copies.add(file, lesson, typedLinesOf(session));
       const source = this.sourceOf(lesson) ?? this.openCarried(lesson, text);
       const mark = markOf(session, source?.lesson);
-      return { file, name, lesson, at, mark };
+      const title = source && moduleOf(source).words.en.title;
+      return { file, name, lesson, title, at, mark };
     } catch (problem) {
       return withError({ file }, problem);
     }
@@ -186,7 +187,7 @@ class Marker {
     try {
       const exam = examOf(file, handedIn, this.folders);
       if (unjudgedTasks(handedIn, exam).length > 0) this.unjudged.add(file);
-      return { ...row, exam: examMarkOf(handedIn, exam) };
+      return { ...row, title: exam.title.en, exam: examMarkOf(handedIn, exam) };
     } catch (problem) {
       return withError(row, problem);
     }

@@ -157,6 +157,8 @@
 
   /** Opens the file of a lesson or an exam. The teacher sees the cluster as it was handed in, or at a time. */
   async function openReviewed(name: string, text: string, at?: number): Promise<undefined> {
+    const { openCarried } = await import('../../learning/packs/carried-assignment.ts');
+    await openCarried(name, async () => text);
     await sessionParts.current.openFileText(text, name);
     world.pause();
     if (at === undefined) return;

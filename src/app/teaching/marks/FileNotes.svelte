@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** What a teacher should know about one file's mark. */
+  /** The notes on one file's mark. */
   import { copyNote, domainsOf, minutesUsed } from '../../../worker/for-lessons.ts';
   import MarkNotes from '../../learning/marking/MarkNotes.svelte';
   import { noteMessages } from '../../learning/marking/note-messages.ts';

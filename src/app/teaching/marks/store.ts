@@ -61,7 +61,7 @@ export const plainProblems = [
   'unknownExam',
 ] as const;
 
-/** What is known about one piece of work. */
+/** The mark of one piece of work, and the state of its verification. */
 export interface StoredMark extends Pick<ResultRow, 'mark' | 'exam'> {
   /** The release and the lesson's version that gave it. With others, the work is marked again. */
   readonly markedBy: string;

@@ -10,7 +10,7 @@ import { i18n } from '../../locales/i18n.svelte.ts';
 import { ownPlans } from '../plan/own-plans.ts';
 import { readText, type StoredFile } from './store.ts';
 
-/** It has neither a module nor an exam if this page lacks it. */
+/** A lesson or an exam. Both fields are undefined if this page lacks it. */
 export interface Subject {
   readonly module?: LessonModule | undefined;
   readonly exam?: ExamEntry | undefined;
