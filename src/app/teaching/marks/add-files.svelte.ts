@@ -134,9 +134,9 @@ function bookFor(plan: NonNullable<Book['plan']>, records: readonly StoredFile[]
   };
   const isEmpty = filesOf(open).length === 0;
   const isFree = open.plan === undefined && open.id !== boardBook;
-  // A gradebook without a plan takes one if it has no files, or if it is of the same learners.
+  // A gradebook without a plan takes one, unless most senders are new to it.
   const fits =
-    open.plan?.id === plan.id || (isFree && (isEmpty || 2 * countKnown(open) > senders.length));
+    open.plan?.id === plan.id || (isFree && (isEmpty || 2 * countKnown(open) >= senders.length));
   if (fits && isEmpty && open.learners.length === 0 && (open.plan || open.title))
     return { ...open, plan };
   const candidates = [
