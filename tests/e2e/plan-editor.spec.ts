@@ -1,5 +1,6 @@
 /** A teacher adapts a course plan, gives it out, and changes it during the term. */
 import { readFileSync } from 'node:fs';
+import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { collectErrors, importFile, openHeld, run } from './page.ts';
 
@@ -148,7 +149,7 @@ test('the term with an own assignment fits a link, and keeps its earlier version
   await button(form, 'Add to week 2 of the plan').click();
   await expect(week(page, 2)).toContainText('Three Pods');
   expect(page.url()).toContain(editor);
-  console.log((await copyLink(page)).length);
+  expect((await copyLink(page)).length).toBeLessThan(5_000);
   expect(await fileOf(page, 'Download the file')).not.toContain('--replicas=3');
 
   await button(page, 'Edit the assignment').click();
@@ -172,5 +173,63 @@ test('the term with an own assignment fits a link, and keeps its earlier version
   await expect(page.locator('.notice')).toContainText('was added');
   await page.goto(editor);
   await expect(state(page)).toContainText('Version 2 was given out');
+  expect(errors).toEqual([]);
+});
+
+test('a plan carries an imported lesson, and is a file if it is too long for a link', async ({
+  page,
+  context,
+}) => {
+  const errors = collectErrors(page);
+  await openHeld(page);
+  await importFile(page, readFileSync('tests/fixtures/pack-version-1.json', 'utf8'));
+  await expect(page).toHaveURL(/#lesson=scale-web$/);
+  await page.evaluate(() => (location.hash = 'plans'));
+  await button(page, 'New empty plan').click();
+  await button(page, 'Add a task').click();
+  await button(page, 'Add: 增加一个副本').click();
+  await expect(button(page, 'Added: 增加一个副本')).toBeVisible();
+  await button(page, 'Done').click();
+  await page.getByLabel('Points for').fill('5000');
+  await week(page, 1).getByLabel('Your notes').fill('A private note');
+  await expect(page.getByLabel('Points for')).toHaveValue('1000');
+  await button(page, 'Give to the class').click();
+  await expect(page.getByRole('alert')).toHaveText('Give the plan a title first.');
+  await page.keyboard.press('Escape');
+  await title(page).fill('Long');
+  const { violations } = await new AxeBuilder({ page })
+    .setLegacyMode()
+    .include('.catalogue')
+    .analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.getByRole('row')).toHaveText(/增加一个副本.*1000 points/s);
+  await expect(page.locator('main')).not.toContainText('A private note', { useInnerText: true });
+  await page.emulateMedia({ media: 'screen' });
+
+  await page.getByRole('link', { name: 'Catalogue', exact: true }).click();
+  await button(page, 'Remove this lesson').click();
+  await page.goBack();
+  const [tried] = await Promise.all([
+    context.waitForEvent('page'),
+    page.getByRole('link', { name: /^Try in a new tab: 增加/ }).click(),
+  ]);
+  await expect(tried).toHaveTitle(/^增加一个副本/);
+  await tried.close();
+
+  const unrepeated = Array.from({ length: 4000 }, (_, i) =>
+    String.fromCodePoint(0x4e00 + ((i * i) % 20_011)),
+  );
+  await page.getByLabel('Description for learners').fill(unrepeated.join(''));
+  await button(page, 'Give to the class').click();
+  await expect(button(page, 'Copy the link')).toBeDisabled();
+  await expect(page.getByRole('dialog')).toContainText('Give the file instead');
+  const body = await downloaded(page, button(page, 'Download the file'));
+  await page.evaluate(() => void indexedDB.deleteDatabase('kubarium-packs'));
+  await page.route('**/term.json', (route) => route.fulfill({ body }));
+  await page.goto('./?lang=en&pack=term.json');
+  await expect(page).toHaveURL(/#plan=\w+$/);
+  await expect(page.getByRole('link', { name: '增加一个副本' })).toBeVisible();
   expect(errors).toEqual([]);
 });

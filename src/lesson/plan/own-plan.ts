@@ -16,7 +16,7 @@ export interface OwnPlan {
   readonly changedAt: number;
 }
 
-/** What the class has. */
+/** The revision that was last given to the class. */
 export interface GivenRevision {
   /** A hash of the learners' pack. */
   readonly hash: number;

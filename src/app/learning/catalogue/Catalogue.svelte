@@ -216,8 +216,13 @@
       font-size: var(--type);
     }
   }
+  @media (--upright-phone) {
+    nav [href='#plans']:not([aria-current]) {
+      display: none;
+    }
+  }
   @media (--small-phone) {
-    nav :is([href='#plans'], [href='#marks']):not([aria-current]) {
+    nav [href='#marks'] {
       display: none;
     }
   }

@@ -108,6 +108,7 @@ export const messages = {
   earlierVersions: (versions: number) =>
     `work on ${count(versions, 'earlier version')} also counts`,
   editAssignment: 'Edit the assignment',
+  showsSolution: 'It is made for practice, so learners can watch its solution.',
   comesLater: (title: string) => `It builds on “${title}”, which comes later in this plan.`,
   unknownTask: 'This version of Kubarium does not have this task. Remove it, or use a newer page.',
   try: 'Try',

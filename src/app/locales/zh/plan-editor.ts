@@ -88,6 +88,7 @@ export const messages: typeof english = {
   newSeed: '换一个故障',
   earlierVersions: (versions) => `之前 ${versions} 个版本的作答同样计分`,
   editAssignment: '编辑作业',
+  showsSolution: '这是一份练习用的作业，学生可以查看解法。',
   comesLater: (title) => `需要先学“${title}”，但它排在后面。`,
   unknownTask: '当前版本的 Kubarium 没有这项任务。请移除它，或使用更新的页面。',
   try: '试做',

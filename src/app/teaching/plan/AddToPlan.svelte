@@ -5,7 +5,7 @@
   import { notify } from '../../ui/notices.svelte.ts';
   import { ownAssignments } from '../assignment/own-assignments.ts';
   import { addChoice, choiceOfAssignment } from './choices.ts';
-  import { PlanEditor } from './editor.svelte.ts';
+  import { PlanEditor } from './plan-editor.svelte.ts';
   import { type Destination, remember } from './make-assignment.ts';
   import { editorMessages } from './messages.ts';
   import { ownPlans } from './own-plans.ts';

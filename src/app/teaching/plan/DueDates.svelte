@@ -2,7 +2,7 @@
   /** Fills in the due dates of all weeks from the first one. */
   import { type CoursePlan, isDay } from '../../../worker/for-plans.ts';
   import Button from '../../ui/Button.svelte';
-  import type { PlanEditor } from './editor.svelte.ts';
+  import type { PlanEditor } from './plan-editor.svelte.ts';
   import { editorMessages } from './messages.ts';
 
   let { plan, editor }: { plan: CoursePlan; editor: PlanEditor } = $props();

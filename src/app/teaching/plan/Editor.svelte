@@ -8,7 +8,7 @@
   import Button from '../../ui/Button.svelte';
   import { ownAssignments } from '../assignment/own-assignments.ts';
   import DueDates from './DueDates.svelte';
-  import { PlanEditor } from './editor.svelte.ts';
+  import { PlanEditor } from './plan-editor.svelte.ts';
   import { insertWeek } from './edits.ts';
   import { focusById } from './focus.ts';
   import GiveOut from './GiveOut.svelte';

@@ -12,7 +12,7 @@
     searchChoices,
     type TaskType,
   } from './choices.ts';
-  import type { PlanEditor } from './editor.svelte.ts';
+  import type { PlanEditor } from './plan-editor.svelte.ts';
   import { makeAssignmentFor } from './make-assignment.ts';
   import { editorMessages } from './messages.ts';
   import { totalsOf } from './totals.ts';

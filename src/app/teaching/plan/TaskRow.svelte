@@ -13,10 +13,10 @@
     type PlanWeek,
   } from '../../../worker/for-plans.ts';
   import { messages as onCall } from '../../learning/on-call/messages.ts';
-  import { factsOf } from '../../learning/plan/task-facts.ts';
+  import { entryOf, factsOf } from '../../learning/plan/task-facts.ts';
   import Button from '../../ui/Button.svelte';
   import { type OwnAssignment, ownAssignments } from '../assignment/own-assignments.ts';
-  import type { PlanEditor } from './editor.svelte.ts';
+  import type { PlanEditor } from './plan-editor.svelte.ts';
   import { placeTask, replaceTask } from './edits.ts';
   import { focusById } from './focus.ts';
   import { editorMessages } from './messages.ts';
@@ -41,6 +41,9 @@
   const isKnown = $derived(href !== undefined);
   const assignment = $derived(
     task.kind === 'assignment' ? ownAssignments.find(task.lesson) : undefined,
+  );
+  const showsSolution = $derived(
+    task.kind === 'assignment' && entryOf(task.lesson)?.kind === 'lesson',
   );
   const incident = $derived(task.kind === 'incident' ? parseIncidentId(task.lesson) : undefined);
   const { weeks } = $derived(own.plan);
@@ -115,6 +118,7 @@
         </Button>
       </span>
     {/if}
+    {#if showsSolution && task.points > 0}<span class="warning">{words.showsSolution}</span>{/if}
     {#each late as required (required.id)}
       <span class="warning">{words.comesLater(factsOf(required).title)}</span>
     {/each}

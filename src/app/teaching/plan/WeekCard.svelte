@@ -8,7 +8,7 @@
     type PlanWeek,
   } from '../../../worker/for-plans.ts';
   import Button from '../../ui/Button.svelte';
-  import type { PlanEditor } from './editor.svelte.ts';
+  import type { PlanEditor } from './plan-editor.svelte.ts';
   import { changeWeek, moveWeek, outcomesOf } from './edits.ts';
   import { focusById } from './focus.ts';
   import { editorMessages } from './messages.ts';

@@ -19,7 +19,7 @@ import { examEntries } from '../../learning/practice/library.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { type OwnAssignment, ownAssignments } from '../assignment/own-assignments.ts';
-import type { PlanEditor } from './editor.svelte.ts';
+import type { PlanEditor } from './plan-editor.svelte.ts';
 import { type Edit, placeTask } from './edits.ts';
 import { editorMessages } from './messages.ts';
 import { newDraw, newId, newIncident } from './new-plan.ts';

@@ -2,13 +2,31 @@ import { entries } from 'virtual:lessons/list';
 import { describe, expect, it } from 'vitest';
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { lessonLanguages } from '../../../lib/languages.ts';
-import { type PlanTask, readPlan, tasksOf } from '../../../worker/for-plans.ts';
+import {
+  givenOut,
+  learnersPackOf,
+  type PlanTask,
+  readPlan,
+  tasksOf,
+} from '../../../worker/for-plans.ts';
+import { maxLinkLength } from '../../learning/packs/pack-link.ts';
 import { examEntries } from '../../learning/practice/library.ts';
+import { packText } from '../../session/share.ts';
+import { fillDueDates, placeTask } from './edits.ts';
 import { adaptedCopy } from './new-plan.ts';
 import { latePrerequisites } from './prerequisites.ts';
 import { readyPlans } from './ready-plans.ts';
 
 const entryOf = (lesson: string) => entries.find(({ id }) => id === lesson);
+/** With its solution and both languages, it is longer than one from the form. */
+const assignment = import.meta.glob<string>(
+  '../../../../lessons/assignments/graded-web-service/*.{yaml,md}',
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+);
 const plans = lessonLanguages.flatMap(readyPlans);
 const seedOf = (task: PlanTask): string => (task.kind === 'exam' ? `${task.seed}` : task.lesson);
 
@@ -36,6 +54,19 @@ describe.each(plans)('$id in $language', (plan) => {
       listed.map(({ lesson }) => [lesson, entryOf(lesson)?.kind.replace('challenge', 'lesson')]),
     ).toEqual(listed.map(({ lesson, kind }) => [lesson, kind]));
     expect(new Set(listed.map(seedOf)).size).toBe(listed.length);
+  });
+
+  it('fits into a link together with an assignment of the teacher', () => {
+    const own = adaptedCopy(fillDueDates('2030-02-22', 7)(plan));
+    const task: PlanTask = { id: 'mine', kind: 'assignment', lesson: 'mine', points: 20 };
+    const changed = {
+      ...own,
+      plan: placeTask(task, 'w1')(own.plan),
+      sources: { mine: assignment },
+    };
+    const pack = learnersPackOf(givenOut(changed));
+    expect(Object.keys(pack.files)).toHaveLength(3);
+    expect(packText(JSON.stringify(pack)).length).toBeLessThan(maxLinkLength - 200);
   });
 
   it('has no lesson before its prerequisite', () => {

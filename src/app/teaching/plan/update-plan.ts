@@ -2,7 +2,7 @@
 import { mergeCopies, type OwnPlan, tasksOf } from '../../../worker/for-plans.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { ownAssignments } from '../assignment/own-assignments.ts';
-import { PlanEditor } from './editor.svelte.ts';
+import { PlanEditor } from './plan-editor.svelte.ts';
 import { replaceLesson } from './edits.ts';
 import { ownPlans } from './own-plans.ts';
 import { readPlanFile } from './plan-files.ts';

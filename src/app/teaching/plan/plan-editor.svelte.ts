@@ -22,7 +22,7 @@ interface Undo {
 /** The characters of a plan's own lessons. Local storage has about five million for everything. */
 const MAX_SOURCE_LENGTH = 1_000_000;
 
-/** It outlasts the editor, which closes while the teacher makes an assignment. */
+/** The undo stack outlasts the editor, which closes while the teacher makes an assignment. */
 let undos = $state.raw<readonly Undo[]>([]);
 
 export class PlanEditor {
