@@ -254,7 +254,8 @@
   .typed {
     pointer-events: none;
   }
-  .class :global(.lens) {
+  .class :global(.lens),
+  .typed :global(.scrollbar) {
     display: none;
   }
   .panes {
