@@ -173,7 +173,7 @@
             {/if}
             {#if done?.visitors}
               <div class="visitors">
-                <TrafficChart {...done.visitors} height={84} isSideBySide hidesLowLatency />
+                <TrafficChart {...done.visitors} height={84} isSideBySide hasLatency={false} />
               </div>
             {/if}
             {@render blocks(said.done, done?.names ?? {})}

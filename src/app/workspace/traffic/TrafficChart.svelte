@@ -17,8 +17,7 @@
     /** In pixels. Without it, the chart fills its place in a grid. */
     height?: number;
     isSideBySide?: boolean;
-    /** Whether to leave out the latency while answers are fast, which makes its plot look empty. */
-    hidesLowLatency?: boolean;
+    hasLatency?: boolean;
     onFailure?: ((request: VisitorRequest) => void) | undefined;
   }
 
@@ -27,7 +26,7 @@
     maxMs = 0,
     height,
     isSideBySide = false,
-    hidesLowLatency = false,
+    hasLatency = true,
     onFailure,
     ...given
   }: Props = $props();
@@ -38,10 +37,6 @@
   const words = $derived(trafficMessages.current);
   const data = $derived({ ...given, buckets: bucketsIn(given.buckets, given) });
   const total = $derived(sumBuckets(data.buckets));
-  const hasLatency = $derived(
-    !hidesLowLatency ||
-      data.buckets.some((bucket) => bucket.failed === 0 && meanMsOf(bucket) > MIN_LATENCY_MS),
-  );
   const rateLimit = $derived(roundUp(Math.max(maxRate, peakRateOf(data.buckets))));
   const latencyLimit = $derived(
     roundUp(Math.floor(Math.max(MIN_LATENCY_MS, maxMs, total.slowestMs))),

@@ -196,7 +196,7 @@
         period={count}
         now={now < end ? now : undefined}
         isSideBySide={!hasDetails || width >= SMALL}
-        hidesLowLatency={isPresenting && !hasDetails}
+        hasLatency={!isPresenting || hasDetails}
         onFailure={show}
       />
       {#if hasDetails}<TrafficDetails {traffic} {span} onFailure={show} />{/if}
