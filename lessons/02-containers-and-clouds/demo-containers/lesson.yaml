@@ -19,7 +19,7 @@ steps:
       - {id: built, cel: 'builds.exists(b, "learner/shop:v2" in b.names && b.built == 1)'}
     wait: 5s
   - id: run
-    subject: {show: image-layers, of: pod/shop-a}
+    subject: {show: image-layers}
     camera:
       - {cue: pulling, when: 'size(pods) > 0', speed: 1}
     goals:

@@ -88,10 +88,10 @@ steps:
     wait: 15s
 solutions:
   shown:
-    find-it: ['kubectl apply -f orders.yaml', {wait: 5s}, 'kubectl get pods; kubectl get pods -n shop']
-    switch-namespace: ['kubectl config set-context --current --namespace=shop; kubectl get pods']
+    find-it: ['kubectl apply -f orders.yaml', {wait: 5s}, 'kubectl get pods', 'kubectl get pods -n shop']
+    switch-namespace: ['kubectl config set-context --current --namespace=shop', 'kubectl get pods']
     delete-the-pod: ['kubectl delete pod -l app=orders', {wait: 6s}, 'kubectl get pods']
     read-the-log: ['kubectl describe pod -l app=orders', 'kubectl logs deploy/orders']
     quick-fix: ['kubectl set env deploy/orders DB_HOST=db']
     apply-the-old-file: ['kubectl apply -f orders.yaml']
-    fix-the-file: ['sed -i s/old-db/db/ orders.yaml', 'kubectl diff -f orders.yaml | grep value:; kubectl apply -f orders.yaml']
+    fix-the-file: ['sed -i s/old-db/db/ orders.yaml', 'kubectl diff -f orders.yaml | grep value:', 'kubectl apply -f orders.yaml']
