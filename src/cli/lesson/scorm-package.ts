@@ -10,7 +10,12 @@ import { describeSystemError } from '../files.ts';
 import { packLessons, warnOfBuiltInId } from './author/pack.ts';
 import { loadLesson } from './author/playthrough.ts';
 import { LessonFolder } from './folder.ts';
-import { isLanguage, languageCodes, lessonLanguageFor } from '../../lib/languages.ts';
+import {
+  isLanguage,
+  languageCodes,
+  type LessonLanguage,
+  lessonLanguageFor,
+} from '../../lib/languages.ts';
 import type { ExamEntry } from '../../lesson/exam/exam.ts';
 import { readPack } from '../../lesson/pack.ts';
 import { tasksOf } from '../../lesson/plan/plan.ts';
@@ -71,7 +76,9 @@ export function scormFiles(
   if (planFile !== undefined && (requested.length > 1 || seed !== undefined))
     throw new UsageError("a plan's file has all tasks and seeds: name no other, and omit --seed");
   const { outline, pack } =
-    planFile === undefined ? contentsOfIds(requested, options) : contentsOfPlan(planFile, options);
+    planFile === undefined
+      ? contentsOfIds(requested, options, lessonLanguageFor(language))
+      : contentsOfPlan(planFile, options);
   const page = readPageFiles(built);
   const own = packageFiles(outline, { pageFiles: Object.keys(page), pack, language, bugAddress });
   const bytes = Object.fromEntries(
@@ -124,7 +131,8 @@ function readPlanText(file: string): string {
 
 function contentsOfIds(
   requested: readonly string[],
-  { bundled, folder, language, seed }: ScormOptions,
+  { bundled, folder, seed }: ScormOptions,
+  language: LessonLanguage,
 ): Contents {
   const ids = [...new Set(requested.map((id) => id.replace(/^exams\//, '')))];
   const builtIn = new LessonFolder(bundled);
@@ -137,7 +145,7 @@ function contentsOfIds(
         seed === undefined
           ? {}
           : { seed, setCode: setCodeOfExam(valueOf(readExam(builtIn.read, id, seed))) };
-      return { id, title: title[lessonLanguageFor(language)], lesson: id, isExam: true, ...drawn };
+      return { id, title: title[language], lesson: id, isExam: true, ...drawn };
     }
     if (existsSync(join(folder, examFile(id))))
       throw new UsageError(`${id} is not a built-in exam, and a package cannot add exams`, 1);
@@ -145,7 +153,7 @@ function contentsOfIds(
     const { lesson } = source;
     if (lesson.kind === 'demo' || lesson.kind === 'sandbox')
       throw new UsageError(`${id} is a ${lesson.kind}, and has no score to report`, 1);
-    return itemOfLesson(source, lessonLanguageFor(language));
+    return itemOfLesson(source, language);
   });
   if (seed !== undefined && !items.some(({ isExam }) => isExam))
     throw new UsageError('in a package, --seed is only for mock exams and practice sets');

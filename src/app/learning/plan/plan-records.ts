@@ -31,7 +31,9 @@ function parseRecords(json: unknown): PlanRecords | undefined {
     learnerId: learnerId.slice(0, maxLearnerIdLength),
     seen: Object.fromEntries(plans.flatMap((plan) => ('problem' in plan ? [] : [[plan.id, plan]]))),
     handIns: Object.fromEntries(
-      Object.entries(handIns).filter((entry): entry is [string, HandIn] => isHandIn(entry[1])),
+      Object.entries<unknown>(handIns).filter((entry): entry is [string, HandIn] =>
+        isHandIn(entry[1]),
+      ),
     ),
   };
 }
