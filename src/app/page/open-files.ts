@@ -1,5 +1,6 @@
 /** Opens files that the user imports or drops on the page. */
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
+import { can } from '../route/capabilities.ts';
 import { readFileText } from '../session/read-file.ts';
 import { lifecycle } from '../state/lifecycle.svelte.ts';
 import { navigation } from '../state/navigation.svelte.ts';
@@ -98,7 +99,7 @@ async function reportImport(session: SessionFile, file: string): Promise<void> {
   const [shown, text] = [currentNotice(), i18n.current.sessionImported];
   // A warning stays: it lists differences, or says why a later file was refused.
   if (shown?.kind === 'bad') showNotice({ ...shown, text: `${shown.text}\n${file}: ${text}` });
-  else notify(text, 'good');
+  else if (can.useStorage) notify(text, 'good');
   if (!('result' in session)) return;
   const opened = lifecycle.session;
   const { verifyCertificate } = await import('../learning/progress/certificate.ts');

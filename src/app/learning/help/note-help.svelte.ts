@@ -1,6 +1,7 @@
 /** Notes the help that the learner uses in the open lesson. */
 import { untrack } from 'svelte';
 import { parseTaskName, type StepHelp } from '../../../worker/for-lessons.ts';
+import { can } from '../../route/capabilities.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { stepsIn, storedProgress } from '../progress/stored-progress.ts';
@@ -12,7 +13,7 @@ import { usedHelp } from './used-help.ts';
  */
 export function noteHelp(help: StepHelp, step = (lifecycle.firstStep ?? world.lesson)?.step): void {
   const { lessonId: id } = world;
-  if (id === undefined || step === undefined || parseTaskName(id)) return;
+  if (!can.save || id === undefined || step === undefined || parseTaskName(id)) return;
   const isSolved = stepsIn(storedProgress.read().steps, id).includes(step);
   const isSolvedHere =
     !world.lesson?.isShown &&

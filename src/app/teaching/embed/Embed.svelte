@@ -6,7 +6,6 @@
    */
   import { onMount } from 'svelte';
   import Button from '../../ui/Button.svelte';
-  import { closeNotice, currentNotice } from '../../ui/notices.svelte.ts';
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
   import { pageOptions } from '../../route/page-options.ts';
@@ -163,8 +162,6 @@
     world.pause();
     if (at === undefined) return;
     await lifecycle.until(() => !lifecycle.isOpening);
-    // The notice that a session was opened would cover the console.
-    if (currentNotice()?.kind === 'good') closeNotice();
     await world.director?.seek(Math.min(at, world.playback.until));
   }
 
