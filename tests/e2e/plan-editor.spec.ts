@@ -187,8 +187,8 @@ test('a plan carries an imported lesson, and is a file if it is too long for a l
   await page.evaluate(() => (location.hash = 'plans'));
   await button(page, 'New empty plan').click();
   await button(page, 'Add a task').click();
-  await button(page, 'Add: 增加一个副本').click();
-  await expect(button(page, 'Added: 增加一个副本')).toBeVisible();
+  await button(page, 'Add: Deployment：增加一个副本').click();
+  await expect(button(page, 'Added: Deployment：增加一个副本')).toBeVisible();
   await button(page, 'Done').click();
   await page.getByLabel('Points for').fill('5000');
   await week(page, 1).getByLabel('Your notes').fill('A private note');
@@ -213,9 +213,9 @@ test('a plan carries an imported lesson, and is a file if it is too long for a l
   await page.goBack();
   const [tried] = await Promise.all([
     context.waitForEvent('page'),
-    page.getByRole('link', { name: /^Try in a new tab: 增加/ }).click(),
+    page.getByRole('link', { name: /^Try in a new tab: Deployment：增加/ }).click(),
   ]);
-  await expect(tried).toHaveTitle(/^增加一个副本/);
+  await expect(tried).toHaveTitle(/^Deployment：增加一个副本/);
   await tried.close();
 
   const unrepeated = Array.from({ length: 4000 }, (_, i) =>

@@ -32,6 +32,7 @@ export const messages = {
     exams: 'exam results',
     runningExams: 'running exams',
     incidents: 'incidents',
+    help: 'notes on the help that was used',
     packs: 'lesson packs',
     assignment: 'assignment draft',
     assignments: 'assignments',

@@ -29,6 +29,7 @@ export const messages: typeof english = {
     exams: '考试成绩',
     runningExams: '进行中的考试',
     incidents: '值班记录',
+    help: '求助记录',
     packs: '课程包',
     assignment: '作业草稿',
     assignments: '作业',
