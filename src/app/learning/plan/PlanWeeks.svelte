@@ -34,11 +34,13 @@
 </script>
 
 <div class="weeks">
-  {#each plan.weeks as week (week.id)}
+  {#each plan.weeks as week, place (week.id)}
     {@const outcomes = week.outcomes.filter((outcome) => outcome.trim() !== '')}
     <section class:current={week === schedule?.next?.week} aria-labelledby="{id}-{week.id}">
       <div class="heading">
-        <h2 id="{id}-{week.id}" lang={plan.language}>{week.title}</h2>
+        <h2 id="{id}-{week.id}" lang={plan.language}>
+          {/\d/.test(week.title) ? week.title : `${place + 1}. ${week.title}`}
+        </h2>
         <p class="number">{summaryOf(week)}</p>
       </div>
       {#if outcomes.length > 0}

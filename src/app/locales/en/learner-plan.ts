@@ -19,7 +19,8 @@ export const messages = {
   resume: 'Continue',
   allDone: 'You have done every task that has points.',
   useMenu: 'Open each task from your learning platform’s menu, so that it records your score.',
-  demoAbout: 'Your teacher shows this demo in class. Below are the speaker’s notes.',
+  demoAbout:
+    'Below are your teacher’s notes. To see only the demo, choose “Watch it”, and press the → key for each step.',
   watchDemo: 'Watch it',
   overdue: 'Overdue',
   overdueCount: (tasks: number) => `${count(tasks, 'task')} overdue`,

@@ -17,7 +17,7 @@ export const messages: typeof english = {
   resume: '继续',
   allDone: '你已完成所有计分的任务。',
   useMenu: '请从学习平台的目录打开每项任务，这样平台才会记录你的成绩。',
-  demoAbout: '这是老师在课上做的演示，下面是讲稿。',
+  demoAbout: '下面是老师的讲稿。如果只想看演示，请点击“观看演示”，然后按 → 键逐步播放。',
   watchDemo: '观看演示',
   overdue: '已逾期',
   overdueCount: (tasks) => `${tasks} 项任务已逾期`,
