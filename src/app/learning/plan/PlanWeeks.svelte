@@ -19,6 +19,10 @@
   // A learning platform records a task only if its own menu has opened it.
   const isLink = $derived(progress !== undefined && can.navigate);
 
+  /** Numbers a week, unless the teacher has done so. */
+  const headingOf = ({ title }: PlanWeek, place: number): string =>
+    /\d/.test(title) ? title : `${place + 1}. ${title}`;
+
   function summaryOf({ tasks, due }: PlanWeek): string {
     const minutes = tasks.reduce((sum, task) => sum + factsOf(task).minutes, 0);
     const points = tasks.reduce((sum, task) => sum + task.points, 0);
@@ -39,7 +43,7 @@
     <section class:current={week === schedule?.next?.week} aria-labelledby="{id}-{week.id}">
       <div class="heading">
         <h2 id="{id}-{week.id}" lang={plan.language}>
-          {/\d/.test(week.title) ? week.title : `${place + 1}. ${week.title}`}
+          {headingOf(week, place)}
         </h2>
         <p class="number">{summaryOf(week)}</p>
       </div>
