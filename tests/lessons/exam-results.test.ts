@@ -150,7 +150,7 @@ describe('lesson results', () => {
       '"File","Note","Points","Max points","Passed","Practice mode","Seed","Minutes used","CKA: Workloads and scheduling (of 6)","KCNA: ',
     );
     expect(csv[1]).toBe(
-      `"Ada","small",,,50,"no",,,,"2026-03-01 09:30","ada.json","${copies}",3,6,"yes","yes",7,6,3,,,,,3,"\t0.1.0",,"\t${currentRelease}",,`,
+      `"Ada","small",,,50,"no",,,,"2026-03-01 09:30","ada.json","${copies}",3,6,"yes","yes",7,6,3,,,,,3,"\t0.1.0",,"\t${currentRelease}",,,"S"`,
     );
     expect(csv[2]).toMatch(/^"Bo","your-first-pod",1,4,25,"no",.*",{12}1,"\t0.1.0",,/);
   });

@@ -10,8 +10,6 @@
 
   let { row, module }: { row: ResultRow; module: LessonModule | undefined } = $props();
 
-  const MAX_FINDINGS = 4;
-
   const words = $derived(struggleMessages.current);
   const { mark } = $derived(row);
   const steps = $derived(module?.lesson.steps ?? []);
@@ -55,7 +53,7 @@
           </span>
           {#if review.verdict !== 'clean'}
             <ul>
-              {#each describeFindings(review, reviewWords.current).slice(0, MAX_FINDINGS) as line (line)}
+              {#each describeFindings(review, reviewWords.current) as line (line)}
                 <li>
                   {line.text.replaceAll('`', '')}{line.goal && sentenceOf(review.step, line.goal)}
                 </li>
