@@ -326,6 +326,7 @@ describe('languages', () => {
     'src/lesson/check/gates/mutants.ts': 'the words that a gate looks for in Chinese lessons',
     'src/lesson/check/gates/prose.ts': 'the gate for the wording of Chinese lessons',
     'src/lesson/check/guessing/strategies.ts': 'words that give an option away',
+    'src/lesson/gradebook': 'the headings of class lists, and the words of platforms',
     'src/lesson/read/numbers.ts': 'Chinese numerals and units',
     'src/lesson/scorm': 'shown by the learning platform, or without JavaScript',
     'src/lesson/exams-data.ts': "lesson content: the exams' curricula",
