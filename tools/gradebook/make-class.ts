@@ -46,11 +46,11 @@ function nameOf(learner: number): string {
   return `${given} ${family[last >> 1]}`;
 }
 
-/** Takes a lesson on a cluster and at a pace of the learner's own. Every fifth result lacks its last step. */
+/** Takes a lesson at a pace of the learner's own. Every fifth result lacks its last step. */
 function takeLesson(learnerNumber: number, task: number): ResultFile {
   const source = readSource(classLessons[task] as string);
   const { lesson } = source;
-  const learner = new Learner(lesson, learnerNumber);
+  const learner = new Learner(lesson);
   const [solution = ''] = Object.keys(source.proofs.solutions);
   const stopsEarly = (learnerNumber + task) % 5 === 4 && lesson.steps.length > 1;
   const steps = stopsEarly ? lesson.steps.slice(0, -1) : lesson.steps;
