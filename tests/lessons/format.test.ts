@@ -43,5 +43,7 @@ it('lessons/FORMAT.md is a valid lesson and lists every key', () => {
     'every-key',
   );
   expect(problems.map((problem) => formatProblem(problem))).toEqual([]);
-  expect([...known].filter((key) => !new RegExp(`\\b${key}:`).test(yaml))).toEqual([]);
+  // A lesson has one kind, so the keys of an assignment are in an example of their own.
+  const examples = yaml + /^```text\nkind: assignment\n(.*?)^```/ms.exec(manual)?.[1];
+  expect([...known].filter((key) => !new RegExp(`\\b${key}:`).test(examples))).toEqual([]);
 });
