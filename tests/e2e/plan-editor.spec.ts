@@ -205,7 +205,7 @@ test('a plan carries an imported lesson, and is a file if it is too long for a l
 
   await page.emulateMedia({ media: 'print' });
   await expect(page.getByRole('row')).toHaveText(/增加一个副本.*1000 points/s);
-  await expect(page.locator('main')).not.toContainText('A private note', { useInnerText: true });
+  await expect(page.getByRole('main')).not.toContainText('A private note', { useInnerText: true });
   await page.emulateMedia({ media: 'screen' });
 
   await page.getByRole('link', { name: 'Catalogue', exact: true }).click();
