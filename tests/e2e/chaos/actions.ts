@@ -16,6 +16,7 @@ import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
 import { compareWithCopy } from './same-view.ts';
+import { teach, teachingVariants } from './teaching.ts';
 import * as time from './time-travel.ts';
 import * as typing from './typing.ts';
 import type { User } from './user.ts';
@@ -103,6 +104,7 @@ export const actions: Readonly<Record<string, Action>> = {
   },
   catalogue: { weight: 1, run: navigation.openCatalogue },
   path: { weight: 1, variants: ['run', 'exam', 'teach'], run: navigation.visitPath },
+  teach: { weight: 2, variants: teachingVariants, run: teach },
   dialog: { weight: 2, variants: ['help', 'stored-work'], run: navigation.visitDialog },
   lesson: {
     weight: 1,

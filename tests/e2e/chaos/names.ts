@@ -7,6 +7,8 @@ import { messages as enExperiments } from '../../../src/app/locales/en/experimen
 import { messages as enDeploy } from '../../../src/app/locales/en/deploy.ts';
 import { messages as enFiles } from '../../../src/app/locales/en/home-files.ts';
 import { messages as enImageCard } from '../../../src/app/locales/en/image-card.ts';
+import { messages as enMarks } from '../../../src/app/locales/en/marks.ts';
+import { messages as enPlanEditor } from '../../../src/app/locales/en/plan-editor.ts';
 import { messages as enNewCluster } from '../../../src/app/locales/en/new-cluster.ts';
 import { messages as enPage } from '../../../src/app/locales/en/page.ts';
 import { messages as enStarts } from '../../../src/app/locales/en/starting-points.ts';
@@ -20,6 +22,8 @@ import { messages as zhExperiments } from '../../../src/app/locales/zh/experimen
 import { messages as zhDeploy } from '../../../src/app/locales/zh/deploy.ts';
 import { messages as zhFiles } from '../../../src/app/locales/zh/home-files.ts';
 import { messages as zhImageCard } from '../../../src/app/locales/zh/image-card.ts';
+import { messages as zhMarks } from '../../../src/app/locales/zh/marks.ts';
+import { messages as zhPlanEditor } from '../../../src/app/locales/zh/plan-editor.ts';
 import { messages as zhNewCluster } from '../../../src/app/locales/zh/new-cluster.ts';
 import { messages as zhPage } from '../../../src/app/locales/zh/page.ts';
 import { messages as zhStarts } from '../../../src/app/locales/zh/starting-points.ts';
@@ -45,8 +49,10 @@ export const names = {
   deploy: namesIn(enDeploy, zhDeploy),
   files: namesIn(enFiles, zhFiles),
   imageCard: namesIn(enImageCard, zhImageCard),
+  marks: namesIn(enMarks, zhMarks),
   newCluster: namesIn(enNewCluster, zhNewCluster),
   page: namesIn(enPage, zhPage),
+  planEditor: namesIn(enPlanEditor, zhPlanEditor),
   starts: namesIn(enStarts, zhStarts),
   traffic: namesIn(enTraffic, zhTraffic),
   whatIf: namesIn(enWhatIf, zhWhatIf),

@@ -19,7 +19,7 @@ const catalogueExit = (user: User): Locator =>
     .button(names.catalogue((m) => m.backToLesson))
     .or(user.button(names.catalogue((m) => m.backToCluster)));
 
-const isCatalogue = (hash: string): boolean => hash === '#lessons' || hash.startsWith('#path=');
+const isCatalogue = (hash: string): boolean => /^#(lessons|path|plans?|marks)\b/.test(hash);
 
 const isCatalogueOpen = async ({ page }: User): Promise<boolean> =>
   isCatalogue(await page.evaluate(() => location.hash));
