@@ -16,6 +16,7 @@ setup:
   until: 'isReady(deploy["reporter"], 1) && isReady(deploy["worker"], 1) && can("system:serviceaccount:default:backup", "delete", "nodes", "")'
 steps:
   - id: grant
+    subject: {show: permissions, of: [deploy/reporter, sa/reporter], numbers: []}
     goals:
       - id: runs-as
         points: 2
@@ -27,14 +28,19 @@ steps:
         points: 2
         cel: 'can("system:serviceaccount:default:reporter", "list", "pods", "shop") && extraPermissions("system:serviceaccount:default:reporter", ["get,list pods in shop"]) == []'
   - id: reduce
+    subject: {show: permissions, of: sa/backup, numbers: []}
     goals:
       - id: backup-limited
-        points: 3
+        points: 2
         cel: 'extraPermissions("system:serviceaccount:default:backup", ["get,list configmaps"]) == []'
       - id: backup-works
         points: 2
         cel: 'missingPermissions("system:serviceaccount:default:backup", ["get,list configmaps"]) == []'
+      - id: others-unchanged
+        points: 1
+        cel: 'gainedPermissionsExcept(["system:serviceaccount:default:backup"]) == []'
   - id: restrict
+    subject: {show: pod, of: deploy/worker, fields: [security], numbers: []}
     goals:
       - id: user
         points: 2
@@ -44,7 +50,7 @@ steps:
         cel: '!securityContextOf(deploy["worker"]).allowPrivilegeEscalation'
       - id: no-capabilities
         points: 1
-        cel: '"ALL" in securityContextOf(deploy["worker"]).capabilities.drop'
+        cel: '"ALL" in securityContextOf(deploy["worker"]).capabilities.drop && size(securityContextOf(deploy["worker"]).capabilities.add) == 0'
       - id: worker-ready
         points: 1
         cel: 'isReady(deploy["worker"], 1)'
@@ -76,5 +82,12 @@ rejects:
       fails: [nothing-else]
   only-removed:
     reduce: {run: ['kubectl delete clusterrolebinding temporary-fix'], fails: [backup-works]}
+  whole-group:
+    reduce:
+      run:
+        - 'kubectl create clusterrole configmap-reader --verb=get,list --resource=configmaps'
+        - 'kubectl create clusterrolebinding all --clusterrole=configmap-reader --group=system:serviceaccounts'
+        - 'kubectl delete clusterrolebinding temporary-fix'
+      fails: [others-unchanged]
 waive:
   G4 reduce/wrong-name-2: The task leaves the name of the binding to the learner.

@@ -11,6 +11,7 @@ setup:
   until: 'isReady(deploy["api"], 2) && isReady(deploy["site"], 2) && isReady(deploy["cart"], 2)'
 steps:
   - id: settings
+    subject: {of: [deploy/api, cm/api-config, secret/api-db], fields: [env, pods], numbers: []}
     goals:
       - id: from-configmap
         points: 3
@@ -22,6 +23,7 @@ steps:
         points: 1
         cel: 'isReady(deploy["api"], 2)'
   - id: page
+    subject: {of: [deploy/site, cm/site-page], fields: [mounts, .data, pods], numbers: []}
     goals:
       - id: page-stored
         points: 1
@@ -33,13 +35,14 @@ steps:
         points: 1
         request: {to: deploy/site, port: 80, body: Closed on Monday}
   - id: probes
+    subject: {show: probes, of: deploy/cart}
     goals:
       - id: no-traffic
         points: 2
-        cel: 'urlPath(containerOf(deploy["cart"]).readinessProbe.httpGet.path) == "/" && portOf(deploy["cart"], containerOf(deploy["cart"]).readinessProbe.httpGet.port) == 80'
+        cel: 'urlPath(containerOf(deploy["cart"]).readinessProbe.httpGet.path) == "/" && portOf(deploy["cart"], containerOf(deploy["cart"]).readinessProbe.httpGet.port) == 80 && containerOf(deploy["cart"]).readinessProbe.httpGet.scheme == "HTTP" && containerOf(deploy["cart"]).readinessProbe.initialDelaySeconds <= 60 && containerOf(deploy["cart"]).readinessProbe.periodSeconds <= 60'
       - id: restart
         points: 2
-        cel: 'urlPath(containerOf(deploy["cart"]).livenessProbe.httpGet.path) == "/" && portOf(deploy["cart"], containerOf(deploy["cart"]).livenessProbe.httpGet.port) == 80'
+        cel: 'urlPath(containerOf(deploy["cart"]).livenessProbe.httpGet.path) == "/" && portOf(deploy["cart"], containerOf(deploy["cart"]).livenessProbe.httpGet.port) == 80 && containerOf(deploy["cart"]).livenessProbe.httpGet.scheme == "HTTP" && containerOf(deploy["cart"]).livenessProbe.initialDelaySeconds <= 60 && containerOf(deploy["cart"]).livenessProbe.periodSeconds <= 60'
       - id: cart-ready
         points: 1
         cel: 'isReady(deploy["cart"], 2)'

@@ -11,28 +11,31 @@ setup:
   until: 'isReady(deploy["notes"], 1) && isReady(deploy["training"], 2)'
 steps:
   - id: volume
+    subject: {show: volume, of: deploy/notes}
     goals:
       - id: claim-bound
         points: 3
         cel: 'pvc["notes-data"].status.phase == "Bound" && pvc["notes-data"].spec.volumeName == "disk-1"'
       - id: claim-mounted
         points: 2
-        cel: 'mountAt(deploy["notes"], "/data").sources == ["PersistentVolumeClaim/notes-data"]'
+        cel: 'mountAt(deploy["notes"], "/data").sources == ["PersistentVolumeClaim/notes-data"] && !mountAt(deploy["notes"], "/data").readOnly'
       - id: notes-ready
         points: 1
         cel: 'isReady(deploy["notes"], 1)'
   - id: resources
+    subject: {show: placement, of: deploy/search, path: fit, fields: [requests, verdicts], numbers: []}
     goals:
       - id: requests
         points: 2
-        cel: 'containerOf(deploy["search"]).resources.requests.cpu == "250m" && containerOf(deploy["search"]).resources.requests.memory == "128Mi"'
+        assert: {kind: Deployment, metadata: {name: search}, spec: {template: {spec: {containers: [{resources: {requests: {cpu: 250m, memory: 128Mi}}}]}}}}
       - id: limit
         points: 2
-        cel: 'containerOf(deploy["search"]).resources.limits.memory == "256Mi"'
+        assert: {kind: Deployment, metadata: {name: search}, spec: {template: {spec: {containers: [{resources: {limits: {memory: 256Mi}}}]}}}}
       - id: search-ready
         points: 1
         cel: 'isReady(deploy["search"], 1)'
   - id: placement
+    subject: {show: placement, of: deploy/training, path: fit, fields: [labels, taints, tolerations, verdicts], numbers: []}
     setup:
       run:
         - 'kubectl label node worker-2 gpu=true'
@@ -44,7 +47,7 @@ steps:
         cel: 'tolerates(deploy["training"], "gpu=true:NoSchedule")'
       - id: only-gpu
         points: 2
-        cel: 'allowsNode(deploy["training"], no["worker-2"]) && !allowsNode(deploy["training"], no["worker-1"])'
+        cel: 'nodes.all(n, allowsNode(deploy["training"], n) == (n.metadata.name == "worker-2"))'
       - id: training-ready
         points: 1
         cel: 'isReady(deploy["training"], 2) && no["worker-2"].spec.taints.exists(t, t.key == "gpu")'

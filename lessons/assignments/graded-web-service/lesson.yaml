@@ -15,6 +15,7 @@ setup:
   until: 'isReady(deploy["blog"], 2) && isReady(deploy["docs"], 2) && svc["docs"].spec.selector.app == "manual"'
 steps:
   - id: deploy
+    subject: {show: service, of: [svc/shop, deploy/shop], fields: [ports, selector], numbers: []}
     goals:
       - id: shop-image
         points: 2
@@ -24,11 +25,12 @@ steps:
         cel: 'isReady(deploy["shop"], 3)'
       - id: shop-selected
         points: 2
-        cel: 'size(podsOf(deploy["shop"])) > 0 && sorted(podsSelectedBy(svc["shop"]).map(p, p.metadata.name)) == sorted(podsOf(deploy["shop"]).map(p, p.metadata.name))'
+        cel: 'selects(svc["shop"].spec.selector, deploy["shop"].spec.template) && sorted(podsSelectedBy(svc["shop"]).map(p, p.metadata.name)) == sorted(podsOf(deploy["shop"]).map(p, p.metadata.name))'
       - id: shop-answers
         points: 1
         request: {to: svc/shop, port: 80}
   - id: update
+    subject: {show: replicas, of: deploy/blog, fields: [revisions], numbers: []}
     goals:
       - id: blog-updated
         points: 2
@@ -38,12 +40,13 @@ steps:
         cel: 'isReady(deploy["blog"], 4)'
       - id: blog-history
         points: 1
-        cel: 'replicasets.exists(r, r.metadata.ownerReferences.exists(o, o.uid == deploy["blog"].metadata.uid) && containerOf(r).image == "nginx:1.29")'
+        cel: 'containerOf(deploy["blog"]).image.endsWith("nginx:1.30") && replicasets.exists(r, r.metadata.ownerReferences.exists(o, o.uid == deploy["blog"].metadata.uid) && containerOf(r).image == "nginx:1.29")'
   - id: repair
+    subject: {show: service, of: [svc/docs, deploy/docs], fields: [ports, selector], numbers: []}
     goals:
       - id: docs-selected
         points: 2
-        cel: 'size(podsOf(deploy["docs"])) > 0 && sorted(podsSelectedBy(svc["docs"]).map(p, p.metadata.name)) == sorted(podsOf(deploy["docs"]).map(p, p.metadata.name))'
+        cel: 'selects(svc["docs"].spec.selector, deploy["docs"].spec.template) && sorted(podsSelectedBy(svc["docs"]).map(p, p.metadata.name)) == sorted(podsOf(deploy["docs"]).map(p, p.metadata.name))'
       - id: docs-unchanged
         points: 1
         cel: 'changes(start.deploy["docs"]) == []'

@@ -2,15 +2,13 @@
 import { packText } from '../../../src/app/session/share.ts';
 import { packOfPlan, samplePlan } from '../sample-plan.ts';
 import { names } from './names.ts';
-import { leave, openCatalogue } from './navigation.ts';
+import { leave } from './navigation.ts';
 import type { User } from './user.ts';
 
 const result = 'tests/sessions/681b9d90/formats/incident.result.json';
 
-async function openPage(user: User, name: string): Promise<void> {
-  await openCatalogue(user);
-  await user.click(user.page.locator(`nav a[href="#${name}"]`));
-}
+const openPage = (user: User, name: string): Promise<void> =>
+  leave(user, () => user.page.goto(new URL(`#${name}`, user.page.url()).href));
 
 const variants: Readonly<Record<string, (user: User) => Promise<void>>> = {
   async plan(user) {

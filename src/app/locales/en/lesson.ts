@@ -158,6 +158,8 @@ export const messages = {
     points: (count: number) => `${count} ${count === 1 ? 'point' : 'points'}`,
     pointsOf: (points: number, all: number) =>
       `${points} of ${all} ${all === 1 ? 'point' : 'points'}`,
+    kept: ', kept from before',
+    notCounted: ', counts once you meet more goals',
     skip: 'Skip this step',
     confirmSkip:
       'You keep the points that you have earned. To work on this step later, you must go back on the timeline or start again.',

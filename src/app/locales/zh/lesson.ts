@@ -142,6 +142,8 @@ export const messages: LessonMessages = {
     kind: '计分作业',
     points: (count) => `${count} 分`,
     pointsOf: (points, all) => `${points} / ${all} 分`,
+    kept: '，此前已得',
+    notCounted: '，再达成其他目标后计入',
     skip: '跳过这一步',
     confirmSkip: '已得的分数会保留。之后若想再做这一步，需要在时间线上回退或重新开始。',
     oneAnswer: '只有第一次作答计分，重新开始也一样。',

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** One item of the checklist. If the goal failed for good, a button seeks to that time. */
+  import { gradeKey } from '../../../../lib/grade.ts';
   import { untrack } from 'svelte';
   import type { GoalView, StepWords } from '../../../../worker/protocol.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
@@ -29,6 +30,13 @@
   const uid = $props.id();
   const isMet = $derived(goal.isMet);
   const points = $derived(lesson.pointsFor(goal.id));
+  /** Says why the tick and the points disagree: a step counts by its best moment. */
+  const pointsNote = $derived.by(() => {
+    const { step = '', grade } = lesson.view ?? {};
+    const isEarned = grade?.earned.includes(gradeKey(step, goal.id)) ?? false;
+    if (isEarned === isMet || !points) return '';
+    return messages.current.graded[isEarned ? 'kept' : 'notCounted'];
+  });
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
   const isWorkaround = $derived(
@@ -77,7 +85,7 @@
   <div>
     <span id={uid} bind:this={label}><RichText spans={words.goals[goal.id] ?? [goal.id]} /></span>
     {#if points !== undefined}<span class="points">
-        ({messages.current.graded.points(points)})
+        ({messages.current.graded.points(points)}{pointsNote})
       </span>{/if}
     {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
     {#if brokenAt !== undefined}
