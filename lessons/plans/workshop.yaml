@@ -8,8 +8,8 @@ weeks:
       - {en: 'Explain what a cluster, a node and a Pod are.', zh: 说明什么是集群、节点和 Pod。}
       - {en: 'Change a manifest, and apply it.', zh: 修改并应用一份清单。}
     notes:
-      en: Let everyone open the plan before you start. Ask for a vote at each prediction of the demo. Learners must use the same browser all day, because it keeps their work.
-      zh: 开始前先让所有人打开教学计划。演示中每遇到预测题，都请大家举手表决。学习记录保存在浏览器里，所以学员全天要使用同一个浏览器。
+      en: For the dates, choose "all on that day". Let everyone open the plan before you start. Ask for a vote at each prediction of the demo. Learners must use the same browser all day, because it keeps their work.
+      zh: 填写日期时请选择“全部在同一天”。开始前先让所有人打开教学计划。演示中每遇到预测题，都请大家举手表决。学习记录保存在浏览器里，所以学员全天要使用同一个浏览器。
     tasks:
       - demo: one-goes-one-comes
       - {lesson: what-is-kubernetes, points: 2}

@@ -34,7 +34,13 @@ export interface RecordedAction {
   /** Set for a command that kept its terminal busy while the user went on elsewhere. */
   readonly concurrent?: { readonly terminal: string; readonly endsByItself: boolean };
   /** The steps that repeat it, or the reason why it is left out. */
-  readonly repeat: readonly Repetition[] | 'reads' | 'failed' | 'unsupported' | 'generated-name';
+  readonly repeat:
+    | readonly Repetition[]
+    | 'reads'
+    | 'failed'
+    | 'visitors'
+    | 'unsupported'
+    | 'generated-name';
 }
 
 type Draft = { -readonly [Key in keyof RecordedAction]: RecordedAction[Key] };
@@ -133,7 +139,7 @@ class ActionRecorder {
       case 'assumptions':
         return add('command', describeInput(input), [{ command: assumptionsCommand(input) }]);
       case 'visitors':
-        return add('command', describeInput(input), 'unsupported');
+        return add('command', describeInput(input), 'visitors');
       case 'visit':
         if (input.method === 'POST') add('form', input.url, 'reads');
         return;

@@ -52,6 +52,13 @@ it('reads a Chinese list in GBK, with a title and a total', () => {
   expect(read(file)).toEqual(['张三|007', 'skipped-row']);
 });
 
+it('reads the apostrophe of Windows-1252', () => {
+  expect(read(bytes('Name\nDara O', [0x92], 'Neil\nBo M', [0xfc], 'ller'))).toEqual([
+    'Dara O’Neil',
+    'Bo Müller',
+  ]);
+});
+
 it("reads Canvas's export, without its own rows", () => {
   const file = `Student,ID,SIS User ID,SIS Login ID,Section
     Points Possible,,,,

@@ -2,7 +2,7 @@
 import { formatCsv } from '../../lib/formats/csv.ts';
 import { shortList } from '../results/mark-notes.ts';
 import { englishVerdicts } from '../results/mark-review.ts';
-import { oneLine, statusOfRow } from '../results/result-row.ts';
+import { oneLine, sanitize, statusOfRow } from '../results/result-row.ts';
 import type { Cell, Column, Table, TableRow } from './table.ts';
 
 /** The English words, which the page and the command line share. */
@@ -20,7 +20,7 @@ export const englishTableWords = {
   notes: 'Notes',
   noFile: 'no file handed in',
   unlisted: 'not in the class list',
-  unreadable: 'a file cannot be read',
+  unreadable: 'not a result, or damaged',
   unverified: 'not verified',
   unmarked: 'handed in, but not marked',
   missing: 'missing',
@@ -62,7 +62,9 @@ export const rowNotes = (row: TableRow, words: TableWords = englishTableWords): 
   [
     !row.hasFiles && words.noFile,
     row.isUnlisted && words.unlisted,
-    row.unreadable.length > 0 && words.unreadable,
+    ...row.unreadable.map(
+      ({ row: { file } }) => `${sanitize(file.replace(/.*\//, ''))}: ${words.unreadable}`,
+    ),
   ].filter((note) => note !== false);
 
 export const percentOf = ({ total }: TableRow, { maxTotal }: Table): number | undefined =>

@@ -70,11 +70,11 @@ export function goalSentence(words: StepWords | undefined, goal: string, edition
   return sentenceOf(found?.goals[goal] ?? words?.questions?.[goal]?.question);
 }
 
-/** Returns a text by which a reader knows a step: its first goal, its first question, or the start of its task. */
+/** Returns a text by which a reader knows a step: its only goal, its first question, or the start of its task. */
 export function stepSentence({ goals }: Step, words: StepWords | undefined): string {
   const [question] = Object.values(words?.questions ?? {});
   return (
-    goalSentence(words, goals[0]?.id ?? '') ||
+    (goals.length === 1 && goalSentence(words, goals[0]?.id ?? '')) ||
     sentenceOf(question?.question ?? sentencesIn(words?.task ?? [])[0])
   );
 }

@@ -12,6 +12,8 @@ it.each([
   ['＝1+1', `"'＝1+1"`],
   ['Ada;=1+1', `"Ada;'=1+1"`],
   ['Anne-Marie', '"Anne-Marie"'],
+  ['2027001', '"2027001"'],
+  ['202701010101', '"\t202701010101"'],
   ['007', '"\t007"'],
 ])('writes %j so that it stays text', (text, cell) => {
   expect(formatCsv([[text]])).toBe(`\ufeff${cell}\r\n`);

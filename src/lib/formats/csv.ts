@@ -11,7 +11,7 @@ function formatCell(cell: CsvCell): string {
   if (typeof cell === 'number') return String(cell);
   // Where the list separator is a semicolon, Excel starts a new cell after one, even inside quotes.
   const text = cell.replaceAll(/(^|;)(?=[\s"]*[=+\-@＝＋－＠])/g, "$1'");
-  // A tab keeps a student number such as 007 from being converted to a number.
-  const isNumeric = /^\d[\d.e]*$/i.test(text);
+  // A tab keeps a student number such as 007 from being changed. One that Excel shows as it is needs none.
+  const isNumeric = /^\d[\d.e]*$/i.test(text) && !/^[1-9]\d{0,10}$/.test(text);
   return `"${isNumeric ? '\t' : ''}${text.replaceAll('"', '""')}"`;
 }

@@ -42,9 +42,11 @@ const decodeDos = (names: readonly Uint8Array[], codePage: string): string[] =>
     Array.from(name, (byte) => codePage[byte - 0x80] ?? String.fromCharCode(byte)).join(''),
   );
 
-/** Returns the words that are not plain ASCII. Only ASCII's signs, digits and white space separate words. */
+/** Returns the words that are not plain ASCII. Signs, digits and white space separate words. */
 const foreignWords = (names: readonly string[]): string[] =>
-  names.flatMap((name) => name.split(/[\t\n\r -@[-`{-~]/)).filter((word) => /[^ -~]/.test(word));
+  names
+    .flatMap((name) => name.split(/[\t\n\r -@[-`{-~\u00a0‘’“”–—]/))
+    .filter((word) => /[^ -~]/.test(word));
 
 /** Whether the words have only Latin letters, and few with an accent in a row. */
 const isLatin = (names: readonly string[]): boolean =>

@@ -16,6 +16,7 @@ import type { PageMessages as PageWords } from '../../locales/en/page.ts';
 import type { LessonMessages } from '../../locales/en/lesson.ts';
 import { suggestionForCloud } from './cloud-suggestions.ts';
 import { suggestionForClusters } from './clusters-suggestions.ts';
+import { hasStartingPods } from './starting-pods.ts';
 
 type SuggestionMessages = PageWords & LessonMessages;
 
@@ -29,8 +30,6 @@ export interface Suggestion {
 }
 
 const MANIFEST = 'nginx-deployment.yaml';
-/** Suggestions wait for a starting Pod for at most this many simulated ms. */
-const SETTLING_MS = 15_000;
 
 interface SuggestionContext {
   readonly model: SceneModel;
@@ -149,13 +148,7 @@ export function suggestionFor(
     ({ look, owner = '' }) => look === 'ready' && model.owners.get(owner)?.owner === deployment.uid,
   );
   // Let the last action take effect before suggesting the next.
-  const isSettling = [...model.pods.values()].some(
-    ({ look, node = '', createdAt }) =>
-      /pending|pulling|creating/.test(look) &&
-      model.machines.get(node)?.isOn &&
-      model.now - createdAt < SETTLING_MS,
-  );
-  if (isSettling) return undefined;
+  if (hasStartingPods(model)) return undefined;
   for (const step of steps) {
     const found = step({ model, words, did, hasLookedBack, deployment, pod });
     if (found !== 'done') return found;

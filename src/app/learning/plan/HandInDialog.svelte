@@ -11,6 +11,8 @@
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { progress as learner } from '../progress/progress.svelte.ts';
+  import UnsettledNote from '../progress/UnsettledNote.svelte';
+  import { messages as lessonMessages } from '../lesson/messages.ts';
   import { roundPoints } from './format.ts';
   import { messages } from './messages.ts';
   import { PlanProgress } from './plan-progress.svelte.ts';
@@ -118,9 +120,12 @@
   {/if}
   {#snippet footer()}
     <div class="outcome" role="status">
+      {#if !saved}<UnsettledNote />{/if}
       {#if problem}<p class="bad">{words[problem]}</p>{/if}
       {#if saved}
-        <p class="good">{words.saved(saved.fileName)}</p>
+        {#if progress.pointsOf(tasksOf(plan)) > saved.points}
+          <p class="bad">{lessonMessages.current.handInOutdated}</p>
+        {:else}<p class="good">{words.saved(saved.fileName)}</p>{/if}
         {#if saved.tooLarge.length > 0}<p class="bad">
             {words.tooLarge(maxSubmissionBytes / 2 ** 20, titlesOf(saved.tooLarge))}
           </p>{/if}

@@ -6,7 +6,7 @@ import { learningParts } from '../parts.ts';
 import { watchBestResults } from '../progress/best-results.ts';
 import { planRecords } from './plan-records.ts';
 import { type Schedule, scheduleOf, type TaskState } from './schedule.ts';
-import { loadPlanWork, type PlanWork } from './task-work.ts';
+import { earnedPoints, loadPlanWork, type PlanWork } from './task-work.ts';
 
 /** A running session is saved often. */
 const reloadDelayMs = 500;
@@ -35,8 +35,7 @@ export class PlanProgress {
   }
 
   pointsOf(tasks: readonly PlanTask[]): number {
-    const earned = tasks.map(({ id, points }) => points * (this.work?.get(id)?.share ?? 0));
-    return earned.reduce((sum, points) => sum + points, 0);
+    return earnedPoints(this.work, tasks);
   }
 
   /** The tasks with work that the last saved file lacks. */

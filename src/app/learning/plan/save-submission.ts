@@ -11,10 +11,12 @@ import type { ExamAttempt } from '../parts.ts';
 import { createResult, fileNameParts } from '../progress/result-file.ts';
 import { fitSubmission } from './fit-submission.ts';
 import { planRecords } from './plan-records.ts';
-import { loadPlanWork } from './task-work.ts';
+import { earnedPoints, loadPlanWork } from './task-work.ts';
 
 export interface SavedSubmission {
   readonly fileName: string;
+  /** The points of the work when it was saved. */
+  readonly points: number;
   /** The tasks with work that is missing, because the file would be too large. */
   readonly tooLarge: readonly PlanTask[];
   /** The tasks with work that is missing, because their lesson could not be loaded. */
@@ -58,7 +60,8 @@ export async function saveSubmission(
   const sent = tasks.filter((task) => !tooLarge.has(task) && !unloaded.has(task));
   const stamps = Object.fromEntries(sent.map((task) => [task.id, work.get(task.id)?.stamp]));
   planRecords.addHandIn(id, { at, stamps });
-  return { fileName, tooLarge: [...tooLarge], unloaded: [...unloaded] };
+  const points = earnedPoints(work, tasksOf(plan));
+  return { fileName, points, tooLarge: [...tooLarge], unloaded: [...unloaded] };
 }
 
 const shortFileName = (text: string): string =>

@@ -3,6 +3,7 @@ import { fnv1a } from '../../../kernel/fnv.ts';
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import {
   type CoursePlan,
+  type PlanTask,
   type ExamTask,
   type LessonTask,
   lessonsOfTask,
@@ -99,3 +100,6 @@ async function workOnExam({ exam, seed }: ExamTask): Promise<TaskWork | undefine
     stamp: first && fnv1a(attempts.map(({ file }) => file.at).join()),
   };
 }
+
+export const earnedPoints = (work: PlanWork | undefined, tasks: readonly PlanTask[]): number =>
+  tasks.reduce((sum, { id, points }) => sum + points * (work?.get(id)?.share ?? 0), 0);

@@ -15,10 +15,12 @@
   import { type BestResult, bestResultOf, isBetter } from './best-results.ts';
   import { progress } from './progress.svelte.ts';
   import { downloadResult } from './result-file.ts';
+  import UnsettledNote from './UnsettledNote.svelte';
 
   let { onclose }: { onclose: () => void } = $props();
 
   let savedAs = $state<string | undefined>();
+  let savedPoints = $state(0);
   let best = $state.raw<BestResult | undefined>();
   const isForeign = $derived(lifecycle.isForeign);
   const here = $derived({
@@ -37,7 +39,9 @@
   );
 
   async function save(): Promise<void> {
-    if (canSave) savedAs = await downloadResult(progress.name);
+    if (!canSave) return;
+    savedPoints = solved;
+    savedAs = await downloadResult(progress.name);
   }
 
   onMount(() => {
@@ -59,6 +63,7 @@
   {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
       {storageMessages.current.handsInBest}
     </p>{/if}
+  <UnsettledNote />
   <Lazy load={learningParts.current.sendingNote} of="lesson" />
   <label for="hand-in-name">{messages.current.yourName}</label>
   <div class="row">
@@ -75,7 +80,9 @@
     </Button>
   </div>
   <p role="status" class:quiet={savedAs === undefined}>
-    {savedAs === undefined ? messages.current.handInAbout : messages.current.handInSaved(savedAs)}
+    {#if savedAs === undefined}{messages.current.handInAbout}
+    {:else if solved > savedPoints}<b>{messages.current.handInOutdated}</b>
+    {:else}{messages.current.handInSaved(savedAs)}{/if}
   </p>
   <p class="quiet">{messages.current.handInHelp}</p>
 </Dialog>

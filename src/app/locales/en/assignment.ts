@@ -15,6 +15,7 @@ export const messages = {
   solution: 'solution',
   saved: 'Saved',
   reads: 'only reads: left out',
+  visitors: 'an assignment has no visitors: left out',
   failed: 'failed or stopped: left out',
   unsupported: 'cannot be repeated',
   goalsTitle: 'Goals.',

@@ -196,6 +196,9 @@ export const messages = {
   handInAbout:
     'Give the file to your teacher. It records what you did in this lesson, and each solved step counts. You can continue, and hand in again.',
   handInHelp: 'It also lists the help that you asked for, such as hints and Show me.',
+  handInUnsettled:
+    'Pods are still starting. Let the simulation run before you save: a goal counts only once it is met.',
+  handInOutdated: 'The saved file lacks your latest work. Save it again.',
   handInSaved: (file: string) => `Saved as ${file}. Give this file to your teacher.`,
   viewCertificate: 'View certificate',
   certificate: 'Certificate',

@@ -158,7 +158,7 @@ export const messages = {
   replaying: 'Replaying…',
   notMarked: 'Not marked',
   gaveUp: 'Gave up',
-  missing: (steps: string) => `Not solved: ${steps}`,
+  missing: (steps: string) => `Steps not solved: ${steps}`,
   earlierEdition: (edition: number) => `Edition ${edition} of the lesson; its steps changed later`,
   unknownLesson: 'This page does not have the lesson. Add its pack to mark this file.',
   unknownExam: 'This page does not have the exam. The file may be from a newer release.',

@@ -13,6 +13,7 @@ export const messages: typeof english = {
   solution: '解答',
   saved: '保存',
   reads: '只读，已略去',
+  visitors: '作业中没有访客，已略去',
   failed: '失败或被中断，已略去',
   unsupported: '无法重现',
   goalsTitle: '目标。',

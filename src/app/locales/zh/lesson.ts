@@ -173,6 +173,8 @@ export const messages: LessonMessages = {
   handInAbout:
     '请把文件交给老师。文件记录了你在这一课的操作，完成的每一步都会计分。之后你还可以继续学习，再交一次。',
   handInHelp: '文件还会列出你用过的帮助，例如提示和“演示答案”。',
+  handInUnsettled: '还有 Pod 正在启动。请让模拟继续运行一会儿再保存：目标达成后才计分。',
+  handInOutdated: '已保存的文件不包含你最新的进度，请重新保存。',
   handInSaved: (file) => `已保存为 ${file}。请把这个文件交给老师。`,
   viewCertificate: '查看证书',
   certificate: '结课证书',

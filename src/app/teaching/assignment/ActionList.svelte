@@ -31,7 +31,7 @@
       />
       <code>{type === 'file' ? `${words.saved} ${label}` : label.slice(0, 400)}</code>
       <small>
-        {#if repeat === 'reads' || repeat === 'failed'}{words[repeat]}
+        {#if repeat === 'reads' || repeat === 'failed' || repeat === 'visitors'}{words[repeat]}
         {:else if typeof repeat === 'string'}<b>{words.unsupported}</b>
         {:else}{i < draft.split ? words.start : words.solution}{/if}
       </small>

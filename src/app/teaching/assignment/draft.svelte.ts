@@ -21,7 +21,7 @@ function writtenPart({ keptAs: _id, isReopened: _is, tried: _tried, ...written }
 
 const keyOf = ({ at, label }: RecordedAction): string => `${at} ${label.slice(0, 80)}`;
 export const isLeftOut = ({ repeat }: RecordedAction): boolean =>
-  repeat === 'reads' || repeat === 'failed';
+  repeat === 'reads' || repeat === 'failed' || repeat === 'visitors';
 const isBlank = (text: string): boolean => !/[^\s\p{C}`]/u.test(text);
 
 /** A part of the solution. */

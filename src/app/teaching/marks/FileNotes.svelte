@@ -24,6 +24,10 @@
   );
   const comparison = $derived((mark ?? exam)?.comparison);
   const copies = $derived(copyNote(entry.row, noteMessages.current));
+
+  /** A step of an earlier edition keeps its id. */
+  const numberOfStep = (step: string): number | string =>
+    (entry.module?.lesson.steps.findIndex(({ id }) => id === step) ?? -1) + 1 || step;
 </script>
 
 {#if entry.problem}<p class="warning">{explainProblem(entry.problem)}</p>{/if}
@@ -31,7 +35,7 @@
 {#if copies}<p class="warning">{copies}</p>{/if}
 {#if mark?.isGivenUp}<p class="warning">{words.gaveUp}</p>
 {:else if mark?.missing.length && !(hasDetails && mark.missed.length > 0)}<p>
-    {words.missing(mark.missing.join(', '))}
+    {words.missing(mark.missing.map(numberOfStep).join(', '))}
   </p>{/if}
 {#if !hasDetails && typeof mark?.review === 'object' && mark.review.verdict !== 'clean'}
   <p class="warning">{describeVerdict(mark.review, reviewWords.current)}</p>

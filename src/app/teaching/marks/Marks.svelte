@@ -155,6 +155,7 @@
               <StruggleTable
                 entries={entries.map((entry) => ({
                   ...entry,
+                  row: { ...entry.row, name: markBook.nameOf(entry) },
                   learner: roster.owners.get(entry.id),
                 }))}
                 onopen={(entry, at, task) => (reviewed = { entry, at, task })}

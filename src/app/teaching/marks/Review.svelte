@@ -15,7 +15,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { ownPlans } from '../plan/own-plans.ts';
   import { sessionOfMoment } from '../struggle/session-of-moment.ts';
-  import type { MarkEntry } from './mark-book.svelte.ts';
+  import { markBook, type MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
 
   interface Props {
@@ -34,7 +34,7 @@
   let isReady = $state(false);
   const words = $derived(markMessages.current);
   const { row } = $derived(entry);
-  const name = $derived(sanitize(row.name ?? '') || sanitize(row.file));
+  const name = $derived(sanitize(markBook.nameOf(entry) ?? '') || sanitize(row.file));
   const { language: lang, theme } = settings;
   const query = new URLSearchParams({ embed: location.origin, lang, theme });
   const address = `${ordinaryPath()}?review&${query.toString()}`;

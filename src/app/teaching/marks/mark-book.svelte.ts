@@ -113,6 +113,12 @@ class MarkBook {
     }),
   );
 
+  /** Returns the name of a file's learner, as the class list has it. */
+  nameOf({ id, row }: MarkEntry): string | undefined {
+    const { learners, owners } = this.roster;
+    return learners.find(({ key }) => key === owners.get(id))?.name ?? row.name;
+  }
+
   /** Gives one file, or all files of a sender, to a learner. Undefined takes the decision back. */
   assign(of: string, learner: ListedLearner | undefined): void {
     const isUnlisted = !this.#list.some(({ key }) => key === learner?.key);
