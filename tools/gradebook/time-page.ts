@@ -79,7 +79,7 @@ export async function timeGradebook(files: ClassFiles, options: TimingOptions): 
   }
   const lines = readFileSync(join(folder, 'gradebook.csv'), 'utf8').split('\r\n');
   return [...files.totals].flatMap(([id, total]) => {
-    const line = lines.find((each) => each.includes(`\t${id}"`)) ?? '';
+    const line = lines.find((each) => each.includes(`"${id}"`)) ?? '';
     const [, found, verified] = /,([\d.]+),[\d.]+,"(yes|no)"/.exec(line) ?? [];
     // Each task's points are rounded.
     return Math.abs(Number(found) - total) < 0.1 && (verified === 'yes' || !verifies) ? [] : id;
