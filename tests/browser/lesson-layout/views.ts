@@ -23,6 +23,8 @@ export interface Screen {
   readonly goals: number;
 }
 
+const unanswered = { answer: undefined, isRight: undefined, tries: 0 };
+
 /** Returns the screens of a step in the order in which a learner meets them. */
 export function screensOf(lesson: Lesson, words: LessonWords, step: Step): Screen[] {
   const at = lesson.steps.indexOf(step);
@@ -62,9 +64,11 @@ export function screensOf(lesson: Lesson, words: LessonWords, step: Step): Scree
     screens.push({ name: 'prediction', view, options: options.length, goals: 0 });
   }
   for (const [index, question] of all.entries()) {
-    const questions = all.map((each, number) =>
-      quizView(each, text?.questions?.[each.id], number < index),
-    );
+    const questions = all.map((each, number) => ({
+      ...quizView(each, text?.questions?.[each.id], number < index),
+      // In an assignment, even a wrong answer closes a question.
+      ...(lesson.kind === 'assignment' && number >= index && unanswered),
+    }));
     screens.push({
       name: `question ${question.id}`,
       view: viewOf(false, { questions }),
@@ -102,7 +106,6 @@ export function screensOf(lesson: Lesson, words: LessonWords, step: Step): Scree
 /** Returns a step as it opens, before any answer. */
 export function openingView(lesson: Lesson, words: LessonWords, step: Step): LessonView {
   const [{ view }] = screensOf(lesson, words, step);
-  const unanswered = { answer: undefined, isRight: undefined, tries: 0 };
   return { ...view, questions: view.questions?.map((each) => ({ ...each, ...unanswered })) };
 }
 
