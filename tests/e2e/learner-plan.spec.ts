@@ -98,6 +98,14 @@ test('a learner hands in partial work in one file, and restores it elsewhere @st
   await elsewhere.context().close();
 });
 
+test('the tab of a plan leaves room for the way back on a small laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 700 });
+  await openPlan(page);
+  await expect(page.getByRole('link', { name: 'Marks' })).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: 'Back to the cluster' }).click();
+  await expect(page.locator('.catalogue')).toHaveCount(0);
+});
+
 test('a new revision names its changes, and keeps the work on a removed task @stored', async ({
   page,
 }) => {

@@ -78,6 +78,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
 
   await importFile(page, JSON.stringify(saved));
   await page.getByRole('button', { name: 'Mei <b>' }).click();
+  await page.getByRole('button', { name: 'Watch the replay' }).click();
   const review = page.frameLocator('.review iframe');
   const notice = review.locator('.notice');
   await expect(notice).toContainText('Verified: Mei <b> solved 6 of 6 steps.');

@@ -141,7 +141,7 @@
   header {
     display: grid;
     flex: none;
-    grid-template-columns: 1fr minmax(0, auto) 1fr;
+    grid-template-columns: minmax(max-content, 1fr) minmax(0, auto) minmax(max-content, 1fr);
     align-items: center;
     height: 44px;
     padding: 0 var(--s2);
@@ -183,7 +183,7 @@
     justify-self: end;
     gap: 2px;
   }
-  @media (--tablet) {
+  @media (--small-laptop) {
     .settings > :global(.docs) {
       display: none;
     }
@@ -193,6 +193,8 @@
     nav a {
       padding-inline: 7px;
     }
+  }
+  @media (--tablet) {
     header > :global(.back) {
       width: 40px;
       height: 40px;
