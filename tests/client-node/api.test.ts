@@ -113,7 +113,8 @@ test('strategic merge, merge, JSON and apply patches change a Deployment', async
   await apps.createNamespacedDeployment({
     namespace,
     body: {
-      metadata: { name: 'patched' },
+      // The JSON patch below needs `annotations`, and the controller may not have added its own yet.
+      metadata: { name: 'patched', annotations: { team: 'shop' } },
       spec: {
         replicas: 0,
         selector: { matchLabels: labels },
