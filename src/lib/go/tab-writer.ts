@@ -35,62 +35,37 @@ export class TabWriter {
     this.text = '';
     if (text === '') return '';
     const lines = text.split('\n').map((line) => line.split('\t'));
-    const widths = new Map<string[], number[]>(lines.map((line) => [line, []]));
-    this.measure(lines, widths);
-    return lines.map((line) => pad(line, widths.get(line) ?? [])).join('\n');
-  }
-
-  /**
-   * Computes the cell widths. A column is a run of lines that all have a tab-terminated cell there.
-   */
-  private measure(lines: readonly string[][], widths: Map<string[], number[]>): void {
-    const most = largest(lines.map((line) => line.length));
-    for (let column = 0; column < most - 1; column += 1) {
-      for (let start = 0; start < lines.length; start += 1) {
-        let end = start;
-        while (end < lines.length && continues(lines, start, end, column)) end += 1;
-        if (end === start) continue;
-        const block = lines.slice(start, end);
-        const width = this.widthOf(block, column);
-        for (const line of block) widths.get(line)?.push(width);
-        start = end - 1;
+    // Go's recursion nests a column's block inside a block of the previous column. A line with cell n
+    // also has all earlier cells, so runs of consecutive lines are equivalent.
+    const columns = largest(lines.map((line) => line.length)) - 1;
+    for (let column = 0; column < columns; column += 1) {
+      let block: string[][] = [];
+      for (const line of lines) {
+        if (column < line.length - 1) block.push(line);
+        else if (block.length > 0) {
+          this.align(block, column);
+          block = [];
+        }
       }
+      if (block.length > 0) this.align(block, column);
     }
+    return lines.map((line) => line.join('')).join('\n');
   }
 
-  private widthOf(block: readonly string[][], column: number): number {
+  /** Pads one cell in each of several adjacent lines to the same width. */
+  private align(block: readonly string[][], column: number): void {
     const { minWidth, padding, remembers } = this.settings;
-    const widest = largest(block.map((line) => lengthOf(line[column] ?? '')));
-    let width = Math.max(minWidth, widest + padding);
+    const lengths = block.map((line) => lengthOf(line[column] ?? ''));
+    let width = Math.max(minWidth, largest(lengths) + padding);
     if (remembers === true) {
       width = Math.max(width, this.remembered[column] ?? 0);
       this.remembered[column] = width;
     }
-    return width;
+    block.forEach((line, at) => (line[column] += ' '.repeat(width - (lengths[at] ?? 0))));
   }
 }
 
-// Go's recursion nests a column's block inside a block of the previous column. A line with cell n
-// also has all earlier cells, so runs of consecutive lines are equivalent.
-const continues = (
-  lines: readonly string[][],
-  start: number,
-  at: number,
-  column: number,
-): boolean => at >= start && (lines[at]?.length ?? 0) - 1 > column;
-
-function pad(line: readonly string[], widths: readonly number[]): string {
-  const last = line.length - 1;
-  return line
-    .map((cell, i) =>
-      i === last ? cell : cell + ' '.repeat(Math.max(0, (widths[i] ?? 0) - lengthOf(cell))),
-    )
-    .join('');
-}
+const surrogatePairs = /[\ud800-\udbff][\udc00-\udfff]/g;
 
 /** Counts runes, not UTF-16 code units. */
-const lengthOf = (cell: string): number => {
-  let length = 0;
-  for (const _ of cell) length += 1;
-  return length;
-};
+const lengthOf = (cell: string): number => cell.length - (cell.match(surrogatePairs)?.length ?? 0);

@@ -1,5 +1,6 @@
 /** Reads and writes PEM blocks. Upstream: Go's encoding/pem. */
 import { encodeBase64 } from '../formats/base64.ts';
+import { memoize } from '../memoize.ts';
 
 export interface PemBlock {
   /** The label, such as `CERTIFICATE` or `RSA PRIVATE KEY`. */
@@ -9,10 +10,13 @@ export interface PemBlock {
 }
 
 /** Returns the PEM blocks of a text. Other lines are skipped. */
-export const readPemBlocks = (text: string): PemBlock[] =>
-  [...text.matchAll(/-----BEGIN ([A-Z\d ]+)-----([\sA-Za-z\d+/=]*)-----END \1-----/g)].map(
-    ([, type = '', body = '']) => ({ type, body: body.replaceAll(/\s/g, '') }),
-  );
+export const readPemBlocks = memoize(
+  (text): readonly PemBlock[] =>
+    [...text.matchAll(/-----BEGIN ([A-Z\d ]+)-----([\sA-Za-z\d+/=]*)-----END \1-----/g)].map(
+      ([, type = '', body = '']) => ({ type, body: body.replaceAll(/\s/g, '') }),
+    ),
+  32,
+);
 
 export function encodePem(type: string, content: string): string {
   const lines = encodeBase64(content).match(/.{1,64}/g) ?? [];

@@ -48,6 +48,9 @@ export const formatsOf = (flag: DeclaredFlag | undefined, has: HasDifference): r
   );
 
 function flagInRelease(declared: DeclaredFlag, has: HasDifference): DeclaredFlag {
+  // Most flags are the same in every release.
+  if (!(declared.before ?? declared.shortSince ?? declared.deprecated ?? declared.formats))
+    return declared;
   const { short, shortSince, deprecated, ...flag } = inRelease(declared, has);
   return {
     ...flag,

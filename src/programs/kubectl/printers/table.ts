@@ -76,7 +76,8 @@ export class TablePrinter {
     this.hasHeaders = true;
     const options = { ...this.options, ...(event === undefined ? {} : { event }) };
     if (!noHeaders) writer.write(`${headers(columns, options).join('\t')}\n`);
-    for (const row of table.rows) writer.write(`${cells(columns, row, options).join('\t')}\n`);
+    const cellsOf = cellReader(columns, options);
+    for (const row of table.rows) writer.write(`${cellsOf(row).join('\t')}\n`);
   }
 }
 
@@ -98,26 +99,26 @@ function headers(columns: readonly TableColumn[], options: TableOptions): readon
   ];
 }
 
-function cells(
+/** Returns a function that gives the texts of a row's cells. */
+function cellReader(
   columns: readonly TableColumn[],
-  row: TableRow,
   options: TableOptions,
-): readonly string[] {
-  const metadata = (row.object?.['metadata'] ?? {}) as unknown as Partial<ObjectMeta>;
-  const labels = metadata.labels ?? {};
+): (row: TableRow) => readonly string[] {
+  const { event, withKind, withNamespace, labelColumns = [], showLabels } = options;
   const nameAt = columns.findIndex(({ format, type }) => format === 'name' && type === 'string');
-  const shown = columns.flatMap((column, i) => {
-    if (!isShown(column, options)) return [];
-    const text = cellText(row.cells[i]);
-    return [i === nameAt && options.withKind !== undefined ? `${options.withKind}/${text}` : text];
-  });
-  return [
-    ...(options.event === undefined ? [] : [options.event.padEnd(8)]),
-    ...(options.withNamespace === true ? [metadata.namespace ?? ''] : []),
-    ...shown,
-    ...(options.labelColumns ?? []).map((label) => labels[label] ?? ''),
-    ...(options.showLabels === true ? [labelText(labels)] : []),
-  ];
+  const shown = columns.flatMap((column, i) => (isShown(column, options) ? [i] : []));
+  return (row) => {
+    const { labels, namespace } = (row.object?.['metadata'] ?? {}) as Partial<ObjectMeta>;
+    const texts = event === undefined ? [] : [event.padEnd(8)];
+    if (withNamespace === true) texts.push(namespace ?? '');
+    for (const i of shown) {
+      const text = cellText(row.cells[i]);
+      texts.push(i === nameAt && withKind !== undefined ? `${withKind}/${text}` : text);
+    }
+    for (const label of labelColumns) texts.push(labels?.[label] ?? '');
+    if (showLabels === true) texts.push(labelText(labels));
+    return texts;
+  };
 }
 
 /** Formats a cell, truncated at its first line break. */
