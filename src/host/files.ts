@@ -314,6 +314,9 @@ export class Files {
   /** Resolves the links in a path's directories, but not in its last component. */
   private resolveParents(at: string, links = 0): string {
     if (!this.has.links) return at;
+    // An entry is stored at its resolved path, so nothing above a stored directory is a link.
+    const parent = this.upper.get(parentOf(at));
+    if (typeof parent === 'object' && parent.type === 'directory') return at;
     for (let end = at.indexOf('/', 1); end > 0; end = at.indexOf('/', end + 1)) {
       const entry = this.upper.get(at.slice(0, end));
       if (entry === undefined || entry === 'removed' || entry.type !== 'link') continue;

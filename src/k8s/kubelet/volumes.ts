@@ -330,13 +330,14 @@ export class PodDisk {
 
   private isCurrent(path: string, payload: Payload): boolean {
     const { files } = this;
-    if (isDeepEqual(this.verified.get(path), payload)) return true;
+    const verified = this.verified.get(podDirectoryOf(path)) ?? new Map<string, Payload>();
+    if (isDeepEqual(verified.get(path), payload)) return true;
     const keys = Object.keys(payload);
     const isCurrent =
       files.entry(`${path}/..data`)?.type === 'link' &&
       keys.every((key) => files.read(`${path}/${key}`) === payload[key]) &&
       this.keysIn(path).length === new Set(keys.map(topOf)).size;
-    if (isCurrent) this.verified.set(path, payload);
+    if (isCurrent) this.verified.set(podDirectoryOf(path), verified.set(path, payload));
     return isCurrent;
   }
 
@@ -432,11 +433,13 @@ function modesOf({ spec }: Pod, { configMap, secret, downwardAPI, projected }: V
 
 interface Disk {
   readonly files: Files;
-  /** The content that was found in each volume, by path, since the last change of any file. */
-  readonly verified: Map<string, Payload>;
+  /** The content that was found in each volume, by Pod directory and path, since the last change of its Pod's files. */
+  readonly verified: Map<string, Map<string, Payload>>;
   /** The machine's boot time when each emptyDir in memory was mounted, by path. */
   readonly bootOfVolume: Map<string, number>;
 }
+
+const podDirectoryOf = (path: string): string => path.split('/', 2)[1] ?? '';
 
 const disks = new WeakMap<Machine, Disk>();
 
@@ -444,8 +447,8 @@ function diskOf(machine: Machine): Disk {
   let disk = disks.get(machine);
   if (disk === undefined) {
     const files = new Files({}, () => machine.site.clock);
-    const verified = new Map<string, Payload>();
-    files.watch(() => verified.size > 0 && verified.clear());
+    const verified: Disk['verified'] = new Map();
+    files.watch((path) => verified.delete(podDirectoryOf(path)));
     disks.set(machine, (disk = { files, verified, bootOfVolume: new Map() }));
     machine.files.mount('/var/lib/kubelet/pods', files);
   }
