@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** Runs the kubarium command. Builds it first if the build is missing or older than the source. */
+import module from 'node:module';
 import { built, ensureBuilt } from './build.js';
 
 // `help` and `exec` do not run the simulation. Checking its files would double their run time.
@@ -17,4 +18,6 @@ if (process.argv[2] === 'run') {
   const launcher = await import('../dist-node/snapshot-launcher.js');
   await launcher.runFromSnapshot(built);
 }
+// From Node 22.1, later commands reuse the compiled code. NODE_DISABLE_COMPILE_CACHE=1 turns this off.
+module.enableCompileCache?.();
 await import('../dist-node/kubarium.js');
