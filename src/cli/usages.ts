@@ -7,6 +7,7 @@ import { baseRelease, minorOf, minors } from '../lib/kubernetes/releases.ts';
 const versionHelp = `W@VERSION selects Kubernetes ${minors[0]} to ${minors.at(-1)}, as in three-nodes@latest; without one it is ${minorOf(baseRelease)}.`;
 
 const benchDetails = `Without --only, all benchmarks run, which takes an hour or more. These print the median of --runs (3):
+  boot *        booting the default world
   start-up *    run of one command
   replay *      replay of a session of --minutes (60), with ten commands a minute
   night *       run of an idle cluster, for 8 times as long
@@ -33,10 +34,10 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
 An unknown name lists the other benchmarks.
 
 * With --baseline, also measures that checkout, and prints the ratio. The commands run side by side
-on one core, or in turn without taskset. The targets are ratios to 63f09cf5. To build it:
-  git worktree add ../baseline 63f09cf5
+on one core, or in turn without taskset. To build 1.1.0 for this:
+  git worktree add ../baseline 681b9d90
   (cd ../baseline && npm ci && npm run build && node bin/kubarium.js --help)
-  npx kubarium bench --baseline ../baseline --only start-up,replay,night,fleet
+  npx kubarium bench --baseline ../baseline --only boot,replay,reopen
 `;
 
 const newClusterHelp =

@@ -1,11 +1,12 @@
 /**
- * Measures the CPU time of whole `kubarium` commands, beside those of a baseline. Only `run` and
- * `replay` are used, so that any release can be the baseline.
+ * Measures the CPU time of whole `kubarium` commands, beside those of a baseline. Only `run`,
+ * `replay` and `bench --only boot` are used, so that any release can be the baseline.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { SessionFile } from '../../session/session-file.ts';
 import {
+  type JobResult,
   type NodeJob,
   builtFolder,
   runInTurn,
@@ -64,6 +65,18 @@ export const measureStartUp = ({ baseline, runs }: BenchOptions): Rows =>
     ),
     measurement('first run, which makes the snapshot', firstRunSeconds, 'CPU s'),
   ]);
+
+/** Runs each build's own benchmark of a boot. It reports real time, so the builds take turns. */
+export const compareBoot = ({ baseline, runs }: BenchOptions): Rows =>
+  withBuilds(baseline, async (builds) => {
+    const jobs = builds.map((build) =>
+      build.job(['bench', '--only', 'boot', '--json'], '', /boots/),
+    );
+    const msIn = ({ stdout }: JobResult): number =>
+      (JSON.parse(stdout) as { figures: Measurement[] }).figures[0]?.value ?? NaN;
+    const samples = await repeat(runs, async () => (await runInTurn(jobs)).map(msIn));
+    return compare({ ...againstBaseline, name: 'world boots', unit: 'ms' }, samples);
+  });
 
 /** Each build replays the session that it has saved, so neither has to migrate it. */
 export const measureReplay = ({ baseline, runs, minutes }: BenchOptions): Rows =>

@@ -3,6 +3,7 @@ import { measureAccidents } from '../bench/accidents.ts';
 import { measureAccessibility } from '../bench/accessibility.ts';
 import { measureClassroom } from '../bench/classroom.ts';
 import {
+  compareBoot,
   measureFleet,
   measureIdleNight,
   measureLargeFleet,
@@ -50,7 +51,8 @@ type Benchmark = (bareMs: number, options: BenchOptions) => Figures | Promise<Fi
 const benchmarks: Readonly<Record<string, Benchmark>> = {
   kernel: measureKernelEvents,
   machine: measureChartSteps,
-  boot: measureBoot,
+  boot: (bareMs, options) =>
+    options.baseline === undefined ? measureBoot(bareMs) : compareBoot(options),
   idle: (bareMs) => [measureIdle(bareMs, 'three-nodes', 1_000), measureIdle(bareMs, 'ha', 500)],
   pods: measureThousandPods,
   'start-up': (_, options) => measureStartUp(options),
