@@ -4,6 +4,7 @@ import type { CountedSession, SessionFile } from '../../worker/protocol.ts';
 import { Database, readEntries, type WritableStore } from '../storage/database.ts';
 import { reportRecovery } from '../storage/problems.ts';
 import { storageKey } from '../storage/profile.ts';
+import { removeSnapshots } from './snapshot-store.ts';
 import { bestKeyFor, isBestKey, newKeyLike } from './session-keys.ts';
 import { continues, isSameWork } from './work.ts';
 
@@ -185,9 +186,6 @@ export async function removeSessions(
       await store.delete(key);
     }
   });
-  if (removed.size > 0)
-    void import('./snapshot-store.ts')
-      .then(({ removeSnapshots }) => removeSnapshots([...removed.keys()]))
-      .catch(() => undefined);
+  if (removed.size > 0) void removeSnapshots([...removed.keys()]);
   return removed;
 }
