@@ -35,7 +35,7 @@
     var message = document.createElement('div');
     message.setAttribute('role', 'alert');
     message.style.cssText =
-      'max-width: 32em; margin: 15% auto; padding: 0 1em; font: 18px/1.7 system-ui, sans-serif';
+      'max-width: 36em; margin: 12vh auto; padding: 0 1em; font: 18px/1.7 system-ui, sans-serif';
     message.innerHTML = html;
     page.parentNode.replaceChild(message, page);
     return message;
@@ -66,16 +66,21 @@
     showMessage(html).querySelector('button').addEventListener('click', reloadFiles);
   }
 
-  /** True in a sandboxed frame or on a file: URL, where scripts cannot be fetched. */
-  var hasOpaqueOrigin = self.origin === 'null';
-  if (isBrowserSupported() && !hasOpaqueOrigin) {
-    addEventListener('error', onStartError, true);
-    return;
-  }
-  var reason = hasOpaqueOrigin
-    ? '<p lang="en">Kubarium needs a web server; and in a frame with <code>sandbox</code>, the words <code>allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-modals</code>.</p>' +
-      '<p lang="zh-CN">Kubarium 需要由网页服务器提供；框架若带有 <code>sandbox</code>，还要写上 <code>allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-modals</code>。</p>'
-    : '<p lang="en">Kubarium needs a newer browser: Chrome or Edge 109, Firefox 115, Safari 16.4, or later.</p>' +
-      '<p lang="zh-CN">你的浏览器版本太旧，无法运行 Kubarium。请使用 Chrome 或 Edge 109、Firefox 115、Safari 16.4 或更新的版本。</p>';
-  showMessage(reason);
+  var fromDisk =
+    '<p lang="en">Kubarium cannot run from a file on disk. Copy this whole folder to a web server, and open its address. <a href="manual/en/hosting.html">The manual</a> has the details.</p>' +
+    '<p lang="en">To try it on this computer, run the command below in this folder, and open <a href="http://127.0.0.1:8000/">http://127.0.0.1:8000/</a>. It needs Python; on Windows, type <code>py</code> for <code>python3</code>.</p>' +
+    '<p lang="zh-CN">Kubarium 不能直接从磁盘上的文件运行。请把整个文件夹复制到 Web 服务器，再打开它的网址。详见<a href="manual/zh/hosting.html">手册</a>。</p>' +
+    '<p lang="zh-CN">想在本机试用，请在这个文件夹中运行下面的命令，然后打开 <a href="http://127.0.0.1:8000/">http://127.0.0.1:8000/</a>。该命令需要 Python；在 Windows 上请把 <code>python3</code> 换成 <code>py</code>。</p>' +
+    '<p><code>python3 -m http.server 8000 --bind 127.0.0.1</code></p>';
+  var inSandbox =
+    '<p lang="en">In a frame with <code>sandbox</code>, Kubarium needs the words <code>allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-modals</code>.</p>' +
+    '<p lang="zh-CN">框架若带有 <code>sandbox</code>，Kubarium 需要其中写上 <code>allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-modals</code>。</p>';
+  var tooOld =
+    '<p lang="en">Kubarium needs a newer browser: Chrome or Edge 109, Firefox 115, Safari 16.4, or later.</p>' +
+    '<p lang="zh-CN">你的浏览器版本太旧，无法运行 Kubarium。请使用 Chrome 或 Edge 109、Firefox 115、Safari 16.4 或更新的版本。</p>';
+
+  if (location.protocol === 'file:') showMessage(fromDisk);
+  else if (self.origin === 'null') showMessage(inSandbox);
+  else if (!isBrowserSupported()) showMessage(tooOld);
+  else addEventListener('error', onStartError, true);
 })();
