@@ -1,11 +1,11 @@
 /** A newcomer goes from Begin to a Deployment and a Service from their own manifest, in the browser. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { finishFirstLesson } from './first-lesson.ts';
 import {
   answerQuestions,
   apply,
   atStep,
-  crashTheWebsite,
   editorLines,
   editorShows,
   finishStep,
@@ -52,28 +52,7 @@ for (const [language, network] of [
       await context.setOffline(true);
       await reloadHeld(page);
     }
-    await inPanel(page, '.welcome .big').click();
-
-    await atStep(page, 0);
-    await expect(page).toHaveURL(/#lesson=what-is-kubernetes$/);
-    await run(page, 'kubectl get nodes');
-    await finishStep(page);
-    await atStep(page, 1);
-    await guess(page);
-    await untilFinished(page, () => press(page, '.task .command'));
-    await run(page, 'kubectl get pods');
-    await finishStep(page);
-    await crashTheWebsite(page);
-    await finishStep(page);
-    await atStep(page, 4);
-    await answerQuestions(page);
-    await finishStep(page);
-    await atStep(page, 5);
-    await run(page, 'kubectl run cache --image=redis');
-    await advanceUntil(page, inPanel(page, '.outcome'));
-    await expect(inPanel(page, '.task-review')).toContainText(/nothing broke|没有出现故障/);
-    await finishStep(page);
-    await expect(inPanel(page, '.listing')).toContainText('kubectl get nodes');
+    await finishFirstLesson(page);
     await inPanel(page, '.foot .next').click();
 
     // The manifest opens by itself.
