@@ -1,7 +1,7 @@
 /** Tells the user about an add-on's annotations that are not simulated. */
 import { type ApiObject, keyOf } from '../api/object.ts';
 import type { Process } from '../host/index.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
+import { reportNotSimulated } from '../host/notes/not-simulated.ts';
 import type { SettingsDeclaration } from '../lib/settings.ts';
 
 /** Returns an object's annotations that have the declaration's prefix, without it. */

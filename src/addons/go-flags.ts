@@ -1,5 +1,5 @@
 import type { Process } from '../host/index.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
+import { reportNotSimulated } from '../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../k8s/client/command-line.ts';
 import type { SettingsDeclaration } from '../lib/settings.ts';
 

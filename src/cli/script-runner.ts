@@ -1,5 +1,5 @@
 /** Runs scripts in a world from outside, and collects their output. */
-import { panicDetails } from '../host/panic-record.ts';
+import { panicDetails } from '../host/processes/panic-record.ts';
 import type { TraceEntry } from '../kernel/index.ts';
 import type { ClusterState } from '../trace/cluster-state.ts';
 import type { ConsoleNotes } from '../trace/console-notes.ts';

@@ -1,7 +1,7 @@
 /** Finds the directories in which a workload keeps data, and tests with a file whether they outlive a Pod. */
 import { isPodActive } from '../api/kinds/pod/queries.ts';
 import type { ConfigMap, Container, PersistentVolumeClaim, Pod, Volume } from '../api/types.gen.ts';
-import { normalizePath } from '../host/file-paths.ts';
+import { normalizePath } from '../host/files/file-paths.ts';
 import type { Image } from '../host/runtime/image.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
 import { shellWord } from '../lib/shell-word.ts';

@@ -9,13 +9,13 @@ export {
   Files,
   normalizePath,
   parentOf,
-} from './files.ts';
-export { editorOf, openEditors } from './editing.ts';
-export { executable, programIn, programKey } from './executable.ts';
-export { Inbox, type Source } from './inbox.ts';
-export { defaultPath, loginEnvironment } from './login.ts';
+} from './files/files.ts';
+export { editorOf, openEditors } from './terminals/editing.ts';
+export { executable, programIn, programKey } from './files/executable.ts';
+export { Inbox, type Source } from './processes/inbox.ts';
+export { defaultPath, loginEnvironment } from './processes/login.ts';
 export { Machine, type MachineDescription } from './machine.ts';
-export { Process, type OutputSink, type SpawnOptions } from './process.ts';
+export { Process, type OutputSink, type SpawnOptions } from './processes/process.ts';
 export {
   type Daemon,
   type HostRequest,
@@ -29,7 +29,7 @@ export {
   signalNumbers,
   sleep,
   take,
-} from './program.ts';
+} from './processes/program.ts';
 export type {
   CloseReason,
   Connection,
@@ -41,6 +41,12 @@ export type {
   Listener,
   NetNamespace,
   UdpSocket,
-} from './socket.ts';
-export { processGroupOf, interrupt, Terminal, type Tty } from './terminal.ts';
-export { type Identity, isAllowed, isCapable, readBit, rootIdentity } from './identity.ts';
+} from './net/socket.ts';
+export { processGroupOf, interrupt, Terminal, type Tty } from './terminals/terminal.ts';
+export {
+  type Identity,
+  isAllowed,
+  isCapable,
+  readBit,
+  rootIdentity,
+} from './permissions/identity.ts';

@@ -1,20 +1,20 @@
 import { baseRelease } from '../lib/kubernetes/releases.ts';
 import type { Site, TimerHandle } from '../kernel/index.ts';
-import type { FileTable } from './files.ts';
-import type { Fleet } from './fleet.ts';
-import type { HollowPower } from './hollow-power.ts';
-import { Process, type SpawnOptions } from './process.ts';
-import type { Program } from './program.ts';
-import type { NetNamespace } from './socket.ts';
-import { MachineFiles } from './machine-files.ts';
+import type { FileTable } from './files/files.ts';
+import type { Fleet } from './fleet/fleet.ts';
+import type { HollowPower } from './fleet/hollow-power.ts';
+import { Process, type SpawnOptions } from './processes/process.ts';
+import type { Program } from './processes/program.ts';
+import type { NetNamespace } from './net/socket.ts';
+import { MachineFiles } from './files/machine-files.ts';
 import { CallTracer } from './net/call-tracer.ts';
-import { Downloads } from './downloads.ts';
+import { Downloads } from './net/downloads.ts';
 import { currentRevision } from '../lib/corrections.ts';
-import { CommandTracer, reportChange } from './command-tracer.ts';
-import { UsersFiles } from './users-files.ts';
-import { WorkBudget } from './work-budget.ts';
-import { KernelLog } from './kernel-log.ts';
-import { homeOf } from './home.ts';
+import { CommandTracer, reportChange } from './processes/command-tracer.ts';
+import { UsersFiles } from './files/users-files.ts';
+import { WorkBudget } from './cpu/work-budget.ts';
+import { KernelLog } from './kernel-facts/kernel-log.ts';
+import { homeOf } from './files/home.ts';
 
 /** A machine's name, addresses and hardware. */
 export interface MachineDescription {

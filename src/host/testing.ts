@@ -1,8 +1,8 @@
 /** A single machine on its own shard, for tests that need no network. */
 import { Shard } from '../kernel/index.ts';
-import type { FileTable } from './files.ts';
+import type { FileTable } from './files/files.ts';
 import { Machine } from './machine.ts';
-import type { NetNamespace } from './socket.ts';
+import type { NetNamespace } from './net/socket.ts';
 
 const noNetwork: NetNamespace = {
   name: 'host',

@@ -9,7 +9,7 @@ import { isIp } from '../host/net/address.ts';
 import { type DnsAnswer, type DnsRecord, type RecordType, reverseName } from '../host/net/dns.ts';
 import { queryServer, searchCandidates, resolve, resolverConfig } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { noteOption, programWithOptions, refuseNotSimulated } from '../host/options.ts';
+import { noteOption, programWithOptions, refuseNotSimulated } from '../host/processes/options.ts';
 import { isMisspelt, wordsOf } from '../lib/language-subset.ts';
 
 const timedOut = ';; connection timed out; no servers could be reached\n';

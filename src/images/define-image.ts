@@ -4,7 +4,7 @@ import { fnv1a, fnvOffsetBasis } from '../kernel/fnv.ts';
 import { type UserLand, userLandContents } from './user-lands.ts';
 import { bundledPrograms } from './bundled-programs.ts';
 import { parseSystemSuffix } from './system-suffix.ts';
-import { localZonePath, zoneFiles } from '../host/local-time.ts';
+import { localZonePath, zoneFiles } from '../host/processes/local-time.ts';
 import { packageSourcesOf } from './package-sources.ts';
 import { type CpuCosts, defaultCpuCosts } from '../host/runtime/image.ts';
 

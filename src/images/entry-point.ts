@@ -1,5 +1,5 @@
 /** The steps that the entry point scripts of the official images share. */
-import { errnoMessage } from '../host/errno.ts';
+import { errnoMessage } from '../host/files/errno.ts';
 import { isCapable, normalizePath, type Process, type Program } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 

@@ -1,6 +1,6 @@
 /** Reports the variables and files that a real image's server reads, and the simulated one does not. */
 import type { Files, Process } from '../host/index.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
+import { reportNotSimulated } from '../host/notes/not-simulated.ts';
 import { type GivenSetting, parseSettingList, type SettingsDeclaration } from '../lib/settings.ts';
 
 /** Returns the declared files that exist. `/etc/a/*` stands for the entries of that directory. */

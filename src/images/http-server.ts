@@ -1,6 +1,6 @@
 import { canonicalHeaderName } from '../lib/go/header-name.ts';
-import { bindTcp, listenAddress, splitHostPort } from '../host/bind.ts';
-import { errnoMessage, errnoNumber } from '../host/errno.ts';
+import { bindTcp, listenAddress, splitHostPort } from '../host/net/bind.ts';
+import { errnoMessage, errnoNumber } from '../host/files/errno.ts';
 import type { Connection, ConnectionHandler, Process } from '../host/index.ts';
 import {
   type HttpRequest,

@@ -5,7 +5,7 @@
  * The stop signal of the images with Apache is SIGTERM, where most real ones have SIGWINCH.
  */
 import { type Daemon, defaultPath, type Process, type Program } from '../host/index.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
+import { reportNotSimulated } from '../host/notes/not-simulated.ts';
 import { byteLength } from '../kernel/bytes.ts';
 import { apacheBench } from './apache/benchmark.ts';
 import { ApacheConfiguration, syntaxError } from './apache/configuration.ts';

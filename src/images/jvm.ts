@@ -5,7 +5,7 @@
  * out of heap.
  */
 import type { Process } from '../host/index.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
+import { reportNotSimulated } from '../host/notes/not-simulated.ts';
 import type { GivenSetting } from '../lib/settings.ts';
 import { StartError } from './entry-point.ts';
 import { parseBinarySize, type ServerMemory } from './server-memory.ts';

@@ -1,7 +1,7 @@
 /** Dates as servers write them into their logs and headers. */
 import { civilTime, twoDigits, monthNames, parseTime, weekdayNames } from '../kernel/calendar.ts';
 import type { Process } from '../host/index.ts';
-import { localZoneOf } from '../host/local-time.ts';
+import { localZoneOf } from '../host/processes/local-time.ts';
 
 /** Returns the time on a process's local clock, for the formats that name no zone. */
 export const localClock = (process: Process): number =>

@@ -1,6 +1,6 @@
 /** Parses a program's command line against the declaration of its flags. */
 import type { Process } from '../host/index.ts';
-import { reportNotSimulated } from '../host/not-simulated.ts';
+import { reportNotSimulated } from '../host/notes/not-simulated.ts';
 import {
   type GivenSetting,
   type SettingsDeclaration,

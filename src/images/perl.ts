@@ -5,7 +5,7 @@
 import { type Process, type Program } from '../host/index.ts';
 import { defineImage } from './define-image.ts';
 import { tagsMatching } from './releases.ts';
-import { compute } from '../host/compute.ts';
+import { compute } from '../host/cpu/compute.ts';
 
 const MB = 1_000_000;
 

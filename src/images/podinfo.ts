@@ -7,7 +7,7 @@ import {
   httpResponse,
 } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
-import { TaskGroup } from '../host/task-group.ts';
+import { TaskGroup } from '../host/processes/task-group.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { formatNote } from '../lib/notes/format.ts';
 import { sendTo } from './described/calls.ts';

@@ -4,10 +4,10 @@
  * Simplified (Container images; note portOnlyServer): memcached and RabbitMQ only accept connections.
  * They read no configuration file.
  */
-import { anyAddress } from '../host/bind.ts';
+import { anyAddress } from '../host/net/bind.ts';
 import { defaultPath, type Process } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
-import { showNote, reportNotSimulated } from '../host/not-simulated.ts';
+import { showNote, reportNotSimulated } from '../host/notes/not-simulated.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { isEntryPoint, requireOwner, StartError, switchUser } from './entry-point.ts';
 import { serveHttp } from './http-server.ts';

@@ -1,8 +1,8 @@
 /** Small servers that the documentation's examples use. */
-import { executable } from '../host/executable.ts';
+import { executable } from '../host/files/executable.ts';
 import type { ConnectionHandler, Process, Program, SigtermAction } from '../host/index.ts';
 import { type HttpRequest, httpResponse } from '../host/net/http.ts';
-import { errnoMessage, errnoNumber } from '../host/errno.ts';
+import { errnoMessage, errnoNumber } from '../host/files/errno.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
 import { hasCorrection } from '../lib/corrections.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';

@@ -1,6 +1,6 @@
 /** The memory of a server whose settings determine it. */
 import type { Process } from '../host/index.ts';
-import { showNote } from '../host/not-simulated.ts';
+import { showNote } from '../host/notes/not-simulated.ts';
 
 export interface ServerMemory {
   readonly idleBytes: number;

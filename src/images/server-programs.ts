@@ -1,6 +1,6 @@
 /** The start of a small server whose program is also its image's entry point. */
-import { bindTcp, listenAddress } from '../host/bind.ts';
-import { errnoMessage } from '../host/errno.ts';
+import { bindTcp, listenAddress } from '../host/net/bind.ts';
+import { errnoMessage } from '../host/files/errno.ts';
 import type { ConnectionHandler, Process, Program } from '../host/index.ts';
 import { otherCommand, reportStartError } from './entry-point.ts';
 

@@ -12,7 +12,7 @@ import {
   type Program,
 } from '../host/index.ts';
 import { type HttpResponse, httpResponse } from '../host/net/http.ts';
-import { showNote } from '../host/not-simulated.ts';
+import { showNote } from '../host/notes/not-simulated.ts';
 import { cpuCosts } from './cpu-costs.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { reportStartError, StartError } from './entry-point.ts';

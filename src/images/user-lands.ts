@@ -1,7 +1,7 @@
 /** The base contents of images besides their own program: a shell, commands and a few files. */
 import { type FileTable, executable } from '../host/index.ts';
 import { debianNames } from '../lib/distributions.ts';
-import { localZonePath, utcZonePath } from '../host/local-time.ts';
+import { localZonePath, utcZonePath } from '../host/processes/local-time.ts';
 
 export type UserLand =
   | 'scratch'

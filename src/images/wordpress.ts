@@ -7,7 +7,7 @@ import { Inbox, take } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { errnoMessage } from '../host/errno.ts';
+import { errnoMessage } from '../host/files/errno.ts';
 import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { changeOwner, isEntryPoint } from './entry-point.ts';
 import { wordpressVariables } from './settings.ts';

@@ -13,7 +13,7 @@ import {
   earlierContainerd,
   laterContainerd,
 } from '../host/runtime/containerd/releases.ts';
-import { packagedUnits } from '../host/systemd.ts';
+import { packagedUnits } from '../host/systemd/index.ts';
 import { bytesOf, textOf } from '../kernel/bytes.ts';
 import { hexDigest } from '../lib/hashes/sha256.ts';
 import { writeTar } from '../lib/formats/tar-archive.ts';
@@ -26,7 +26,7 @@ import {
 } from '../lib/kubernetes/releases.ts';
 import { containerdPackage, kubeadmPackage, kubeletPackage } from './repositories/node-packages.ts';
 import { formatNote } from '../lib/notes/format.ts';
-import { programIn, variantOf } from '../host/executable.ts';
+import { programIn, variantOf } from '../host/files/executable.ts';
 
 /** The time of the archives' files: 15 May 2025. */
 const packedAt = 1_747_267_200;

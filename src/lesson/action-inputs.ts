@@ -1,5 +1,5 @@
 /** Turns a solution's actions into moves and requests, for the checker and for a working cluster. */
-import { homeOf } from '../host/home.ts';
+import { homeOf } from '../host/files/home.ts';
 import { normalizePath } from '../host/index.ts';
 import type { Ms } from '../kernel/index.ts';
 import { pressButton } from '../lib/web/html-form.ts';

@@ -1,6 +1,6 @@
 /**
  * Declares which of a real program's settings are simulated. The program checks its settings against
- * the declaration (`host/not-simulated.ts`), and `docs/settings.md` is generated from it.
+ * the declaration (`host/notes/not-simulated.ts`), and `docs/settings.md` is generated from it.
  */
 import { isObject } from './json.ts';
 import { formatNote } from './notes/format.ts';

@@ -1,8 +1,8 @@
 /** Checks a fault before it becomes an input, because a world ignores one that has no target. */
 import type { ScriptWorld } from '../cli/script-world.ts';
-import { explainRefusedFault, isHollowTarget } from '../host/fleet.ts';
+import { explainRefusedFault, isHollowTarget } from '../host/fleet/fleet.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
-import { systemdOf } from '../host/systemd-manager.ts';
+import { systemdOf } from '../host/systemd/systemd-manager.ts';
 import type { Pod } from '../api/types.gen.ts';
 import type { Fault as WorldFault, World } from '../world/index.ts';
 import {

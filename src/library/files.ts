@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { isUint8Array } from 'node:util/types';
 import type { ScriptWorld } from '../cli/script-world.ts';
-import { homeOf } from '../host/home.ts';
+import { homeOf } from '../host/files/home.ts';
 import type { Machine } from '../host/index.ts';
 import { textOf } from '../kernel/bytes.ts';
 import { fitsImport, foldersOf, maxImportMegabytes } from '../lib/file-import.ts';

@@ -1,5 +1,5 @@
 /** Helpers for writing commands: option parsing, error reporting and line-by-line input. */
-import { workCosts } from '../host/work-budget.ts';
+import { workCosts } from '../host/cpu/work-budget.ts';
 import { LimitError, checkLimit } from '../kernel/limits.ts';
 import {
   isAllowed,
@@ -10,13 +10,13 @@ import {
   sleep,
   take,
 } from '../host/index.ts';
-import type { FileEntry } from '../host/files.ts';
+import type { FileEntry } from '../host/files/files.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { pushAll } from '../kernel/lists.ts';
 import { isGnu } from './commands/gnu.ts';
-import { exhaustMemory, holdInput, holdsInput } from './long-lines.ts';
-import { endlessDevice, outlastEndlessInput } from './devices.ts';
-import { countSteps, throttle, countMatches } from './step-limits.ts';
+import { exhaustMemory, holdInput, holdsInput } from './limits/long-lines.ts';
+import { endlessDevice, outlastEndlessInput } from './streams/devices.ts';
+import { countSteps, throttle, countMatches } from './limits/step-limits.ts';
 import {
   UsageError,
   invalidNumberError,
@@ -24,12 +24,12 @@ import {
   parseSecondsToMs,
   parseSize,
 } from './numbers.ts';
-import { errnoMessage } from './streams.ts';
-import { programWithOptions } from '../host/options.ts';
+import { errnoMessage } from './streams/streams.ts';
+import { programWithOptions } from '../host/processes/options.ts';
 import type { OptionSpec, ParsedArgs } from '../lib/flags/getopt.ts';
-import { noteUnsimulatedFile } from '../host/unsimulated-files.ts';
-import { isOnLaptop } from '../host/laptop-files.ts';
-import { stayBusy, noteMachineLoad } from '../host/compute.ts';
+import { noteUnsimulatedFile } from '../host/notes/unsimulated-files.ts';
+import { isOnLaptop } from '../host/files/laptop-files.ts';
+import { stayBusy, noteMachineLoad } from '../host/cpu/compute.ts';
 import { remoteReadError } from '../host/remote-files/read-error.ts';
 
 export type { ParsedArgs };

@@ -3,7 +3,7 @@ import { Inbox, Terminal, executable } from '../host/index.ts';
 import { standaloneMachine } from '../host/testing.ts';
 import { commands } from './commands/index.ts';
 import { shell } from './shell.ts';
-import { Collector } from './streams.ts';
+import { Collector } from './streams/streams.ts';
 
 const programs = new Map([
   ['sh', shell('sh')],

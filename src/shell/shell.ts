@@ -8,23 +8,23 @@
  * Simplified (Shell; note shellLimit): A brace expansion produces at most 200,000 words.
  */
 import { type Process, type Program, normalizePath, Terminal } from '../host/index.ts';
-import { reportToScreen } from '../host/screen-report.ts';
+import { reportToScreen } from '../host/terminals/screen-report.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { directExecArgs } from './exec-optimization.ts';
-import { inheritFunctions } from './children.ts';
-import { readLine } from './read-line.ts';
-import { expandHistory } from './history.ts';
-import { Interpreter } from './interpreter.ts';
-import { Jump } from './jump.ts';
+import { directExecArgs } from './processes/exec-optimization.ts';
+import { inheritFunctions } from './processes/children.ts';
+import { readLine } from './streams/read-line.ts';
+import { expandHistory } from './syntax/history.ts';
+import { Interpreter } from './interpreter/interpreter.ts';
+import { Jump } from './interpreter/jump.ts';
 import { lastPrompts } from './last-prompt.ts';
-import { takeOptions } from './options.ts';
-import { parse } from './parser.ts';
+import { takeOptions } from './builtins/options.ts';
+import { parse } from './syntax/parser.ts';
 import { ShellState } from './state.ts';
-import { type Script, ShellSyntaxError } from './syntax.ts';
-import { runExitTrap, catchExit } from './trap.ts';
-import { builtinOptionError } from './builtin-options.ts';
+import { type Script, ShellSyntaxError } from './syntax/syntax.ts';
+import { runExitTrap, catchExit } from './builtins/trap.ts';
+import { builtinOptionError } from './builtins/builtin-options.ts';
 import { failWith } from './command.ts';
-import { isStdinTerminal } from '../host/terminal.ts';
+import { isStdinTerminal } from '../host/terminals/terminal.ts';
 
 /** Creates the shell program. `bash` and `sh` differ in their messages and prompts. */
 export const shell = (name: 'sh' | 'bash'): Program => ({

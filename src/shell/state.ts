@@ -1,10 +1,10 @@
 import type { Process } from '../host/index.ts';
-import type { FunctionDefinition } from './syntax.ts';
-import { ShellArrays } from './arrays.ts';
-import { JobTable } from './job-table.ts';
-import { Traps } from './trap-table.ts';
-import { dynamicVariable, defaultVariable } from './special-variables.ts';
-import { optionLetters } from './option-names.ts';
+import type { FunctionDefinition } from './syntax/syntax.ts';
+import { ShellArrays } from './variables/arrays.ts';
+import { JobTable } from './processes/job-table.ts';
+import { Traps } from './builtins/trap-table.ts';
+import { dynamicVariable, defaultVariable } from './variables/special-variables.ts';
+import { optionLetters } from './builtins/option-names.ts';
 import type { Role } from '../host/runtime/stand-in/scope.ts';
 
 /** The shell's execution environment: variables, functions, options, jobs and traps. */

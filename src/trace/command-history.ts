@@ -1,5 +1,5 @@
 /** The commands that were typed at any prompt, and whether each changed something. */
-import type { ChangeScope, CommandReport } from '../host/command-tracer.ts';
+import type { ChangeScope, CommandReport } from '../host/processes/command-tracer.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import type { ByCommand } from './records.ts';
 

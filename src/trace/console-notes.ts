@@ -2,7 +2,7 @@
  * Puts the notes of background programs, such as the kubelet, between the lines of a console's
  * output. They are not part of that output, so they change no pipe, goal or history.
  */
-import type { ConsoleNoteRecord } from '../host/note-record.ts';
+import type { ConsoleNoteRecord } from '../host/notes/note-record.ts';
 import type { Ms, TraceEntry } from '../kernel/index.ts';
 import { isGuessNote, noteOfGuess } from '../lib/guesses/guess-notes.ts';
 import { formatNote, isSimplification } from '../lib/notes/format.ts';

@@ -5,7 +5,7 @@
 import type { Machine } from '../host/index.ts';
 import { forwardingPath } from '../host/kernel-facts/forwarding.ts';
 import { loadedModules, swapsInFstab, swapsOf } from '../host/kernel-facts/index.ts';
-import { programIn } from '../host/executable.ts';
+import { programIn } from '../host/files/executable.ts';
 import { readContainerdConfig } from '../host/runtime/containerd/read-config.ts';
 import { containerdRelease } from '../host/runtime/containerd/releases.ts';
 import { installedPackages } from '../shell/commands/packages/machine/database.ts';

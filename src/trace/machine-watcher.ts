@@ -20,7 +20,7 @@ import { inspectApiServer } from '../k8s/apiserver/index.ts';
 import { fromTls } from '../k8s/client/tls-port.ts';
 import type { ApiRequest, ClientMessage } from '../k8s/client/wire.ts';
 import type { TraceEntry, TraceSink } from '../kernel/index.ts';
-import { homeOf } from '../host/home.ts';
+import { homeOf } from '../host/files/home.ts';
 import {
   isWatchablePath,
   type Watch,

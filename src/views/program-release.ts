@@ -1,5 +1,5 @@
 import type { Process } from '../host/index.ts';
-import { findProgram } from '../shell/find-program.ts';
+import { findProgram } from '../shell/processes/find-program.ts';
 import { lastPrompts } from '../shell/last-prompt.ts';
 import { ShellState } from '../shell/state.ts';
 

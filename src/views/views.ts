@@ -1,7 +1,7 @@
 /** The views that the page draws, as plain data. Times are simulated ms since the world's epoch. */
 import type { Assumptions } from '../lib/assumptions.ts';
-import type { ExpansionEvent, PagerEvent, PagerOptions } from '../host/screen-report.ts';
-import type { EditorState } from '../host/editing.ts';
+import type { ExpansionEvent, PagerEvent, PagerOptions } from '../host/terminals/screen-report.ts';
+import type { EditorState } from '../host/terminals/editing.ts';
 import type { LessonView } from '../lesson/lesson.ts';
 import type { Activity } from './activity.ts';
 import type { BindingTarget, InCluster, MemberState } from './cluster-views.ts';

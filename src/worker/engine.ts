@@ -25,7 +25,7 @@ import { bookKey, type KeptViews } from './kept-views/kept-views.ts';
 import { ViewRecorder } from './kept-views/view-recorder.ts';
 import type { RunawayListener } from './playback/runaways.ts';
 import { isNoteShown } from './shown-notes.ts';
-import type { ConsoleNoteRecord } from '../host/note-record.ts';
+import type { ConsoleNoteRecord } from '../host/notes/note-record.ts';
 import { revisionOf } from '../lib/corrections.ts';
 
 /** Conditions that stop an advance early. */

@@ -1,5 +1,5 @@
 /** Decides which notes the console shows during a lesson, a challenge or an exam. */
-import type { ConsoleNoteRecord } from '../host/note-record.ts';
+import type { ConsoleNoteRecord } from '../host/notes/note-record.ts';
 import type { LessonKind } from '../lesson/lesson.ts';
 import { isSimplification } from '../lib/notes/format.ts';
 

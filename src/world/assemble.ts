@@ -15,7 +15,7 @@ import {
   installUsageFiles,
 } from '../host/runtime/index.ts';
 import { Published } from '../host/runtime/published.ts';
-import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
+import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd/index.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
 import {
   type ImageDefinition,
@@ -77,17 +77,17 @@ import { makeErasable } from './disks/erasable.ts';
 import { isCloudNodeImage } from './cloud/objects.ts';
 import { diskNodePluginUnit } from '../programs/cloud/disks/node-plugin.ts';
 import { providerUnits } from './cloud/units.ts';
-import { HollowPower } from '../host/hollow-power.ts';
+import { HollowPower } from '../host/fleet/hollow-power.ts';
 import { hollowNodesUnit } from '../programs/hollow-nodes/index.ts';
 import { addons } from '../addons/index.ts';
-import { installSystemFiles } from '../host/system-files.ts';
+import { installSystemFiles } from '../host/files/system-files.ts';
 import { baseRelease, minorOf, releases } from '../lib/kubernetes/releases.ts';
 import { downloadNote } from '../internet/downloads.ts';
 import { installHugePageFiles } from '../host/kernel-facts/huge-pages.ts';
 import { installAppArmorFiles } from '../host/kernel-facts/apparmor.ts';
 import { mongoClients } from '../images/databases/mongosh.ts';
 import { cfsslPrograms } from '../programs/cfssl/index.ts';
-import { localZonePath, utcZonePath } from '../host/local-time.ts';
+import { localZonePath, utcZonePath } from '../host/processes/local-time.ts';
 import { nginxProgram } from '../images/nginx/program.ts';
 import { arping } from '../shell/commands/net/arping.ts';
 import { dpkgReconfigure } from '../shell/commands/packages/contents.ts';

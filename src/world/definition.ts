@@ -1,4 +1,4 @@
-import { type Fleet, fleetPodSubnet, hollowHost } from '../host/fleet.ts';
+import { type Fleet, fleetPodSubnet, hollowHost } from '../host/fleet/fleet.ts';
 import type { MachineDescription } from '../host/index.ts';
 import { baseRelease, findRelease, minors } from '../lib/kubernetes/releases.ts';
 import { desktopHostIp, desktopNode, desktopNodeIp } from '../programs/docker-desktop/addresses.ts';

@@ -1,5 +1,5 @@
 /** The options of the console's commands as declarations of settings, for the documentation. */
-import { realCommand } from '../host/real-options-data.ts';
+import { realCommand } from '../host/processes/real-options-data.ts';
 import { declaredOptions, type OptionSpec, withDashes } from '../lib/flags/getopt.ts';
 import type { SettingsDeclaration } from '../lib/settings.ts';
 import { byNameOnNodes } from './assemble.ts';

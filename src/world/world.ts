@@ -1,6 +1,6 @@
 /** A world, or the part of it that one shard runs: the composition root of everything simulated. */
 import type { Descriptions } from '../api/open-api.ts';
-import { hollowHost, isHollowTarget, realWorkersIn } from '../host/fleet.ts';
+import { hollowHost, isHollowTarget, realWorkersIn } from '../host/fleet/fleet.ts';
 import type { Machine, MachineDescription } from '../host/index.ts';
 import {
   type RecordedChoices,

@@ -16,7 +16,7 @@ import { keyPairProblem } from '../../src/lib/x509/keys.ts';
 import { helm } from '../../src/programs/helm/helm.ts';
 import { commands } from '../../src/shell/commands/index.ts';
 import { shell } from '../../src/shell/shell.ts';
-import { Collector } from '../../src/shell/streams.ts';
+import { Collector } from '../../src/shell/streams/streams.ts';
 
 const home = '/home/learner';
 const charts = path.join(import.meta.dirname, 'charts');

@@ -3,7 +3,7 @@
  * open each save with the learner's objects and files. `SAVE_SEEDS=50` tries more seeds.
  */
 import { afterEach, expect, test, vi } from 'vitest';
-import { openEditors } from '../../src/host/editing.ts';
+import { openEditors } from '../../src/host/terminals/editing.ts';
 import { SeededRandom } from '../../src/kernel/index.ts';
 import { HeadlessEngine } from '../../src/session/headless-engine.ts';
 import { usersState } from '../../src/session/migration/session-record.ts';

@@ -10,9 +10,9 @@ import { expect, test } from 'vitest';
 import { executable } from '../../src/host/index.ts';
 import { standaloneMachine } from '../../src/host/testing.ts';
 import { commands } from '../../src/shell/commands/index.ts';
-import { singleQuoted } from '../../src/shell/expand.ts';
+import { singleQuoted } from '../../src/shell/expansion/expand.ts';
 import { shell } from '../../src/shell/shell.ts';
-import { Collector } from '../../src/shell/streams.ts';
+import { Collector } from '../../src/shell/streams/streams.ts';
 import { isRewriting } from '../rewriting.ts';
 
 const record = path.join(import.meta.dirname, 'bash.txt');

@@ -5,7 +5,7 @@ import { runningContainers } from '../../src/host/runtime/index.ts';
 import { declaredOptions, withDashes } from '../../src/lib/flags/getopt.ts';
 import { parseSettingList } from '../../src/lib/settings.ts';
 import { Player } from '../../src/session/player.ts';
-import { Collector } from '../../src/shell/streams.ts';
+import { Collector } from '../../src/shell/streams/streams.ts';
 import { commandSettings } from '../../src/world/settings.ts';
 
 /** The real programs take any word as an operand; printf does so in BusyBox. */

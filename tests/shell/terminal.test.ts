@@ -1,8 +1,8 @@
 /** What the page gets for pasted blocks, pagers and manual pages, in local and remote shells. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ScreenRecord } from '../../src/host/screen-report.ts';
+import type { ScreenRecord } from '../../src/host/terminals/screen-report.ts';
 import { Player } from '../../src/session/player.ts';
-import { builtins } from '../../src/shell/builtins.ts';
+import { builtins } from '../../src/shell/builtins/builtins.ts';
 import { manualEntries } from '../../src/shell/commands/man/entries.ts';
 import type { PromptRecord } from '../../src/trace/records.ts';
 import { Terminals } from '../../src/views/observer/terminals.ts';

@@ -1,7 +1,7 @@
 /** The world `fleet-N`: hollow nodes, their Pods, and what they refuse. */
 import { describe, expect, it } from 'vitest';
 import type { Node, Pod } from '../../src/api/types.gen.ts';
-import { hollowNodeAt, hollowNodesOf } from '../../src/host/fleet.ts';
+import { hollowNodeAt, hollowNodesOf } from '../../src/host/fleet/fleet.ts';
 import { isInCidr } from '../../src/host/net/address.ts';
 import { minute } from '../../src/kernel/index.ts';
 import { finishedObjects } from '../../src/programs/kubeadm/phases/finished.ts';

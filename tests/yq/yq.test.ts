@@ -11,9 +11,9 @@ import { executable } from '../../src/host/index.ts';
 import { standaloneMachine } from '../../src/host/testing.ts';
 import { yq } from '../../src/programs/yq/index.ts';
 import { commands } from '../../src/shell/commands/index.ts';
-import { singleQuoted } from '../../src/shell/expand.ts';
+import { singleQuoted } from '../../src/shell/expansion/expand.ts';
 import { shell } from '../../src/shell/shell.ts';
-import { Collector } from '../../src/shell/streams.ts';
+import { Collector } from '../../src/shell/streams/streams.ts';
 import { isRewriting } from '../rewriting.ts';
 import { files } from './files.ts';
 

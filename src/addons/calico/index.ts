@@ -1,5 +1,5 @@
 /** The add-on Calico: a Pod network that enforces NetworkPolicies, installed by a manifest or by its operator. */
-import { unsimulatedProgram } from '../../host/unsimulated.ts';
+import { unsimulatedProgram } from '../../host/notes/unsimulated.ts';
 import {
   type ImageDefinition,
   type TagDefinition,

@@ -17,7 +17,7 @@ import { type Cidr, cidrText, isInCidr, parseCidr } from '../../host/net/address
 import type { Address } from '../../host/net/device.ts';
 import { blocksFile, endpointsDirectory, nodeNameFile } from '../../host/net/routed-pod.ts';
 import { type NetStack, stackOf } from '../../host/net/stack.ts';
-import { showNote, reportNotSimulated } from '../../host/not-simulated.ts';
+import { showNote, reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { objectPath, resources } from '../../k8s/client/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';

@@ -8,7 +8,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { DaemonSet, Deployment } from '../../api/types.gen.ts';
 import { type Process, type Program, sleep } from '../../host/index.ts';
-import { showNote, reportNotSimulated } from '../../host/not-simulated.ts';
+import { showNote, reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { type Reason, type Resource, objectPath, resources } from '../../k8s/client/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';

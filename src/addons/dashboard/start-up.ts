@@ -1,6 +1,6 @@
 /** The start that the Dashboard, its scraper and Headlamp share: flags, the API client and the log. */
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { ApiClient } from '../../k8s/client/index.ts';

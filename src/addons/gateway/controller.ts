@@ -10,7 +10,7 @@ import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Daemon, Process, Program } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import {

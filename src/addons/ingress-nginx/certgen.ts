@@ -4,7 +4,7 @@
  */
 import type { Secret, ValidatingWebhookConfiguration } from '../../api/types.gen.ts';
 import { Inbox, type Process, type Program, take } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { ApiClient, type ApiResponse, type Method, isOk } from '../../k8s/client/index.ts';

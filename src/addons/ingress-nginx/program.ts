@@ -13,7 +13,7 @@ import type { Daemon, Process, Program, Signal } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { resolverConfig } from '../../host/net/resolver.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { loadNginxConfig } from '../../images/nginx/configuration.ts';
 import { nginxProgram } from '../../images/nginx/program.ts';
 import { NginxConfigError } from '../../images/nginx/syntax.ts';

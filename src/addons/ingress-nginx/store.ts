@@ -5,7 +5,7 @@
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Ingress } from '../../api/types.gen.ts';
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { type EventRecorder, type InformerFactory, klog } from '../../k8s/client/index.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import {

@@ -6,7 +6,7 @@ import { type Process, type Program, isCapable, sleep } from '../../host/index.t
 import { cidrText, parseCidr } from '../../host/net/address.ts';
 import { type IptablesRule, jump } from '../../host/net/rule.ts';
 import { stackOf } from '../../host/net/stack.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { klog, readYaml } from '../../k8s/client/index.ts';
 import { goDurationProblem, parseGoDuration } from '../../lib/go/duration.ts';
 import { isList, isObject } from '../../lib/json.ts';

@@ -1,6 +1,6 @@
 /** Reads config.json, which lists the directories for volumes by node. Upstream: provisioner.go. */
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { isObject } from '../../lib/json.ts';
 import { hasWrongType, listConfigFields, settingsOfFields } from '../../lib/settings.ts';
 import { localPathConfig } from './settings.ts';

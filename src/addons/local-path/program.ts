@@ -25,7 +25,7 @@ import {
 } from '../../k8s/client/index.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { storageClassOf } from '../../api/storage.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { exitingDaemon } from '../../k8s/client/start-up.ts';
 import { formatTime } from '../../kernel/calendar.ts';

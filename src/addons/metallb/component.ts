@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Service } from '../../api/types.gen.ts';
 import { Inbox, type Process, select, sleep } from '../../host/index.ts';
 import { httpResponse, serveHttp } from '../../host/net/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import type { ClientConfig } from '../../k8s/client/kubeconfig.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';

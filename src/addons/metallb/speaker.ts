@@ -4,7 +4,7 @@
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Node, Pod, Service } from '../../api/types.gen.ts';
-import { isCapable } from '../../host/identity.ts';
+import { isCapable } from '../../host/permissions/identity.ts';
 import type { Process } from '../../host/index.ts';
 import type { FloatingAddresses } from '../../host/net/floating-addresses.ts';
 import { stackOf } from '../../host/net/index.ts';

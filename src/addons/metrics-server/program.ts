@@ -19,7 +19,7 @@ import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import type { ClientMessage, Credential } from '../../k8s/client/wire.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { exitingDaemon } from '../../k8s/client/start-up.ts';
-import { showNote, reportNotSimulated } from '../../host/not-simulated.ts';
+import { showNote, reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { serveMetricsApi } from './api.ts';
 import { metricsServerFlags } from './flags.ts';
 import { MetricsStorage } from './samples.ts';

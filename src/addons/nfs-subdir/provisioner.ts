@@ -5,8 +5,8 @@
 import { keyOf } from '../../api/object.ts';
 import { storageClassOf } from '../../api/storage.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.gen.ts';
-import { errnoMessage } from '../../host/errno.ts';
-import { listTree, writeTree } from '../../host/file-tree.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
+import { listTree, writeTree } from '../../host/files/file-tree.ts';
 import { type FileError, type Files, normalizePath } from '../../host/index.ts';
 import {
   type Controller,

@@ -7,7 +7,7 @@
 import { keyOf } from '../../api/object.ts';
 import type { Ingress } from '../../api/types.gen.ts';
 import type { Daemon, Program } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import {
   ApiClient,

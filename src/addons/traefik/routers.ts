@@ -1,6 +1,6 @@
 /** Turns Ingresses into Traefik's routers. Upstream: pkg/provider/kubernetes/ingress. */
 import type { Ingress, IngressClass, IngressServiceBackend } from '../../api/types.gen.ts';
-import type { Endpoint } from '../../host/socket.ts';
+import type { Endpoint } from '../../host/net/socket.ts';
 import { matchesHost } from '../../images/nginx/server.ts';
 import type { InformerFactory } from '../../k8s/client/index.ts';
 import { traefikAnnotations } from './settings.ts';

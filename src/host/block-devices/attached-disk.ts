@@ -4,8 +4,8 @@
  * Simplified (Volumes): A write to a disk is stored at once, so a power cut loses nothing. A disk has no
  * limit on its speed, and no reserved blocks. After a detach, writes fail with an I/O error, but reads find no files.
  */
-import type { FileError } from '../files.ts';
-import { allocatedBytes } from '../large-files.ts';
+import type { FileError } from '../files/files.ts';
+import { allocatedBytes } from '../files/large-files.ts';
 import type { Machine } from '../machine.ts';
 import { Replica } from '../remote-files/replica.ts';
 import type { AttachCommand, DiskReply, FileSystem } from './messages.ts';

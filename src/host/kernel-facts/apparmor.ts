@@ -1,5 +1,5 @@
 /** The AppArmor profiles loaded in the kernel. */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import type { Machine } from '../machine.ts';
 import { deniesWrite } from './apparmor-rules.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The boot loader's entry: the kernel release and its arguments, which can limit CPUs and memory.
  */
-import type { Files, FileTable } from '../files.ts';
+import type { Files, FileTable } from '../files/files.ts';
 
 const entryPath = '/boot/grub/grub.cfg';
 

@@ -1,5 +1,5 @@
 /** Control groups: which version is mounted at /sys/fs/cgroup, and which controllers it has. */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { type BootEntry, kernelArgValues } from './boot-entry.ts';
 
 export const cgroupRoot = '/sys/fs/cgroup';

@@ -4,7 +4,7 @@
  * Simplified (Linux): Huge pages take memory, and Pods can request them, but no program uses them.
  * A volume of huge pages holds ordinary files. The pools leave 768 MiB of the machine's memory.
  */
-import { parentOf } from '../files.ts';
+import { parentOf } from '../files/files.ts';
 import type { Machine } from '../machine.ts';
 import type { BootEntry } from './boot-entry.ts';
 

@@ -2,7 +2,7 @@
  * The kernel state in /proc and /sys: swap, sysctls, modules, cgroups, SELinux. Each boot rebuilds
  * it from the boot loader's entry and the files in /etc. A disk may also come with it already set.
  */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import type { Machine } from '../machine.ts';
 import { appArmorRoot, startAppArmor } from './apparmor.ts';
 import { bootEntryOf, limitsOf } from './boot-entry.ts';

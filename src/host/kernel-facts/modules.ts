@@ -4,7 +4,7 @@
  * Simplified (Linux): The loaded kernel modules are stored in ordinary files under /proc, which
  * root can edit.
  */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { parseParameterTable } from './default-parameters.ts';
 import { addParameters, parameterPath } from './sysctl.ts';
 

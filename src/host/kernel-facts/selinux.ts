@@ -1,7 +1,7 @@
 /**
  * SELinux: /etc/selinux/config has the mode for the next boot, /sys/fs/selinux/enforce the current.
  */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { type BootEntry, kernelArgValues } from './boot-entry.ts';
 
 export const selinuxRoot = '/sys/fs/selinux';

@@ -1,5 +1,5 @@
 /** Swap: /proc/swaps lists the active areas, and /etc/fstab those that are enabled at boot. */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 
 export const swapsPath = '/proc/swaps';
 const head = 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n';

@@ -1,7 +1,7 @@
 /**
  * Kernel parameters (sysctls): the files below /proc/sys, and the configuration applied at boot.
  */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { defaultParameters } from './default-parameters.ts';
 
 /** Returns the path of a parameter such as `net.ipv4.ip_forward` or `net/ipv4/ip_forward`. */

@@ -3,12 +3,12 @@
  * shares the network card and controls the power remotely, even while the machine is off.
  */
 import type { Machine } from '../machine.ts';
-import { systemdOf } from '../systemd-manager.ts';
+import { systemdOf } from '../systemd/systemd-manager.ts';
 import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
 import type { NetEvent, PowerResponse, PowerVerb } from './net-event.ts';
 import { Flight } from './nic.ts';
 import type { LinkLayer } from './link-layer.ts';
-import { currentCommand } from '../command-tracer.ts';
+import { currentCommand } from '../processes/command-tracer.ts';
 
 /** The machine that a BMC controls, and its network access. */
 export interface BmcHost extends LinkLayer {

@@ -7,14 +7,14 @@
  * Simplified (Pod network): A sandbox needs its CNI plugins in /opt/cni/bin to start, but not to stop.
  */
 import { type GivenSetting, listConfigFields, settingsOfFields } from '../../lib/settings.ts';
-import { executable, programIn } from '../executable.ts';
-import type { Files, FileTable } from '../files.ts';
+import { executable, programIn } from '../files/executable.ts';
+import type { Files, FileTable } from '../files/files.ts';
 import { forwardingPath } from '../kernel-facts/forwarding.ts';
-import { reportNotSimulated } from '../not-simulated.ts';
+import { reportNotSimulated } from '../notes/not-simulated.ts';
 import type { PodNetworks, SandboxConfig } from '../runtime/config.ts';
 import { failure, type RuntimeResult, success } from '../runtime/runtime-error.ts';
-import type { NetNamespace } from '../socket.ts';
-import { systemdOf } from '../systemd.ts';
+import type { NetNamespace } from './socket.ts';
+import { systemdOf } from '../systemd/index.ts';
 import { bridgeProblem } from './bridge.ts';
 import { cniKeys, cniPluginNames, cniPlugins } from './cni-settings.ts';
 import { HostLocal } from './host-local.ts';

@@ -1,5 +1,5 @@
 import type { Site } from '../../kernel/index.ts';
-import type { Endpoint } from '../socket.ts';
+import type { Endpoint } from './socket.ts';
 import type { IcmpErrorInfo, Packet, Protocol } from './packet.ts';
 import { type ServiceConnection, ServiceConnections } from './service-connections.ts';
 import { type Tuple, TupleMap } from './tuple-map.ts';

@@ -1,8 +1,8 @@
 import type { Coroutine } from '../../kernel/index.ts';
-import { Inbox } from '../inbox.ts';
-import { select } from '../program.ts';
-import type { Process } from '../process.ts';
-import type { CloseReason, ConnectOptions, Endpoint } from '../socket.ts';
+import { Inbox } from '../processes/inbox.ts';
+import { select } from '../processes/program.ts';
+import type { Process } from '../processes/process.ts';
+import type { CloseReason, ConnectOptions, Endpoint } from './socket.ts';
 import { hollowBackendNote } from './hollow-notes.ts';
 
 /** The result of one request and response over a new connection. */

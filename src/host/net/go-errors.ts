@@ -1,4 +1,4 @@
-import type { Endpoint } from '../socket.ts';
+import type { Endpoint } from './socket.ts';
 import type { ExchangeResult } from './exchange.ts';
 import { hostPortText } from './packet.ts';
 

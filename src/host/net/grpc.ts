@@ -1,5 +1,5 @@
 /** The minimum of gRPC that a probe needs: whether a server speaks it and is healthy. */
-import type { Connection } from '../socket.ts';
+import type { Connection } from './socket.ts';
 
 /** The HTTP/2 connection preface. Other servers see it as invalid text. */
 export const grpcPreface = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';

@@ -1,7 +1,13 @@
 /** Notes for network commands in `fleet-N`, whose hollow nodes and their Pods cannot be reached. */
-import { explainHollowNode, type Fleet, hollowHost, hollowNodeAt, isHollowNode } from '../fleet.ts';
-import type { Process } from '../process.ts';
-import type { Endpoint } from '../socket.ts';
+import {
+  explainHollowNode,
+  type Fleet,
+  hollowHost,
+  hollowNodeAt,
+  isHollowNode,
+} from '../fleet/fleet.ts';
+import type { Process } from '../processes/process.ts';
+import type { Endpoint } from './socket.ts';
 import { isInCidr } from './address.ts';
 
 function explainHost(fleet: Fleet, host: string): string | undefined {

@@ -1,4 +1,4 @@
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { broadcastOf, ipNumber, ipText, parseCidr } from './address.ts';
 
 /**

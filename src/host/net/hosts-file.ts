@@ -1,5 +1,5 @@
 /** One line of /etc/hosts: an address and its names. See hosts(5). */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 
 interface HostsLine {
   readonly ip: string;

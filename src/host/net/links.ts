@@ -1,7 +1,7 @@
 import { cidrText, parseCidr } from './address.ts';
 import type { Device, FdbEntry, Neighbour, Route } from './device.ts';
 import { RouteTable } from './route-table.ts';
-import { beforeChange } from '../command-tracer.ts';
+import { beforeChange } from '../processes/command-tracer.ts';
 
 /** A namespace's devices, addresses, routes and neighbours, as `ip` and `bridge` show them. */
 export class Links {

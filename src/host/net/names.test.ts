@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Files } from '../files.ts';
+import { Files } from '../files/files.ts';
 import { broadcastOf, cidrText, ipNumber, isInCidr, parseCidr } from './address.ts';
 import { HostLocal } from './host-local.ts';
 import { searchCandidates } from './resolver.ts';

@@ -1,7 +1,7 @@
-import { workCosts } from '../work-budget.ts';
+import { workCosts } from '../cpu/work-budget.ts';
 import { reportExceededLimit } from './request-limits.ts';
 import { parameterPath } from '../kernel-facts/sysctl.ts';
-import type { Process } from '../process.ts';
+import type { Process } from '../processes/process.ts';
 import type {
   Connection,
   ConnectionHandler,
@@ -12,7 +12,7 @@ import type {
   Listener,
   NetNamespace,
   UdpSocket,
-} from '../socket.ts';
+} from './socket.ts';
 import { ipText, parseCidr, isInCidr } from './address.ts';
 import { type Fabric, type FabricMachine, subnetOf } from './fabric.ts';
 import { Links } from './links.ts';

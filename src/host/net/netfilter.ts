@@ -12,7 +12,7 @@ import {
 } from './rule.ts';
 import type { ServiceConnection } from './service-connections.ts';
 import type { Tuple } from './tuple-map.ts';
-import { reportChange } from '../command-tracer.ts';
+import { reportChange } from '../processes/command-tracer.ts';
 
 /** The state of a packet as it passes one namespace's netfilter hooks. */
 export interface HookState {

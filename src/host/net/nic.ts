@@ -1,7 +1,7 @@
 import { type Site, wordOf } from '../../kernel/index.ts';
 import { reportDrop } from './call-tracer.ts';
 import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
-import { reportChange } from '../command-tracer.ts';
+import { reportChange } from '../processes/command-tracer.ts';
 import type { SendingProgram } from './sending-program.ts';
 
 /** The description of packets in transit, for the trace. A connection uses one for all its packets. */

@@ -1,4 +1,4 @@
-import type { Endpoint } from '../socket.ts';
+import type { Endpoint } from './socket.ts';
 import type { FdbEntry, Neighbour, Route } from './device.ts';
 
 export type Protocol = 'tcp' | 'udp' | 'icmp';

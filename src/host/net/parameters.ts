@@ -7,7 +7,7 @@
  */
 import { defaultParameter, parameterPath, setParameter } from '../kernel-facts/sysctl.ts';
 import type { Machine } from '../machine.ts';
-import type { NetNamespace } from '../socket.ts';
+import type { NetNamespace } from './socket.ts';
 
 /** The machine and the network namespace of a process or a container. */
 export interface ParameterScope {

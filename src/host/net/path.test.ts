@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Endpoint } from '../socket.ts';
+import type { Endpoint } from './socket.ts';
 import type { EndpointSlice, Service } from '../../api/types.gen.ts';
 import { proxyJumpRules, buildProxyRules } from '../../k8s/kube-proxy/rules.ts';
 import { proxiedPorts } from '../../k8s/kube-proxy/service-ports.ts';

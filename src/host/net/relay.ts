@@ -1,6 +1,6 @@
 /** Passes the messages of an accepted connection on to a server, and its answers back. */
-import type { Process } from '../process.ts';
-import type { Connection, ConnectionHandler, Endpoint } from '../socket.ts';
+import type { Process } from '../processes/process.ts';
+import type { Connection, ConnectionHandler, Endpoint } from './socket.ts';
 
 /**
  * Relays a connection to the first of the servers that accepts it. If none does, the client's is closed.

@@ -5,9 +5,9 @@
  * Simplified (DNS): Programs look up only IPv4 addresses.
  */
 import type { Coroutine } from '../../kernel/index.ts';
-import { Inbox } from '../inbox.ts';
-import { select } from '../program.ts';
-import type { Process } from '../process.ts';
+import { Inbox } from '../processes/inbox.ts';
+import { select } from '../processes/program.ts';
+import type { Process } from '../processes/process.ts';
 import { isIp } from './address.ts';
 import { type DnsAnswer, isDnsAnswer, type RecordType } from './dns.ts';
 import { noteHollowHost } from './hollow-notes.ts';

@@ -3,7 +3,7 @@
  * node routes to, without a bridge. Upstream: projectcalico/calico, cni-plugin/pkg/dataplane/linux.
  */
 import { hexDigest } from '../../lib/hashes/sha256.ts';
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { ipText, parseCidr } from './address.ts';
 import { type BridgeHost, macFor } from './bridge.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';

@@ -1,6 +1,6 @@
 import { ruleText } from './iptables-save.ts';
 import type { Packet, Protocol } from './packet.ts';
-import { beforeChange } from '../command-tracer.ts';
+import { beforeChange } from '../processes/command-tracer.ts';
 
 export type TableName = 'filter' | 'nat' | 'mangle' | 'raw';
 

@@ -1,5 +1,5 @@
-import type { Process } from '../process.ts';
-import type { Connection, Listener } from '../socket.ts';
+import type { Process } from '../processes/process.ts';
+import type { Connection, Listener } from './socket.ts';
 import {
   type HttpRequest,
   type HttpResponse,

@@ -1,6 +1,6 @@
 /** The message in which a TLS server sends its certificate to a client that prints it. */
 import type { Certificate } from '../../lib/x509/certificate.ts';
-import type { Connection } from '../socket.ts';
+import type { Connection } from './socket.ts';
 
 /** Asks the server to send its certificate before the response. */
 export interface CertificateQuery {

@@ -1,5 +1,5 @@
 /** The client's side of SOCKS5 (RFC 1928): one request and its reply precede a connection's own data. */
-import type { ConnectionHandler } from '../socket.ts';
+import type { ConnectionHandler } from './socket.ts';
 
 export type SocksMessage =
   /** The proxy resolves the host's name. */

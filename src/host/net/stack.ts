@@ -2,7 +2,7 @@ import { assert, type Site, type TimerHandle } from '../../kernel/index.ts';
 import { receiveDiskEvent } from '../block-devices/block-devices.ts';
 import { bridgeFilterPath, forwardingPath } from '../kernel-facts/forwarding.ts';
 import type { Machine } from '../machine.ts';
-import type { Process } from '../process.ts';
+import type { Process } from '../processes/process.ts';
 import { Bmc } from './bmc.ts';
 import { admitsBrief, briefPath } from './brief-path.ts';
 import { type Attachment, attach, detach, isAttached } from './bridge.ts';

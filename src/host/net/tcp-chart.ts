@@ -8,7 +8,7 @@
  */
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';
-import type { CloseReason } from '../socket.ts';
+import type { CloseReason } from './socket.ts';
 
 const synTriesMax = 6;
 const synAckTriesMax = 5;

@@ -8,9 +8,9 @@ import {
   type Site,
   type TimerHandle,
 } from '../../kernel/index.ts';
-import type { Cgroup } from '../cgroup.ts';
-import type { Process } from '../process.ts';
-import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
+import type { Cgroup } from '../cpu/cgroup.ts';
+import type { Process } from '../processes/process.ts';
+import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from './socket.ts';
 import { type CallOutcome, outcomeOf } from './call-tracer.ts';
 import { presentedCertificate } from './server-certificate.ts';
 import type { FabricMachine } from './fabric.ts';
@@ -19,7 +19,7 @@ import type { Flight } from './nic.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet, PacketKind } from './packet.ts';
 import { type TcpStatus, type TcpEffect, type TcpEvent, tcpChart } from './tcp-chart.ts';
-import { relayedCommand } from '../command-tracer.ts';
+import { relayedCommand } from '../processes/command-tracer.ts';
 import { markRequest, type SendingProgram, sendingProgramOf } from './sending-program.ts';
 
 /** The network namespace that a connection belongs to. */

@@ -1,9 +1,9 @@
 /** A test network: a few machines on one shard, with their trace and a log. */
-import { executable } from '../executable.ts';
+import { executable } from '../files/executable.ts';
 import { cniPackage } from './cni.ts';
 import { Shard, type Coroutine, type TraceRecord } from '../../kernel/index.ts';
 import { Machine } from '../machine.ts';
-import type { Process } from '../process.ts';
+import type { Process } from '../processes/process.ts';
 import type { Fabric } from './fabric.ts';
 import type { Namespace } from './namespace.ts';
 import { installNetwork, type NetStack } from './stack.ts';

@@ -1,8 +1,8 @@
 /** Sends requests that appear on the traffic chart. Visitors and `hey` both use it. */
 import type { TimerHandle } from '../../kernel/index.ts';
 import type { VisitorProblem } from '../../lib/traffic/visitors.ts';
-import type { Process } from '../process.ts';
-import type { Connection, Endpoint } from '../socket.ts';
+import type { Process } from '../processes/process.ts';
+import type { Connection, Endpoint } from './socket.ts';
 import { type CallOutcome, type CallTarget, outcomeOf, type RequestStart } from './call-tracer.ts';
 
 export interface VisitorResult extends CallOutcome {

@@ -1,6 +1,6 @@
 /** The export table, in the format of exports(5), and the access that it gives to a client. */
 import { settingType } from '../../lib/settings.ts';
-import { type Files, normalizePath } from '../files.ts';
+import { type Files, normalizePath } from '../files/files.ts';
 import { isInCidr, isIp, prefixOfMask } from '../net/address.ts';
 import { readHosts } from '../net/hosts-file.ts';
 import { exportSettings } from './settings.ts';

@@ -1,10 +1,10 @@
 /** A machine's NFS mounts. Mounts of the same directory share one session, and so their locks. */
-import type { Files } from '../files.ts';
-import { Inbox } from '../inbox.ts';
+import type { Files } from '../files/files.ts';
+import { Inbox } from '../processes/inbox.ts';
 import type { Machine } from '../machine.ts';
-import { type Program, take } from '../program.ts';
-import { reportChange } from '../command-tracer.ts';
-import { TaskGroup } from '../task-group.ts';
+import { type Program, take } from '../processes/program.ts';
+import { reportChange } from '../processes/command-tracer.ts';
+import { TaskGroup } from '../processes/task-group.ts';
 import type { MountRequest } from './protocol.ts';
 import { type ClientKernel, NfsSession, type SessionTarget } from './session.ts';
 

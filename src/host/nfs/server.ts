@@ -4,15 +4,15 @@
  * Simplified (Volumes; note nfsPseudoRoot): A client cannot mount a directory above the exports, such as `SERVER:/`,
  * unless an export has `fsid=0`.
  */
-import { type Files, normalizePath } from '../files.ts';
-import { bindMountView, isOnLaptop } from '../laptop-files.ts';
+import { type Files, normalizePath } from '../files/files.ts';
+import { bindMountView, isOnLaptop } from '../files/laptop-files.ts';
 import type { Machine } from '../machine.ts';
-import type { Process } from '../process.ts';
-import { sleep } from '../program.ts';
+import type { Process } from '../processes/process.ts';
+import { sleep } from '../processes/program.ts';
 import { ServedTree } from '../remote-files/shared-tree.ts';
 import { diskCapacityOf, diskUsageOf } from '../runtime/disk-usage.ts';
-import type { Connection, ConnectionHandler } from '../socket.ts';
-import { TaskGroup } from '../task-group.ts';
+import type { Connection, ConnectionHandler } from '../net/socket.ts';
+import { TaskGroup } from '../processes/task-group.ts';
 import {
   type Access,
   accessOf,

@@ -6,15 +6,15 @@
  * shell at a prompt go on with the client's copy, whose changes are sent later.
  */
 import type { Coroutine } from '../../kernel/index.ts';
-import { type Identity, rootIdentity } from '../identity.ts';
-import { Inbox } from '../inbox.ts';
-import { showNote } from '../not-simulated.ts';
-import type { Process } from '../process.ts';
-import { sleep } from '../program.ts';
+import { type Identity, rootIdentity } from '../permissions/identity.ts';
+import { Inbox } from '../processes/inbox.ts';
+import { showNote } from '../notes/not-simulated.ts';
+import type { Process } from '../processes/process.ts';
+import { sleep } from '../processes/program.ts';
 import { Replica } from '../remote-files/replica.ts';
 import { TreeClient } from '../remote-files/shared-tree.ts';
-import type { CloseReason, Connection, Endpoint } from '../socket.ts';
-import type { TaskGroup } from '../task-group.ts';
+import type { CloseReason, Connection, Endpoint } from '../net/socket.ts';
+import type { TaskGroup } from '../processes/task-group.ts';
 import type { Access } from './exports.ts';
 import {
   type ClientMessage,

@@ -1,5 +1,5 @@
 /** The changes of a tree of files as plain data, which can travel between machines. */
-import { type FileEntry, type Files, normalizePath, parentOf } from '../files.ts';
+import { type FileEntry, type Files, normalizePath, parentOf } from '../files/files.ts';
 
 type RegularFile = FileEntry & { readonly type: 'file' };
 

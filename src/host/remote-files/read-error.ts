@@ -1,9 +1,9 @@
 /** The check that a command makes before it reads from a tree that may be remote. */
 import type { Coroutine } from '../../kernel/index.ts';
-import type { FileError } from '../files.ts';
-import { isAllowed, readBit } from '../identity.ts';
-import type { Process } from '../process.ts';
-import { take } from '../program.ts';
+import type { FileError } from '../files/files.ts';
+import { isAllowed, readBit } from '../permissions/identity.ts';
+import type { Process } from '../processes/process.ts';
+import { take } from '../processes/program.ts';
 import { Replica } from './replica.ts';
 
 /** Waits until the replica that has a path is current. Returns the error if it refuses to be read. */

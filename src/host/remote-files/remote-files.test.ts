@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Files } from '../files.ts';
+import { Files } from '../files/files.ts';
 import { applyChange, snapshotOf, type TreeChange } from './changes.ts';
 import { Replica } from './replica.ts';
 import { type ChangeBatch, ServedTree, TreeClient } from './shared-tree.ts';

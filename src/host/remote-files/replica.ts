@@ -2,9 +2,9 @@
  * The local copy of a tree that is stored on another machine. File operations are synchronous, so they
  * act on this copy, and their changes travel as messages. NFS mounts and attached disks are replicas.
  */
-import { type FileEntry, type FileError, Files } from '../files.ts';
-import { type Identity, rootIdentity } from '../identity.ts';
-import type { Source } from '../inbox.ts';
+import { type FileEntry, type FileError, Files } from '../files/files.ts';
+import { type Identity, rootIdentity } from '../permissions/identity.ts';
+import type { Source } from '../processes/inbox.ts';
 import {
   attributesOf,
   changedEntry,

@@ -2,7 +2,7 @@
  * A tree with several writers. The server's order of changes counts: a client shows the server's
  * content with its own unconfirmed changes on top, so all clients end with the same content.
  */
-import { type FileEntry, type Files, normalizePath } from '../files.ts';
+import { type FileEntry, type Files, normalizePath } from '../files/files.ts';
 import {
   addChange,
   applyChange,

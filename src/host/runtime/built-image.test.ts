@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { type TarEntry, readTar, writeTar } from '../../lib/formats/tar-archive.ts';
-import type { Program } from '../program.ts';
+import type { Program } from '../processes/program.ts';
 import { type LayerChanges, builtImageOf, createLayer, runnableImage } from './built-image.ts';
 import { createRootFiles } from './container.ts';
 import { readImageArchive, writeImageArchive } from './distribution/archive.ts';

@@ -4,8 +4,8 @@
  * A builder starts from `builtImageOf(from)`, adds steps whose layers come from `createLayer`, and
  * calls `runnableImage(built, baseOf(from), repository, tag)` for each RUN and for the result.
  */
-import { shippedMode } from '../files.ts';
-import { parseSignal } from '../program.ts';
+import { shippedMode } from '../files/files.ts';
+import { parseSignal } from '../processes/program.ts';
 import { defaultCpuCosts, type Image, referenceOf } from './image.ts';
 import type { BuiltImage, Layer } from './image-data.ts';
 import { configOf, historyOf } from './image-history.ts';

@@ -1,8 +1,8 @@
 /**
  * A container's /sys/fs/cgroup, with its limits and usage. The files are generated on each read.
  */
-import { type FileEntry, Files } from '../files.ts';
-import type { ContainerCpu, CpuStatistics } from '../cgroup.ts';
+import { type FileEntry, Files } from '../files/files.ts';
+import type { ContainerCpu, CpuStatistics } from '../cpu/cgroup.ts';
 import type { ContainerConfig } from './config.ts';
 import { periodMs } from './resources/cpu-meter.ts';
 import type { ContainerMemory } from './resources/memory.ts';

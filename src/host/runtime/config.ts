@@ -1,5 +1,5 @@
-import type { Files } from '../files.ts';
-import type { NetNamespace } from '../socket.ts';
+import type { Files } from '../files/files.ts';
+import type { NetNamespace } from '../net/socket.ts';
 import type { RuntimeResult } from './runtime-error.ts';
 import type { StandInPlan } from './stand-ins.ts';
 

@@ -5,7 +5,7 @@
  * Simplified (Linux): Container logs take no disk space, and an image takes its download size. On a
  * full system disk, only `dd`, `fallocate` and `head` fail.
  */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import type { Machine } from '../machine.ts';
 import { Replica } from '../remote-files/replica.ts';
 import { runtimeOf } from './runtime.ts';

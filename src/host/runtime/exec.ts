@@ -1,14 +1,14 @@
-import type { Inbox } from '../inbox.ts';
-import { type LimitNote, noteLimit } from '../limit-notes.ts';
+import type { Inbox } from '../processes/inbox.ts';
+import { type LimitNote, noteLimit } from '../notes/limit-notes.ts';
 import type { Machine } from '../machine.ts';
-import type { Process, OutputSink } from '../process.ts';
-import type { Tty } from '../terminal.ts';
-import type { Identity } from '../identity.ts';
+import type { Process, OutputSink } from '../processes/process.ts';
+import type { Tty } from '../terminals/terminal.ts';
+import type { Identity } from '../permissions/identity.ts';
 import type { Container, ContainerSandbox } from './container.ts';
-import { defaultPath } from '../login.ts';
+import { defaultPath } from '../processes/login.ts';
 import { limitOfMissing, findExecutable } from './executables.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
-import { currentCommand } from '../command-tracer.ts';
+import { currentCommand } from '../processes/command-tracer.ts';
 import {
   type Origin,
   type StandInScope,
@@ -17,7 +17,7 @@ import {
 } from './stand-in/scope.ts';
 import { findInStandIn } from './stand-in/commands.ts';
 import { summarize } from './stand-in/run.ts';
-import { showNote } from '../not-simulated.ts';
+import { showNote } from '../notes/not-simulated.ts';
 import { containerPrograms } from './added-commands.ts';
 
 /** A command to run in a running container. */

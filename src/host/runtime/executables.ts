@@ -1,10 +1,10 @@
 /** Resolves a command like execvp, in a file tree where some paths are programs. */
-import { programIn } from '../executable.ts';
-import { type Files, normalizePath } from '../files.ts';
-import { defaultPath } from '../login.ts';
-import type { Program } from '../program.ts';
-import { isUnsimulated, unsimulatedMessage } from '../unsimulated.ts';
-import { leftOutNote } from '../left-out-packages.ts';
+import { programIn } from '../files/executable.ts';
+import { type Files, normalizePath } from '../files/files.ts';
+import { defaultPath } from '../processes/login.ts';
+import type { Program } from '../processes/program.ts';
+import { isUnsimulated, unsimulatedMessage } from '../notes/unsimulated.ts';
+import { leftOutNote } from '../notes/left-out-packages.ts';
 
 export type Programs = Readonly<Record<string, Program>>;
 

@@ -4,8 +4,8 @@
  * Simplified (Container images): A built-in image has no real layers. Its layers have plausible
  * sizes, and each contains only a note that names the image. Two built-in images share no layer.
  */
-import { largeFileText } from '../large-files.ts';
-import { defaultPath } from '../login.ts';
+import { largeFileText } from '../files/large-files.ts';
+import { defaultPath } from '../processes/login.ts';
 import { type Image, referenceOf } from './image.ts';
 import type { ImageConfig, ImageStep, Layer } from './image-data.ts';
 import { createLayer } from './layer.ts';

@@ -1,5 +1,5 @@
 import { type Image, imageIdOf, referenceOf } from './image.ts';
-import { reportChange } from '../command-tracer.ts';
+import { reportChange } from '../processes/command-tracer.ts';
 
 /** The images of one containerd namespace. An image can have several names. */
 export class ImageStore {

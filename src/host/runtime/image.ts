@@ -1,5 +1,5 @@
-import type { FileTable } from '../files.ts';
-import type { Program, Signal } from '../program.ts';
+import type { FileTable } from '../files/files.ts';
+import type { Program, Signal } from '../processes/program.ts';
 import type { BuiltImage } from './image-data.ts';
 
 /** The CPU that an image's server needs. Times are in ms on one CPU. */

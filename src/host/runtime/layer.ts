@@ -5,8 +5,8 @@
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { hexDigest } from '../../lib/hashes/sha256.ts';
 import { type TarEntry, readTar, writeTar } from '../../lib/formats/tar-archive.ts';
-import { normalizePath } from '../file-paths.ts';
-import { fileSize } from '../large-files.ts';
+import { normalizePath } from '../files/file-paths.ts';
+import { fileSize } from '../files/large-files.ts';
 import type { Layer, LayerChanges, LayerEntry } from './image-data.ts';
 
 /** Returns the digest that names a blob. */

@@ -3,8 +3,8 @@
  * format: `2025-01-02T03:04:05.123456789Z stdout F text`.
  */
 import { formatMicroTime } from '../../kernel/calendar.ts';
-import { type FileEntry, Files } from '../files.ts';
-import type { OutputSink } from '../process.ts';
+import { type FileEntry, Files } from '../files/files.ts';
+import type { OutputSink } from '../processes/process.ts';
 
 export type LogStream = 'stdout' | 'stderr';
 

@@ -1,8 +1,8 @@
 /** The mounts that a process sees, for `mount`, `df` and /proc/mounts. */
 import { AttachedDisk } from '../block-devices/attached-disk.ts';
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { cgroupRoot } from '../kernel-facts/cgroups.ts';
-import type { Process } from '../process.ts';
+import type { Process } from '../processes/process.ts';
 import type { ContainerMount } from './config.ts';
 import type { RuntimeRecords } from './namespaces.ts';
 import { type NfsMount, nfsMountsOf } from '../nfs/mount-table.ts';

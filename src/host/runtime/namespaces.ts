@@ -5,11 +5,11 @@
  * IPC namespace even with `hostIPC`.
  */
 import { fnv1a } from '../../kernel/fnv.ts';
-import type { Process } from '../process.ts';
-import { systemdOf } from '../systemd-manager.ts';
+import type { Process } from '../processes/process.ts';
+import { systemdOf } from '../systemd/systemd-manager.ts';
 import type { ContainerConfig, SandboxConfig } from './config.ts';
-import type { Identity } from '../identity.ts';
-import type { NetNamespace } from '../socket.ts';
+import type { Identity } from '../permissions/identity.ts';
+import type { NetNamespace } from '../net/socket.ts';
 
 export interface SandboxRecord {
   readonly id: string;

@@ -1,4 +1,4 @@
-import type { Program } from '../program.ts';
+import type { Program } from '../processes/program.ts';
 
 /** The pause program. It holds the sandbox's namespaces and sleeps until it is terminated. */
 export const pause: Program = {

@@ -5,12 +5,12 @@
  * Simplified (Linux): /proc/PID is read-only, and has only the most used files. /proc/self is a
  * container's first process, or a machine's newest process.
  */
-import { type FileEntry, type FileError, Files } from '../files.ts';
+import { type FileEntry, type FileError, Files } from '../files/files.ts';
 import { modeOf, runtimeProfile } from '../kernel-facts/apparmor.ts';
 import { startParameters } from '../kernel-facts/sysctl.ts';
 import type { Machine } from '../machine.ts';
 import { type ParameterScope, readParameter, writeParameter } from '../net/parameters.ts';
-import type { Process } from '../process.ts';
+import type { Process } from '../processes/process.ts';
 import { capabilityLines } from './capabilities.ts';
 import { mountsOf } from './mounts.ts';
 import {

@@ -5,7 +5,7 @@
  * Simplified (Pod security; note noEffect): A seccomp profile must exist on the node, but it blocks nothing,
  * because simulated programs make no system calls.
  */
-import type { Files } from '../files.ts';
+import type { Files } from '../files/files.ts';
 import { loadedProfiles } from '../kernel-facts/apparmor.ts';
 import type { SecurityConfig } from './config.ts';
 

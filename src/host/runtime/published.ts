@@ -5,7 +5,7 @@
  */
 import type { Machine } from '../machine.ts';
 import type { ImageRegistry } from './registry.ts';
-import { reportChange } from '../command-tracer.ts';
+import { reportChange } from '../processes/command-tracer.ts';
 
 /** A change to one key. If two machines change a key, the later change wins everywhere. */
 export interface PublishedEvent {

@@ -1,7 +1,7 @@
 /** Pulls an image into one of containerd's namespaces. Errors have the wording of containerd 2.1. */
 import { Actor } from '../../kernel/index.ts';
-import { reportNotSimulated } from '../not-simulated.ts';
-import type { Process } from '../process.ts';
+import { reportNotSimulated } from '../notes/not-simulated.ts';
+import type { Process } from '../processes/process.ts';
 import type { RegistryConfig } from './containerd/config.ts';
 import { logRecord } from './containerd/log.ts';
 import { type RegistryHost, registryHostsOf } from './containerd/registry-hosts.ts';
@@ -14,7 +14,7 @@ import { pullChart } from './pull-chart.ts';
 import { type ImageReference, fullNameOf, parseReference } from './reference.ts';
 import type { ImageRegistry } from './registry.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
-import { currentCommand } from '../command-tracer.ts';
+import { currentCommand } from '../processes/command-tracer.ts';
 
 /** The result of a successful pull. */
 export interface PullResult {

@@ -5,8 +5,8 @@
  * internal/cri/server and cri-api pkg/apis/runtime/v1.
  */
 import type { Machine } from '../machine.ts';
-import type { Process } from '../process.ts';
-import { type Daemon, endOnSignal } from '../program.ts';
+import type { Process } from '../processes/process.ts';
+import { type Daemon, endOnSignal } from '../processes/program.ts';
 import type { ContainerConfig, PodNetworks, SandboxConfig } from './config.ts';
 import type { ContainerdConfig, RegistryConfig, RuntimeHandler } from './containerd/config.ts';
 import { binaryProblem, taskProblem } from './containerd/oci-runtime.ts';
@@ -27,7 +27,7 @@ import { type PullResult, startPull } from './pull.ts';
 import { Sandbox } from './sandbox.ts';
 import { dropRemovedStandIns } from './stand-ins.ts';
 import { profileProblem } from './profiles.ts';
-import { reportChange } from '../command-tracer.ts';
+import { reportChange } from '../processes/command-tracer.ts';
 
 export interface RuntimeOptions {
   readonly registry: ImageRegistry;

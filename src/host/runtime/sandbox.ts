@@ -1,14 +1,14 @@
 import { Actor } from '../../kernel/index.ts';
-import { Files } from '../files.ts';
+import { Files } from '../files/files.ts';
 import type { Machine } from '../machine.ts';
-import type { Process } from '../process.ts';
-import type { NetNamespace } from '../socket.ts';
+import type { Process } from '../processes/process.ts';
+import type { NetNamespace } from '../net/socket.ts';
 import { podParameters } from '../net/parameters.ts';
 import type { PodNetworks, SandboxConfig } from './config.ts';
 import { pause } from './pause.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import { type SandboxEffect, type sandboxMachine, sandboxChart } from './sandbox-chart.ts';
-import { reportChange } from '../command-tracer.ts';
+import { reportChange } from '../processes/command-tracer.ts';
 
 /** The part of the runtime that a sandbox uses. */
 export interface SandboxPort {

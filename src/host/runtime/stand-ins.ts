@@ -2,8 +2,8 @@
 import type { CallNeed, readinessModes, sigtermModes } from '../../lib/assumptions.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 import type { Machine } from '../machine.ts';
-import { showNote } from '../not-simulated.ts';
-import type { ConsoleNoteRecord } from '../note-record.ts';
+import { showNote } from '../notes/not-simulated.ts';
+import type { ConsoleNoteRecord } from '../notes/note-record.ts';
 import { classifyImage, localImagePrefix } from './classify-image.ts';
 import { describedOptionsPrefix } from './described-options.ts';
 import type { Image } from './image.ts';

@@ -14,7 +14,7 @@ import { printers } from './printers.ts';
 import { liveness, porter, serveHostname, testWebserver } from './servers.ts';
 import { tagsMatching } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 const MB = 1_000_000;
 

@@ -1,5 +1,5 @@
 /** `agnhost mounttest`, which creates and describes files to test a volume. */
-import type { FileEntry } from '../../host/files.ts';
+import type { FileEntry } from '../../host/files/files.ts';
 import { type Process, type Program, sleep } from '../../host/index.ts';
 import { flagValue } from './options.ts';
 

@@ -13,8 +13,8 @@ import { goHeadersOf, pathOf, queryOf, sendResponse, serveHttp } from '../http-s
 import { missingPage } from '../described/missing-page.ts';
 import { parseOptions } from '../options.ts';
 import { agnhostFlags } from '../settings.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
-import { goTime } from '../../host/go-time.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
+import { goTime } from '../../host/processes/go-time.ts';
 import { dialHttp, dialUdp } from './dial.ts';
 import { hostname, log, flagValue } from './options.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';

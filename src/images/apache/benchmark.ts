@@ -8,7 +8,7 @@ import { Inbox, type Process, type Program, sleep, take } from '../../host/index
 import { exchange } from '../../host/net/exchange.ts';
 import { httpRequest, isHttpResponse } from '../../host/net/http.ts';
 import { resolve } from '../../host/net/resolver.ts';
-import { TaskGroup } from '../../host/task-group.ts';
+import { TaskGroup } from '../../host/processes/task-group.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { startedWith } from '../../lib/corrections.ts';

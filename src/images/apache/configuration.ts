@@ -4,7 +4,7 @@
  * Simplified (Container images): httpd serves the files of one `DocumentRoot`. Its access log always
  * has the common format, and it knows only the media types of a few extensions.
  */
-import { listenAddress, splitHostPort } from '../../host/bind.ts';
+import { listenAddress, splitHostPort } from '../../host/net/bind.ts';
 import { type Endpoint, normalizePath, parentOf, type Process } from '../../host/index.ts';
 import { type GivenSetting, describeNotSimulated, settingType } from '../../lib/settings.ts';
 import { StartError } from '../entry-point.ts';

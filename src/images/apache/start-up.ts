@@ -1,8 +1,8 @@
 /** The start of an Apache server: its sockets, its PID file and its change of user. */
-import { bindTcp } from '../../host/bind.ts';
-import { errnoMessage, errnoNumber } from '../../host/errno.ts';
+import { bindTcp } from '../../host/net/bind.ts';
+import { errnoMessage, errnoNumber } from '../../host/files/errno.ts';
 import { type Daemon, isCapable, parentOf, type Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { creationError, findAccount, StartError } from '../entry-point.ts';
 import { httpConnection, type HttpHandler } from '../http-server.ts';
 import { apacheTime, localClock } from '../log-times.ts';

@@ -15,7 +15,7 @@ import {
 import { resolve } from '../../host/net/resolver.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import {
   catchStartError,
   creationError,
@@ -33,7 +33,7 @@ import { listenOrExit } from '../http-server.ts';
 import { withAccount } from '../user-lands.ts';
 import { defineImage } from '../define-image.ts';
 import { cpuCosts } from '../cpu-costs.ts';
-import { compute } from '../../host/compute.ts';
+import { compute } from '../../host/cpu/compute.ts';
 import { reportEnvironment } from '../environment.ts';
 
 const MB = 1_000_000;

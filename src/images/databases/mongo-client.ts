@@ -2,7 +2,7 @@
 import type { Process } from '../../host/index.ts';
 import { exchange } from '../../host/net/exchange.ts';
 import { resolve } from '../../host/net/resolver.ts';
-import { refuseNotSimulated } from '../../host/options.ts';
+import { refuseNotSimulated } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';

@@ -1,6 +1,6 @@
 /** MongoDB's documents and users. They are one JSON file in the data directory, written at each change. */
-import { reportChange } from '../../host/command-tracer.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import type { ConnectionHandler, Process } from '../../host/index.ts';
 import { base32Digest } from '../../lib/hashes/sha256.ts';
 import { isList, isObject, type Json, type JsonObject } from '../../lib/json.ts';

@@ -5,7 +5,7 @@
  */
 import type { ConnectionHandler, Process } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
-import { unsimulatedMessage } from '../../host/unsimulated.ts';
+import { unsimulatedMessage } from '../../host/notes/unsimulated.ts';
 import { escapeHtml, httpConnection } from '../http-server.ts';
 
 /** Returns the handler of one connection to the status page. */

@@ -4,10 +4,10 @@
  * Simplified (Container images; note podLimit): MongoDB has no replication and no indexes, and reads no
  * configuration file. It keeps up to 1 MB of data, in one JSON file in its data directory.
  */
-import { anyAddress, bindTcp } from '../../host/bind.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { anyAddress, bindTcp } from '../../host/net/bind.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import type { Process } from '../../host/index.ts';
-import { noteInConsole, reportNotSimulated } from '../../host/not-simulated.ts';
+import { noteInConsole, reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 import { defineImage, type TagDefinition } from '../define-image.ts';

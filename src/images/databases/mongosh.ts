@@ -6,7 +6,7 @@
  * `db.stats()` has only the numbers of collections and documents.
  */
 import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
-import { programWithOptions } from '../../host/options.ts';
+import { programWithOptions } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { checkLimit } from '../../kernel/limits.ts';
 import type { OptionSpec, ParsedArgs } from '../../lib/flags/getopt.ts';

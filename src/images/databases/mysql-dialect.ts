@@ -1,5 +1,5 @@
 /** MySQL's users, variables and error messages. */
-import { errnoMessage, errnoNumber } from '../../host/errno.ts';
+import { errnoMessage, errnoNumber } from '../../host/files/errno.ts';
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { sha256 } from '../../lib/hashes/sha256.ts';

@@ -1,6 +1,6 @@
 /** The entry point of the official MySQL and MariaDB images, which initializes the data once. */
 import { type Process, type Program } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { sha256 } from '../../lib/hashes/sha256.ts';
@@ -22,8 +22,8 @@ import { mysqlVariables } from './mysql-settings.ts';
 import type { MysqlFlavor } from './mysql-versions.ts';
 import { allPrivileges, grant, grantOption } from './sql/privileges.ts';
 import type { Databases } from './sql/tables.ts';
-import { zoneNameOf } from '../../host/local-time.ts';
-import { compute } from '../../host/compute.ts';
+import { zoneNameOf } from '../../host/processes/local-time.ts';
+import { compute } from '../../host/cpu/compute.ts';
 
 /** The entry point is a shell script, so SIGTERM has no handler until the server starts. */
 export const mysqlProgram = (flavor: MysqlFlavor): Program => ({

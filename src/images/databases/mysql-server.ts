@@ -1,8 +1,8 @@
 /** mysqld: its options, its data directory and its sockets. */
-import { listenAddress } from '../../host/bind.ts';
-import { errnoMessage, errnoNumber } from '../../host/errno.ts';
+import { listenAddress } from '../../host/net/bind.ts';
+import { errnoMessage, errnoNumber } from '../../host/files/errno.ts';
 import { Inbox, parentOf, type Process, select, sleep, take } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type GivenSetting, settingType } from '../../lib/settings.ts';

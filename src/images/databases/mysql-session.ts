@@ -5,7 +5,7 @@
  * commands `source`, `status`, `use`, `help`, `clear` and `quit`. `status` shows no character sets and no counters.
  */
 import { normalizePath, type Process, sleep, take } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { refuseOption, type ParsedOptions } from '../options.ts';
 import { type MysqlItem, splitMysqlInput } from './mysql-input.ts';

@@ -1,6 +1,6 @@
 /** Reads PostgreSQL's command line, postgresql.conf and pg_hba.conf. */
 import { normalizePath, type Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { type GivenSetting, settingType } from '../../lib/settings.ts';
 import { StartError } from '../entry-point.ts';

@@ -1,5 +1,5 @@
 /** PostgreSQL's roles, client authentication and error messages. */
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import type { Process } from '../../host/index.ts';
 import { isInCidr } from '../../host/net/address.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';

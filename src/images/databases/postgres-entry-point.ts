@@ -1,7 +1,7 @@
 /** The entry point of the official PostgreSQL image: it prepares the directories and runs initdb once. */
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import type { Process, Program } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import {
   catchStartError,
@@ -21,8 +21,8 @@ import { databasesFile, rolesFile } from './postgres-dialect.ts';
 import { majorVersion, PostgresServer } from './postgres-server.ts';
 import { postgresVariables } from './postgres-settings.ts';
 import { Databases } from './sql/tables.ts';
-import { zoneNameOf } from '../../host/local-time.ts';
-import { compute } from '../../host/compute.ts';
+import { zoneNameOf } from '../../host/processes/local-time.ts';
+import { compute } from '../../host/cpu/compute.ts';
 
 export const postgresHome = '/var/lib/postgresql';
 

@@ -1,6 +1,6 @@
 /** The PostgreSQL server: its data directory, its lock file and its sockets. */
-import { anyAddress, listenAddress } from '../../host/bind.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { anyAddress, listenAddress } from '../../host/net/bind.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import { Inbox, type Process, sleep, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { StartError } from '../entry-point.ts';

@@ -5,7 +5,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { parseOptions, type ParsedOptions, refuseOption } from '../options.ts';
 import { splitWords } from './redis-configuration.ts';
 import { redisCliFlags } from './redis-settings.ts';
-import { noteLimit } from '../../host/limit-notes.ts';
+import { noteLimit } from '../../host/notes/limit-notes.ts';
 
 const letters = `h=host p=port a=pass u=uri n=db e=exit-on-error c=cluster-mode v=version s=socket r=repeat
   i=interval t=timeout x=stdin d=delimiter D=delimiter 2=resp2 3=resp3`;

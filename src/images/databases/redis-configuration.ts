@@ -1,5 +1,5 @@
 /** Reads and validates the settings of a Redis server. */
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import { normalizePath, type Process } from '../../host/index.ts';
 import { type GivenSetting, settingType } from '../../lib/settings.ts';
 import { StartError } from '../entry-point.ts';

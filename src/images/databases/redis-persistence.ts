@@ -1,5 +1,5 @@
 /** Redis' snapshot (RDB) and append-only file (AOF). Both hold all entries here. */
-import { errnoMessage, isStorageError } from '../../host/errno.ts';
+import { errnoMessage, isStorageError } from '../../host/files/errno.ts';
 import { normalizePath, parentOf, type Process } from '../../host/index.ts';
 import { creationError, StartError } from '../entry-point.ts';
 import type { RedisStore } from './redis-store.ts';

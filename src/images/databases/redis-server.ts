@@ -2,12 +2,12 @@
  * The Redis server, with the few commands that people type, and replication. A request or reply is
  * one message.
  */
-import { bindTcp, listenAddress } from '../../host/bind.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { bindTcp, listenAddress } from '../../host/net/bind.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import type { Connection, Daemon, Process } from '../../host/index.ts';
 import { Inbox, normalizePath, sleep, take } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type GivenSetting, settingType } from '../../lib/settings.ts';
 import { StartError } from '../entry-point.ts';
@@ -21,7 +21,7 @@ import {
 import { RedisPersistence } from './redis-persistence.ts';
 import { redisDirectives } from './redis-settings.ts';
 import { formatArrayReply, isWrite, notSimulatedReply, RedisStore } from './redis-store.ts';
-import { reportChange } from '../../host/command-tracer.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
 
 /** A client's command with its arguments. */
 interface RedisCommand {

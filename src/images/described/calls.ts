@@ -10,7 +10,7 @@ import {
   isHttpResponse,
 } from '../../host/net/http.ts';
 import { resolve } from '../../host/net/resolver.ts';
-import type { Endpoint } from '../../host/socket.ts';
+import type { Endpoint } from '../../host/net/socket.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 import { parseUrl } from '../../lib/web/url.ts';

@@ -1,5 +1,5 @@
 /** The format of an image description. docs/image-descriptions.md explains it for users. */
-import type { SigtermAction } from '../../host/program.ts';
+import type { SigtermAction } from '../../host/processes/program.ts';
 import type { CallNeed, readinessModes, sigtermModes } from '../../lib/assumptions.ts';
 
 export type TextMap = Readonly<Record<string, string>>;

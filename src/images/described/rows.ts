@@ -1,7 +1,7 @@
 /** Carries out one list of a description's rows. */
 import { canonicalHeaderName } from '../../lib/go/header-name.ts';
 import { quantityProblem, quantityValue } from '../../api/quantity.ts';
-import { compute } from '../../host/compute.ts';
+import { compute } from '../../host/cpu/compute.ts';
 import { type Process, sleep } from '../../host/index.ts';
 import {
   type HttpRequest,

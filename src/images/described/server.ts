@@ -12,7 +12,7 @@ import {
   sleep,
 } from '../../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
-import { TaskGroup } from '../../host/task-group.ts';
+import { TaskGroup } from '../../host/processes/task-group.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { listenOrExit, pathOf } from '../http-server.ts';
 import { requestConnection } from './connection.ts';

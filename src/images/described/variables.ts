@@ -1,7 +1,7 @@
 /** The variables of a described program, and the placeholders and patterns that read them. */
 import type { Process } from '../../host/index.ts';
 import type { HttpRequest } from '../../host/net/http.ts';
-import type { Connection } from '../../host/socket.ts';
+import type { Connection } from '../../host/net/socket.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { decodeForm } from '../../lib/web/html-form.ts';
 import { matchesWildcard } from '../../lib/wildcard.ts';

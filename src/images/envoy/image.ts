@@ -5,7 +5,7 @@
  * its admin port. It refuses other settings. It adds no headers, uses one address for each DNS name,
  * and writes shorter access logs. Its timeout is 10 seconds, whatever `connect_timeout` says.
  */
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import { normalizePath, type Process, type Program } from '../../host/index.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 import { ParseError } from '../../lib/parse-error.ts';

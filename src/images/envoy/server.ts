@@ -1,7 +1,7 @@
 /** A running Envoy: its admin port and its listeners. */
 import type { Connection, Daemon, Process, Signal } from '../../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
-import { TaskGroup } from '../../host/task-group.ts';
+import { TaskGroup } from '../../host/processes/task-group.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { formatNote } from '../../lib/notes/format.ts';

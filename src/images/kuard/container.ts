@@ -1,5 +1,5 @@
 /** kuard's views of its container: the environment, the memory, DNS and the files. */
-import { reportChange } from '../../host/command-tracer.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
 import { normalizePath, type Process } from '../../host/index.ts';
 import type { RecordType } from '../../host/net/dns.ts';
 import { type HttpResponse, httpResponse } from '../../host/net/http.ts';

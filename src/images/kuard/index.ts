@@ -5,9 +5,9 @@
  * no HTTPS and no metrics. Its workload uses CPU time, but computes no keys.
  */
 import type { Process, Program } from '../../host/index.ts';
-import { noteLimit } from '../../host/limit-notes.ts';
+import { noteLimit } from '../../host/notes/limit-notes.ts';
 import { type HttpRequest, httpResponse } from '../../host/net/http.ts';
-import { refuseNotSimulated } from '../../host/options.ts';
+import { refuseNotSimulated } from '../../host/processes/options.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { settingType } from '../../lib/settings.ts';
 import { decodeForm } from '../../lib/web/html-form.ts';

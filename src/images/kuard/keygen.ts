@@ -1,5 +1,5 @@
 /** kuard's batch workload. It uses CPU for a number of keys, for a time, or for each item of a queue. */
-import { reportChange } from '../../host/command-tracer.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
 import { Inbox, type Process, sleep, take } from '../../host/index.ts';
 import { exchange } from '../../host/net/exchange.ts';
 import { goRequestError } from '../../host/net/go-errors.ts';

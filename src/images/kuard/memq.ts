@@ -1,5 +1,5 @@
 /** kuard's work queues, which are kept in memory. */
-import { reportChange } from '../../host/command-tracer.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
 import type { Process } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';

@@ -1,5 +1,5 @@
 /** kuard's probe endpoints, which remember their calls and fail on request. */
-import { reportChange } from '../../host/command-tracer.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
 import type { Process } from '../../host/index.ts';
 import type { HttpResponse } from '../../host/net/http.ts';
 import { civilTime, formatTime, monthNames } from '../../kernel/calendar.ts';

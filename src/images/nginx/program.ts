@@ -8,7 +8,7 @@ import {
   take,
 } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
-import { reportNotSimulated, showNote } from '../../host/not-simulated.ts';
+import { reportNotSimulated, showNote } from '../../host/notes/not-simulated.ts';
 import { withoutSimulated } from '../../lib/settings.ts';
 import { slashTime, localClock } from '../log-times.ts';
 import { type NginxConfig, loadNginxConfig, directiveArgs } from './configuration.ts';

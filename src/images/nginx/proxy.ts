@@ -2,7 +2,7 @@
 import { isIp } from '../../host/net/address.ts';
 import type { CallTarget } from '../../host/net/call-tracer.ts';
 import { type HttpRequest, type HttpResponse, isHttpResponse } from '../../host/net/http.ts';
-import type { CloseReason, Connection, Endpoint } from '../../host/socket.ts';
+import type { CloseReason, Connection, Endpoint } from '../../host/net/socket.ts';
 import { fromTls, overTls } from '../../k8s/client/tls-port.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { memoize } from '../../lib/memoize.ts';

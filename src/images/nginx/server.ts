@@ -1,6 +1,6 @@
 /** The listening sockets of a running nginx, and the handling of incoming requests. */
-import { type BindError, anyAddress, bindTcp } from '../../host/bind.ts';
-import { errnoMessage, errnoNumber } from '../../host/errno.ts';
+import { type BindError, anyAddress, bindTcp } from '../../host/net/bind.ts';
+import { errnoMessage, errnoNumber } from '../../host/files/errno.ts';
 import type { Connection, Listener, Process } from '../../host/index.ts';
 import {
   type HttpRequest,

@@ -7,7 +7,7 @@ import { isCapable, parentOf, type Process } from '../../host/index.ts';
 import { slashTime, localClock } from '../log-times.ts';
 import { type NginxConfig, directiveArgs, findDirectives } from './configuration.ts';
 import { logsIn, writeLog } from './log-files.ts';
-import type { Identity } from '../../host/identity.ts';
+import type { Identity } from '../../host/permissions/identity.ts';
 
 const errnoTexts: Readonly<Record<string, string>> = {
   EPERM: '1: Operation not permitted',

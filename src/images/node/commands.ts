@@ -1,6 +1,6 @@
 /** The commands that come with a release of Node.js. */
 import { defaultPath, type Program } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { findExecutable } from '../../host/runtime/executables.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 import { npmProgram } from './npm/program.ts';

@@ -2,11 +2,11 @@
  * Runs a program's JavaScript in a process. The engine cannot pause, so each event is handled at once.
  * Its effects, such as output and responses, follow as the container gets the CPU time for that work.
  */
-import { compute, stayBusy } from '../../host/compute.ts';
+import { compute, stayBusy } from '../../host/cpu/compute.ts';
 import { Inbox, type Process, select } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
-import { TaskGroup } from '../../host/task-group.ts';
-import { workCosts } from '../../host/work-budget.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
+import { TaskGroup } from '../../host/processes/task-group.ts';
+import { workCosts } from '../../host/cpu/work-budget.ts';
 import { type Coroutine, roundTime } from '../../kernel/index.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { HostCallError, type HostCalls, type NodeHost, numberArgument } from './calls/host.ts';

@@ -5,7 +5,7 @@
  * Beyond that, the largest is killed as out of memory, whatever its container's limit is.
  */
 import type { Machine, Process } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { maxHeapBytes } from './engine/instance.ts';
 import type { Sandbox } from './engine/sandbox.ts';
 

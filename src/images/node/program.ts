@@ -4,7 +4,7 @@
  * Simplified (Node.js): Every release runs the same JavaScript and has the same modules, a part of those of Node.js 24.
  */
 import type { Process, Program } from '../../host/index.ts';
-import { isStdinTerminal, isStdoutTerminal } from '../../host/terminal.ts';
+import { isStdinTerminal, isStdoutTerminal } from '../../host/terminals/terminal.ts';
 import { readAllInput } from '../standard-input.ts';
 import { parseCommandLine, usage } from './command-line.ts';
 import { EventLoop } from './event-loop.ts';

@@ -15,7 +15,7 @@ import {
   type PythonValue,
 } from './syntax.ts';
 import { int, isList, isTrue, applyPythonOperator, PythonError, repr, str } from './values.ts';
-import { compute } from '../../host/compute.ts';
+import { compute } from '../../host/cpu/compute.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 
 /** Loops sleep after this many iterations, so that an endless loop cannot block the simulation. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Files } from '../../host/files.ts';
+import { Files } from '../../host/files/files.ts';
 import { httpRequest } from '../../host/net/http.ts';
 import { blobDigestOf } from '../../host/runtime/layer.ts';
 import { handleApiRequest } from './api.ts';

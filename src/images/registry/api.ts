@@ -1,5 +1,5 @@
 /** The routes of the OCI distribution API. Upstream: registry/handlers of distribution. */
-import { fileSize } from '../../host/large-files.ts';
+import { fileSize } from '../../host/files/large-files.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { parseManifest } from '../../host/runtime/distribution/decode.ts';
 import { objectIn, textIn, tryJson } from '../../host/runtime/distribution/json-fields.ts';

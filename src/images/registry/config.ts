@@ -1,7 +1,7 @@
 /** Reads the registry's configuration. Upstream: configuration/parser.go of distribution. */
 import { canonicalHeaderName } from '../../lib/go/header-name.ts';
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { type Json, isList, isObject } from '../../lib/json.ts';
 import { YamlError, readYaml } from '../../lib/yaml/index.ts';
 import { StartError } from '../entry-point.ts';

@@ -1,6 +1,6 @@
 /** The registry's files. Upstream: registry/storage/paths.go of distribution. */
-import { errnoMessage } from '../../host/errno.ts';
-import { type Files, parentOf } from '../../host/files.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
+import { type Files, parentOf } from '../../host/files/files.ts';
 import { blobDigestOf } from '../../host/runtime/layer.ts';
 
 /** The disk refused a write. */

@@ -1,16 +1,16 @@
 /** The shop's HTTP server: its start, its pages and health checks, and its shutdown. */
-import { bindTcp, listenAddress } from '../../host/bind.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { bindTcp, listenAddress } from '../../host/net/bind.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import { type Daemon, Inbox, type Process, type Signal, sleep, take } from '../../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
-import type { Connection, Listener } from '../../host/socket.ts';
-import { TaskGroup } from '../../host/task-group.ts';
+import type { Connection, Listener } from '../../host/net/socket.ts';
+import { TaskGroup } from '../../host/processes/task-group.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { httpConnection, pathOf, sendResponse } from '../http-server.ts';
 import { slashTime } from '../log-times.ts';
 import type { ShopSettings } from './settings.ts';
 import { type PageFailure, UpstreamClient } from './upstreams.ts';
-import { compute } from '../../host/compute.ts';
+import { compute } from '../../host/cpu/compute.ts';
 
 export interface ShopRelease {
   readonly version: string;

@@ -5,7 +5,7 @@ import { noteGuess, settingsOf } from '../../host/runtime/stand-in/guesses.ts';
 import { type StandInRun, summarize } from '../../host/runtime/stand-in/run.ts';
 import { type StandInScope, standInScopeOf } from '../../host/runtime/stand-in/scope.ts';
 import { standInPath } from '../../host/runtime/stand-ins.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 import { StandInServer } from './server.ts';
 

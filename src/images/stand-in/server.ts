@@ -9,7 +9,7 @@ import {
   isHttpRequest,
 } from '../../host/net/http.ts';
 import { type CallFailure, describeFailure } from '../../host/runtime/stand-in/caller.ts';
-import type { Listener } from '../../host/socket.ts';
+import type { Listener } from '../../host/net/socket.ts';
 import type { StandInRun } from '../../host/runtime/stand-in/run.ts';
 import { standInNamed } from '../../host/runtime/stand-ins.ts';
 import { fromTlsRequest } from '../../k8s/client/tls-port.ts';

@@ -6,7 +6,7 @@
  */
 import { type Process, sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { noteMachineLoad } from '../../host/compute.ts';
+import { noteMachineLoad } from '../../host/cpu/compute.ts';
 
 export interface Load {
   readonly threads: number;

@@ -5,7 +5,7 @@
  * metrics.
  */
 import type { Process, Program } from '../../host/index.ts';
-import { programWithOptions, refuseNotSimulated } from '../../host/options.ts';
+import { programWithOptions, refuseNotSimulated } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { OptionSpec, ParsedArgs } from '../../lib/flags/getopt.ts';
 import { catchStartError, StartError } from '../entry-point.ts';

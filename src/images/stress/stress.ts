@@ -5,7 +5,7 @@
  * one CPU busy, and so does each `--vm` worker without `--vm-hang`.
  */
 import type { Process, Program } from '../../host/index.ts';
-import { noteOption, readOptions } from '../../host/options.ts';
+import { noteOption, readOptions } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { startedWith } from '../../lib/corrections.ts';
 import type { OptionSpec } from '../../lib/flags/getopt.ts';

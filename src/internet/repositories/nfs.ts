@@ -1,6 +1,6 @@
 /** The packages of the NFS client and server, for Ubuntu and Rocky Linux. */
 import { executable, type FileTable } from '../../host/index.ts';
-import { packagedUnits } from '../../host/systemd.ts';
+import { packagedUnits } from '../../host/systemd/index.ts';
 import type { Package } from './package.ts';
 
 const rpcbindFiles: FileTable = {

@@ -1,6 +1,6 @@
 /** The files that a node's packages install: programs and their systemd units. */
 import { executable, type FileTable } from '../../host/index.ts';
-import { packagedUnits } from '../../host/systemd.ts';
+import { packagedUnits } from '../../host/systemd/index.ts';
 import { zoneText } from '../../shell/commands/machine/firewalld.ts';
 
 /** The files of the runc package. Docker's containerd.io includes them. */

@@ -26,7 +26,7 @@ import {
 } from './request-context.ts';
 import { routeOf } from './paths.ts';
 import { type RequestReport, userAccounts, userAgents } from './request-report.ts';
-import { currentCommand } from '../../host/command-tracer.ts';
+import { currentCommand } from '../../host/processes/command-tracer.ts';
 import type { ActorReport } from './actor-reports.ts';
 
 export type ApiReport = RequestReport<User, AccessAttributes>;

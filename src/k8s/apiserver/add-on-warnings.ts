@@ -1,7 +1,7 @@
 /** Tells a user who installs or configures a network add-on which parts of it are simulated. */
 import type { ApiObject } from '../../api/object.ts';
 import type { DaemonSet } from '../../api/types.gen.ts';
-import { calicoNote, otherNetworkPluginNote } from '../../host/network-plugins.ts';
+import { calicoNote, otherNetworkPluginNote } from '../../host/notes/network-plugins.ts';
 import { noEffectNote } from '../../lib/settings.ts';
 
 /** The notes for a DaemonSet, by the image of a container. The first match applies. */

@@ -8,9 +8,9 @@
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Status } from '../../api/status.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import type { Json } from '../../lib/json.ts';
 import { hasCorrection } from '../../lib/corrections.ts';

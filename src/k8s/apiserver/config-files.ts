@@ -4,7 +4,7 @@
  * pod-security-admission/admission/api.
  */
 import { normalizePath, parentOf, type Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { type JsonObject, isObject } from '../../lib/json.ts';
 import { listConfigFields, settingsOfFields, settingType } from '../../lib/settings.ts';
 import { readConfigFile } from '../client/config-file.ts';

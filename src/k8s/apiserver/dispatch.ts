@@ -2,7 +2,7 @@
  * The path of every authenticated request: impersonation, authorization, then its handler. Follows
  * the handler chain of apiserver pkg/server/config.go (DefaultBuildHandlerChain).
  */
-import { tracePanic } from '../../host/panic-record.ts';
+import { tracePanic } from '../../host/processes/panic-record.ts';
 import {
   internalError,
   methodNotAllowed,

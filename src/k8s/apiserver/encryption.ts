@@ -8,7 +8,7 @@
  */
 import { StatusError, internalError } from '../../api/status.ts';
 import type { Machine, Process } from '../../host/index.ts';
-import { showNote, reportNotSimulated } from '../../host/not-simulated.ts';
+import { showNote, reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { bytesOfBase64 } from '../../lib/formats/base64.ts';
 import { readConfigFile } from '../client/config-file.ts';

@@ -21,7 +21,7 @@ import {
 } from '../etcd/index.ts';
 import { klog } from '../client/klog.ts';
 import { etcdLinkChart } from './etcd-link-chart.ts';
-import { listenAddress } from '../../host/bind.ts';
+import { listenAddress } from '../../host/net/bind.ts';
 import { isHttpResponse } from '../../host/net/http.ts';
 
 /** @param revision the store's revision at the response, or 0 if there was no response. */

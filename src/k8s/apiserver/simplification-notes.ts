@@ -12,7 +12,7 @@ import type {
   Service,
 } from '../../api/types.gen.ts';
 import { isInertParameter } from '../../host/kernel-facts/sysctl.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import type { Note } from '../../lib/notes/format.ts';
 import type { RequestContext } from './request-context.ts';
 

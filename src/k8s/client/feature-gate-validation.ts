@@ -1,6 +1,6 @@
 /** Finds the feature gates that stop a component, and explains them. */
 import type { Process } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';

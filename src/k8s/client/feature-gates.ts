@@ -1,6 +1,6 @@
 /** Reads a component's list of feature gates, and reports those that have no effect. */
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 import { differences } from '../../lib/kubernetes/differences.ts';
 import { gatesAt } from '../../lib/kubernetes/feature-gates.ts';

@@ -1,1 +1,1 @@
-export { releaseOf } from '../../host/kubernetes-release.ts';
+export { releaseOf } from '../../host/processes/kubernetes-release.ts';

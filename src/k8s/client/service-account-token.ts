@@ -6,7 +6,7 @@
 import { encodeBase64Url } from '../../lib/formats/base64.ts';
 import { fnv32a } from '../../api/names.ts';
 import type { JsonObject } from '../../lib/json.ts';
-import { hexIdFrom } from '../../host/machine-id.ts';
+import { hexIdFrom } from '../../host/kernel-facts/machine-id.ts';
 
 /** The public key of the pair that signs the tokens of a finished cluster. */
 export const defaultTokenKey = 'public key of sa';

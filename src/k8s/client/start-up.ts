@@ -4,7 +4,7 @@
  */
 import { goQuote } from '../../lib/go/text.ts';
 import type { Daemon, Files, Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { type SettingsDeclaration, parseSettingList } from '../../lib/settings.ts';
 import {
   type VersionedSettings,

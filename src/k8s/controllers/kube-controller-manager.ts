@@ -5,7 +5,7 @@
  * cmd/kube-controller-manager.
  */
 import { type Daemon, type Process, type Program, endOnSignal } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import {
   ApiClient,
   clientFromFlags,

@@ -14,11 +14,11 @@ import type {
   Signal,
   UdpSocket,
 } from '../../host/index.ts';
-import { listenAddress, splitHostPort } from '../../host/bind.ts';
+import { listenAddress, splitHostPort } from '../../host/net/bind.ts';
 import { type DnsAnswer, isDnsQuery } from '../../host/net/dns.ts';
 import { type HttpRequest, httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { Actor } from '../../kernel/index.ts';
 import { ApiClient, type ApiResponse, InformerFactory } from '../client/index.ts';
 import { inClusterConfig } from '../client/in-cluster.ts';
@@ -37,7 +37,7 @@ import { checkPlugins, fqdn } from './validation.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { componentsOf } from '../../lib/kubernetes/releases.ts';
 import { releaseOf } from '../client/release.ts';
-import { noteLimit } from '../../host/limit-notes.ts';
+import { noteLimit } from '../../host/notes/limit-notes.ts';
 
 export const coredns: Program = {
   name: 'coredns',

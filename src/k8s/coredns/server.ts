@@ -15,7 +15,7 @@ import { formatQueryLog, isLogged } from './query-log.ts';
 import { lookUpClusterName, lookUpAddress, type ZoneOptions } from './records.ts';
 import { type RewriteRule, applyRewrites, parseRewrite } from './rewrite.ts';
 import { type DnsTemplate, fromTemplates, parseTemplatePlugin } from './template.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 interface Cached {
   readonly code: ResponseCode;

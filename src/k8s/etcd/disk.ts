@@ -17,7 +17,7 @@ import type { Position } from './raft/messages.ts';
 import type { DurableState } from './raft/state.ts';
 import { readSnapshot } from './snapshot-file.ts';
 import { formatVersions } from './value-bytes.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 /** One data directory's content. */
 export interface MemberData extends DurableState {

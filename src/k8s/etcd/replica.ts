@@ -28,7 +28,7 @@ import {
 } from './pending-requests.ts';
 import { type EtcdFlags, timingOf } from './start-up.ts';
 import { Transport } from './transport.ts';
-import { currentCommand } from '../../host/command-tracer.ts';
+import { currentCommand } from '../../host/processes/command-tracer.ts';
 
 /** The server that applies the log. */
 export interface StateMachine {

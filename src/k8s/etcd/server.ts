@@ -38,8 +38,8 @@ import { type ClientHello, servingCertificate, verifyHandshake } from './tls.ts'
 import { parseEndpointUrl } from './urls.ts';
 import { Watches } from './watches.ts';
 import { etcdVersionOf, storageVersionOf } from './version.ts';
-import { anyAddress, bindTcp, listenAddress } from '../../host/bind.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import { anyAddress, bindTcp, listenAddress } from '../../host/net/bind.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 
 type ServerEvent =
   | { readonly type: 'lease'; readonly id: number }

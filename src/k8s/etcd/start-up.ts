@@ -4,8 +4,8 @@
  */
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import type { Daemon, Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
-import { releaseOf } from '../../host/kubernetes-release.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
+import { releaseOf } from '../../host/processes/kubernetes-release.ts';
 import { settingsAt, settingNote } from '../../lib/kubernetes/release-settings.ts';
 import { etcdFlags, parseEtcdFlags, etcdUsage } from './flags.ts';
 import { Logger } from './logger.ts';

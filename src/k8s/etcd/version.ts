@@ -1,7 +1,7 @@
 /** The version of etcd and its tools. Their `release` is the one of Kubernetes that comes with them. */
 import type { Process } from '../../host/index.ts';
 import { componentsOf } from '../../lib/kubernetes/releases.ts';
-import { releaseOf } from '../../host/kubernetes-release.ts';
+import { releaseOf } from '../../host/processes/kubernetes-release.ts';
 
 /** Returns a version such as `3.6.5`. */
 export const etcdVersionOf = (process: Process): string =>

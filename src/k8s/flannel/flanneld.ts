@@ -35,7 +35,7 @@ import type { NetConf } from './net-conf.ts';
 import { Peers } from './peers.ts';
 import { VxlanBackend } from './vxlan.ts';
 import { flannelAnnotations } from './flags.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 
 export interface FlannelOptions extends NetConf {
   readonly client: ClientConfig;

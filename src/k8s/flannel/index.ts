@@ -9,8 +9,8 @@ import {
   type Program,
   isCapable,
 } from '../../host/index.ts';
-import { executable } from '../../host/executable.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { executable } from '../../host/files/executable.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { versions } from './versions.ts';
 import { inClusterConfig } from '../client/in-cluster.ts';
 import { klog } from '../client/klog.ts';

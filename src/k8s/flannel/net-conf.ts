@@ -1,7 +1,7 @@
 /** Reads flannel's net-conf.json. Upstream: pkg/subnet/config.go. */
 import type { Process } from '../../host/index.ts';
 import { cidrText, parseCidr } from '../../host/net/address.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { goJsonError } from '../../lib/go/json-syntax.ts';
 import { isObject } from '../../lib/json.ts';
 import {

@@ -4,7 +4,7 @@
  * `--config=/var/lib/kube-proxy/config.conf --hostname-override=$(NODE_NAME)`.
  */
 import type { Endpoint, Files, Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { isObject } from '../../lib/json.ts';

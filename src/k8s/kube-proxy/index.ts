@@ -13,7 +13,7 @@ import {
   endOnSignal,
   isCapable,
 } from '../../host/index.ts';
-import { goTime } from '../../host/go-time.ts';
+import { goTime } from '../../host/processes/go-time.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { stackOf } from '../../host/net/stack.ts';

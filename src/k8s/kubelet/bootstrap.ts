@@ -7,7 +7,7 @@
  * Simplified (kubeadm): After `kubeadm init`, the first node's kubelet keeps the client certificate
  * that kubeadm gave it. A real one replaces it at once, so `kubectl get csr` shows one request.
  */
-import { hexIdFrom } from '../../host/machine-id.ts';
+import { hexIdFrom } from '../../host/kernel-facts/machine-id.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import type { Process } from '../../host/index.ts';
 import type { CertificateSigningRequest } from '../../api/types.gen.ts';

@@ -14,7 +14,7 @@ import { aggregate } from './request-error.ts';
 import { StopOrder } from './stop-order.ts';
 import { type PodSyncState, recordFor, type SyncContext } from './sync-context.ts';
 import { runAll, waitFor, waitForFirst } from './task.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 interface StopRequest {
   readonly run: Container;

@@ -11,7 +11,7 @@
 import { qosOf } from '../../api/kinds/pod/qos.ts';
 import type { Pod, Taint } from '../../api/types.gen.ts';
 import type { Files } from '../../host/index.ts';
-import { allocatedBytes } from '../../host/large-files.ts';
+import { allocatedBytes } from '../../host/files/large-files.ts';
 import { diskUsageOf } from '../../host/runtime/index.ts';
 import { tolerates } from '../client/placement.ts';
 import { timing } from './config.ts';

@@ -15,7 +15,7 @@ import {
 } from '../../host/runtime/index.ts';
 import { classifyImage } from '../../host/runtime/classify-image.ts';
 import { lackingImageNote } from '../../host/runtime/pull.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { fullNameOf } from '../../host/runtime/reference.ts';
 import {
   findDescribedImage,

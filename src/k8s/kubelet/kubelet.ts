@@ -17,7 +17,7 @@ import type {
 } from '../../api/types.gen.ts';
 import type { Machine, Process } from '../../host/index.ts';
 import { type Container, type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { assert, type Coroutine } from '../../kernel/index.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import type { Credential } from '../client/wire.ts';

@@ -10,7 +10,7 @@ import type { StatusManager } from './status-manager.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 import { featureGateMetrics, joinGates } from '../client/feature-gates.ts';
 import { entriesOf } from './config-file.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 /** The kubelet state that these endpoints show. */
 export interface NodeInfoContext extends Pick<NodeContext, 'config' | 'machine'> {

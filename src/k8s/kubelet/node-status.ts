@@ -8,7 +8,12 @@ import { kernelRelease } from '../../host/kernel-facts/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
 import type { Machine } from '../../host/index.ts';
-import { hexIdFrom, machineIdOf, systemUuidOf, uuidFrom } from '../../host/machine-id.ts';
+import {
+  hexIdFrom,
+  machineIdOf,
+  systemUuidOf,
+  uuidFrom,
+} from '../../host/kernel-facts/machine-id.ts';
 import { type ContainerRuntime, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
 import type { Namespace } from '../../host/net/namespace.ts';
 import type { KubeletConfig } from './config.ts';

@@ -5,7 +5,7 @@
  * Simplified (CPU and memory): The kernel kills when the Pods use all of the node's memory. With reserved memory, a real
  * node kills earlier, at the limit of the cgroup of all Pods, and then has no Event SystemOOM.
  */
-import type { KernelLine } from '../../host/kernel-log.ts';
+import type { KernelLine } from '../../host/kernel-facts/kernel-log.ts';
 import type { Process } from '../../host/index.ts';
 import type { EventDraft } from '../client/index.ts';
 import { events } from './events.ts';

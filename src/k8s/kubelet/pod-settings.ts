@@ -6,7 +6,7 @@
  */
 import { keyOf } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { isObject, type JsonObject } from '../../lib/json.ts';
 import {
   type ConfigField,

@@ -5,7 +5,7 @@
  */
 import type { Process } from '../../host/index.ts';
 import { isIp } from '../../host/net/address.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { goQuote } from '../../lib/go/text.ts';

@@ -15,7 +15,7 @@ import {
   type Image,
   ImageRegistry,
 } from '../../host/runtime/index.ts';
-import { executable } from '../../host/executable.ts';
+import { executable } from '../../host/files/executable.ts';
 import { workloadImages } from '../../images/index.ts';
 import { FakeApiServer } from '../client/testing.ts';
 import type { ApiRequest, ApiResponse, ClientMessage, ServerMessage } from '../client/wire.ts';

@@ -36,8 +36,8 @@ import { isDeepEqual } from '../../api/equal.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { volumeSourcesOf } from '../../api/storage.ts';
 import { allContainersOf, podRequests } from '../../api/kinds/pod/queries.ts';
-import { noteInConsole, showNote } from '../../host/not-simulated.ts';
-import { mountSourceNote } from '../../host/unsimulated-files.ts';
+import { noteInConsole, showNote } from '../../host/notes/not-simulated.ts';
+import { mountSourceNote } from '../../host/notes/unsimulated-files.ts';
 import { podMemoryLimit } from './cgroup-settings.ts';
 import { mountNfsVolume, type NfsVolume, unmountNfsVolumes } from './nfs-volumes.ts';
 

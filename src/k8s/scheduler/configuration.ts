@@ -3,7 +3,7 @@
  * flags. Upstream: pkg/scheduler/apis/config, pkg/scheduler/framework/runtime.
  */
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { type JsonObject, isObject } from '../../lib/json.ts';
 import {
   type ConfigField,

@@ -1,7 +1,7 @@
 /** Counts the unschedulable Pods of each workload, and names one that reaches Kubarium's limit. */
 import { workloadNameOf } from '../../api/kinds/pod/workload-name.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { showRunawayNote } from '../../host/runaway-note.ts';
+import { showRunawayNote } from '../../host/notes/runaway-note.ts';
 import type { Ms, Site } from '../../kernel/index.ts';
 import { maxUnschedulablePods } from '../client/index.ts';
 

@@ -1,5 +1,5 @@
 /** Checks that a lesson aims only power faults at hollow nodes and zones. */
-import { explainRefusedFault, isHollowTarget } from '../../host/fleet.ts';
+import { explainRefusedFault, isHollowTarget } from '../../host/fleet/fleet.ts';
 import { worldByName } from '../../world/index.ts';
 import type { LessonSource, Problems, SourceLocation } from '../read/index.ts';
 

@@ -1,6 +1,6 @@
 /** Puts a task's machines under exam conditions, and exempts the judge's commands from them. */
 import { defaultPath } from '../../host/index.ts';
-import { homeOf } from '../../host/home.ts';
+import { homeOf } from '../../host/files/home.ts';
 import { type World, worldByName } from '../../world/index.ts';
 import type { Condition } from './conditions.ts';
 import { ordinaryUser, ordinaryUserSetup } from './ordinary-user.ts';

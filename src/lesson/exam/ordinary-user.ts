@@ -1,5 +1,5 @@
 /** The setup that makes `ssh NODE` log in as an ordinary user, who needs `sudo`. */
-import { privateDirectories, strictMarker } from '../../host/strict-permissions.ts';
+import { privateDirectories, strictMarker } from '../../host/permissions/strict-permissions.ts';
 
 export const ordinaryUser = 'candidate';
 

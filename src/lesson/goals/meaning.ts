@@ -1,7 +1,7 @@
 /** Compares the values that have several spellings: images, quantities, paths and schedules. */
 import { type CronField, parseCron } from '../../api/cron.ts';
 import { compareQuantities, parseQuantity, quantityProblem } from '../../api/quantity.ts';
-import { normalizePath } from '../../host/file-paths.ts';
+import { normalizePath } from '../../host/files/file-paths.ts';
 import { normalizeReference } from '../../host/runtime/reference.ts';
 import { startedWith } from '../../lib/corrections.ts';
 

@@ -6,7 +6,7 @@ import { isRewriting } from '../../../tests/rewriting.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { standaloneMachine } from '../../host/testing.ts';
 import { commands } from '../../shell/commands/index.ts';
-import { inboxOf } from '../../shell/streams.ts';
+import { inboxOf } from '../../shell/streams/streams.ts';
 import { readTar, type TarEntry, writeTar } from './tar-archive.ts';
 
 const every = Uint8Array.from({ length: 1000 }, (_, i) => i % 256);

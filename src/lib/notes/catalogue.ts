@@ -284,7 +284,7 @@ const noteParts = {
   ownDownload: 'Save the real file, and give it to the sandbox or to kubarium run --url URL=FILE.',
 } as const;
 
-/** The substitutes for tools and add-ons. `host/tool-alternatives.ts` assigns them. */
+/** The substitutes for tools and add-ons. `host/notes/tool-alternatives.ts` assigns them. */
 export const substituteNotes = {
   useCluster: 'Use the cluster of the world three-nodes, or minikube start in the world minikube.',
   useDesktop: 'The world desktop has a cluster with Services on localhost.',

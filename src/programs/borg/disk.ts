@@ -1,6 +1,6 @@
 /** The files of the world `borg-cell`, whose machines are both a cluster and a Borg cell. */
 import { type FileTable, type Process, executable } from '../../host/index.ts';
-import { packagedUnits } from '../../host/unit-file.ts';
+import { packagedUnits } from '../../host/systemd/unit-file.ts';
 
 export const ports = { borgmaster: 4000, borglet: 4001, meter: 4002 } as const;
 export const pacePath = '/etc/borg/polls-per-second';

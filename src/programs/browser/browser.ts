@@ -3,7 +3,7 @@ import type { Machine, Process } from '../../host/index.ts';
 import type { FormRequest } from '../../lib/web/html-form.ts';
 import { CookieStore } from '../../shell/commands/net/cookie-store.ts';
 import { parseUrl } from '../../lib/web/url.ts';
-import { homeOf } from '../../host/home.ts';
+import { homeOf } from '../../host/files/home.ts';
 import { pageLoad } from './page-load.ts';
 import type { VisitRecord } from './record.ts';
 

@@ -1,5 +1,5 @@
 /** `cfssljson`: writes the PEM texts in cfssl's output to files. */
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import { normalizePath } from '../../host/index.ts';
 import { type CfsslCommand, CfsslError, objectOf, parseObject, readFile } from './invocation.ts';
 

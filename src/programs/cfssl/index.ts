@@ -6,7 +6,7 @@
  * and the serial number.
  */
 import type { Program } from '../../host/index.ts';
-import { refuseNotSimulated } from '../../host/options.ts';
+import { refuseNotSimulated } from '../../host/processes/options.ts';
 import { certinfo } from './certinfo.ts';
 import { cfssljson } from './cfssljson.ts';
 import { gencert, genkey, sign } from './generate.ts';

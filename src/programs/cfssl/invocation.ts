@@ -1,6 +1,6 @@
 /** The flags, files, log lines and errors that cfssl's commands share. */
 import { normalizePath, type Process, type Program } from '../../host/index.ts';
-import { readOptions } from '../../host/options.ts';
+import { readOptions } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json.ts';

@@ -1,6 +1,6 @@
 /** Answers `ssh` on the provider's machine: it closes the connection, and a note says why. */
 import { type Program, select } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 export const loginRefuser: Program = {
   name: 'sshd',

@@ -22,7 +22,7 @@ import {
 } from './lifecycle.ts';
 import { showContainers, showImages, showPods } from './lists.ts';
 import { exec, showLogs } from './logs-exec.ts';
-import { claimRoot } from '../../host/privileges.ts';
+import { claimRoot } from '../../host/permissions/privileges.ts';
 import { minorOf } from '../../lib/kubernetes/releases.ts';
 import { releaseOf } from '../../k8s/client/release.ts';
 

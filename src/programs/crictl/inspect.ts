@@ -6,7 +6,7 @@ import {
   referenceOf,
   type Sandbox,
 } from '../../host/runtime/index.ts';
-import { defaultPath } from '../../host/login.ts';
+import { defaultPath } from '../../host/processes/login.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { standInLabels } from '../../host/runtime/stand-in-labels.ts';

@@ -21,7 +21,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { type TarEntry, writeTar } from '../../lib/formats/tar-archive.ts';
 import { readInput } from '../../shell/command.ts';
 import { decompress } from '../../shell/commands/gzip.ts';
-import { errnoMessage } from '../../shell/streams.ts';
+import { errnoMessage } from '../../shell/streams/streams.ts';
 import { type CtrCall, CtrError } from './call.ts';
 import { getImage, isLocal, savedText, storeImage, storeOf, targetOf } from './images.ts';
 

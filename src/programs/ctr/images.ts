@@ -15,7 +15,7 @@ import {
 import type { Coroutine } from '../../kernel/index.ts';
 import { type CtrCall, CtrError, formatRows } from './call.ts';
 import { standInLabels } from '../../host/runtime/stand-in-labels.ts';
-import { reportChange } from '../../host/command-tracer.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
 
 /** Returns the media type and the digest of the blob that an image's names point to. */
 export const targetOf = ({ digest, manifestDigest }: Image): readonly [string, string] =>

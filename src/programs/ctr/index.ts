@@ -13,7 +13,7 @@ import { exportImages, importImages } from './archive.ts';
 import { type CtrCommand, CtrError } from './call.ts';
 import { checkImages, listImages, pullImage, removeImages, tagImage } from './images.ts';
 import { listContainers, listNamespaces, listPlugins, listTasks, showVersion } from './lists.ts';
-import { claimRoot } from '../../host/privileges.ts';
+import { claimRoot } from '../../host/permissions/privileges.ts';
 
 const platforms = 'platform= all-platforms local';
 

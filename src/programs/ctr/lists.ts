@@ -3,7 +3,7 @@
  *
  * Simplified (Other commands): `ctr plugins list` shows only the plugins that have settings.
  */
-import { systemUuidOf } from '../../host/machine-id.ts';
+import { systemUuidOf } from '../../host/kernel-facts/machine-id.ts';
 import { stringsOf, tableAt } from '../../host/runtime/containerd/config-files.ts';
 import { criPlugin, imagesPlugin, runtimePlugin } from '../../host/runtime/containerd/defaults.ts';
 import {

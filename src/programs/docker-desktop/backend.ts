@@ -9,7 +9,7 @@
 import { keyOf } from '../../api/object.ts';
 import type { Service } from '../../api/types.gen.ts';
 import { ControlLoop } from '../../addons/control-loop.ts';
-import { anyAddress } from '../../host/bind.ts';
+import { anyAddress } from '../../host/net/bind.ts';
 import { type Process, type Program, sleep } from '../../host/index.ts';
 import { stackOf } from '../../host/net/index.ts';
 import { clientConfig, objectPath, parseKubeconfig, resources } from '../../k8s/client/index.ts';

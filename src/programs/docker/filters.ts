@@ -2,7 +2,7 @@
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { invalidFlagValue } from '../../lib/flags/pflag.ts';
-import { readLine } from '../../shell/read-line.ts';
+import { readLine } from '../../shell/streams/read-line.ts';
 import type { CommandContext } from './command.ts';
 import { EngineError, NotSimulatedError } from './engine/errors.ts';
 import { FlagError } from './flags.ts';

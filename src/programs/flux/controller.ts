@@ -7,7 +7,7 @@
  */
 import { keyOf } from '../../api/object.ts';
 import { Inbox, type Process, endOnSignal, select } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { EventRecorder } from '../../k8s/client/event-recorder.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';

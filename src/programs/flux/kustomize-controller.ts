@@ -27,7 +27,7 @@ import {
   kustomizeControllerFlags,
 } from './settings.ts';
 import { describeTransportError } from './source-controller.ts';
-import { readUrl } from '../../host/missing-files.ts';
+import { readUrl } from '../../host/notes/missing-files.ts';
 
 export const kustomizeController: Program = {
   name: 'kustomize-controller',

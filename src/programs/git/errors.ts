@@ -1,5 +1,5 @@
 /** The errors that end a git command. */
-import { errnoMessage } from '../../host/errno.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import { type Process, parentOf } from '../../host/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
 

@@ -1,6 +1,6 @@
 /** `git` 2.39, as far as a repository with one branch of manifests needs it. Upstream: git-scm.com. */
 import type { Program } from '../../host/index.ts';
-import { outsideCloneNote } from '../../host/outside-repositories.ts';
+import { outsideCloneNote } from '../../host/notes/outside-repositories.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { runGit } from './commands.ts';
 

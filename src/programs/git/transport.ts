@@ -5,7 +5,7 @@ import { type HttpResponse, httpRequest, isHttpResponse } from '../../host/net/h
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Commit, parseJson } from './objects.ts';
-import { reportChange } from '../../host/command-tracer.ts';
+import { reportChange } from '../../host/processes/command-tracer.ts';
 
 export const gitServerHost = 'git.example.com';
 export const sampleRepositoryUrl = 'https://git.example.com/team/shop.git';

@@ -1,6 +1,6 @@
 /** The files on the load balancer's machine: HAProxy, configured for the control planes. */
 import { type FileTable, executable } from '../../host/index.ts';
-import { packagedUnits } from '../../host/unit-file.ts';
+import { packagedUnits } from '../../host/systemd/unit-file.ts';
 
 export const loadBalancerFiles = (
   controlPlanes: readonly { readonly name: string; readonly ip: string }[],

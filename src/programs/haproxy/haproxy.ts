@@ -16,9 +16,9 @@ import {
   endOnSignal,
   normalizePath,
 } from '../../host/index.ts';
-import { bindTcp } from '../../host/bind.ts';
-import { errnoMessage } from '../../host/errno.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { bindTcp } from '../../host/net/bind.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { isIp } from '../../host/net/address.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
 import { exitingDaemon } from '../../k8s/client/start-up.ts';

@@ -6,7 +6,7 @@ import { type FileError, type Process, normalizePath, parentOf } from '../../hos
 import { parseFlags } from '../../lib/flags/flags.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 import { goQuote } from '../../lib/go/text.ts';
-import { errnoMessage } from '../../shell/streams.ts';
+import { errnoMessage } from '../../shell/streams/streams.ts';
 import type { GlobalFlags } from '../kubectl/command.ts';
 import { Context, type RequestOptions } from '../kubectl/context.ts';
 import { globalFlags as kubectlFlags } from '../kubectl/help/flags.ts';

@@ -8,7 +8,7 @@ import {
   VisitorClient,
   type VisitorResult,
 } from '../../host/net/visitor-client.ts';
-import type { Endpoint } from '../../host/socket.ts';
+import type { Endpoint } from '../../host/net/socket.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import { hintFor } from '../../shell/commands/net/connection-pool.ts';

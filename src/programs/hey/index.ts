@@ -5,7 +5,7 @@
  * what the real one silently ignores: options after the URL, and a Host header in `-H`.
  */
 import { Inbox, type Process, type Program, select, take } from '../../host/index.ts';
-import { TaskGroup } from '../../host/task-group.ts';
+import { TaskGroup } from '../../host/processes/task-group.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import { HeyClient } from './client.ts';

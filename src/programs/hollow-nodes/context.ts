@@ -1,6 +1,6 @@
 import type { Node, Pod } from '../../api/types.gen.ts';
-import type { Fleet } from '../../host/fleet.ts';
-import type { HollowPower } from '../../host/hollow-power.ts';
+import type { Fleet } from '../../host/fleet/fleet.ts';
+import type { HollowPower } from '../../host/fleet/hollow-power.ts';
 import type { Process } from '../../host/index.ts';
 import type { ApiClient, EventRecorder, Informer } from '../../k8s/client/index.ts';
 import type { DaemonTimers } from '../../k8s/kubelet/daemon-timers.ts';

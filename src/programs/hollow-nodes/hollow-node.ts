@@ -6,7 +6,7 @@
  * to become Ready again, and records no Events about itself.
  */
 import type { Lease, Node } from '../../api/types.gen.ts';
-import type { HollowNodeDescription } from '../../host/fleet.ts';
+import type { HollowNodeDescription } from '../../host/fleet/fleet.ts';
 import {
   type ApiRequest,
   type ApiResponse,

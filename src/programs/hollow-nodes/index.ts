@@ -13,10 +13,10 @@ import {
   type Fleet,
   hollowNodesOf,
   isHollowTarget,
-} from '../../host/fleet.ts';
-import type { HollowPower, OtherFault } from '../../host/hollow-power.ts';
+} from '../../host/fleet/fleet.ts';
+import type { HollowPower, OtherFault } from '../../host/fleet/hollow-power.ts';
 import type { Daemon, Process } from '../../host/index.ts';
-import type { Unit } from '../../host/systemd.ts';
+import type { Unit } from '../../host/systemd/index.ts';
 import {
   ApiClient,
   clientFromFlags,

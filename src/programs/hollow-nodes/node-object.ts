@@ -1,7 +1,7 @@
 /** The Node and the Lease of a hollow node. Its resources are those of a real worker. */
 import type { Lease, Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
 import { freeze } from '../../api/freeze.ts';
-import { type HollowNodeDescription, hollowNodeKey, zoneLabel } from '../../host/fleet.ts';
+import { type HollowNodeDescription, hollowNodeKey, zoneLabel } from '../../host/fleet/fleet.ts';
 import { releaseOf } from '../../k8s/client/index.ts';
 import { ttlAnnotation, ttlFor } from '../../k8s/controllers/ttl.ts';
 import { formatMicroTime, formatTime } from '../../kernel/calendar.ts';

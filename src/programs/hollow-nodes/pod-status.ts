@@ -8,7 +8,7 @@
  */
 import { isSidecar, restartsAfter } from '../../api/kinds/pod/queries.ts';
 import type { Container, ContainerStatus, Pod, PodStatus } from '../../api/types.gen.ts';
-import { hexIdFrom } from '../../host/machine-id.ts';
+import { hexIdFrom } from '../../host/kernel-facts/machine-id.ts';
 import { type Image, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
 import type { EventDraft } from '../../k8s/client/index.ts';
 import { podConditions } from '../../k8s/kubelet/conditions.ts';

@@ -1,6 +1,6 @@
 /** Keeps the cluster's own add-ons off the hollow nodes, where their programs would not run. */
 import { mergePatch } from '../../api/patch/index.ts';
-import { hollowNodeKey } from '../../host/fleet.ts';
+import { hollowNodeKey } from '../../host/fleet/fleet.ts';
 import type { JsonObject } from '../../lib/json.ts';
 
 const matchExpressions = [{ key: hollowNodeKey, operator: 'NotIn', values: ['true'] }];

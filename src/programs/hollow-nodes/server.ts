@@ -1,6 +1,6 @@
 /** The kubelet's port, for all hollow nodes. It explains why it can serve no request. */
 import { badRequest } from '../../api/status.ts';
-import { explainHollowNode } from '../../host/fleet.ts';
+import { explainHollowNode } from '../../host/fleet/fleet.ts';
 import type { Connection } from '../../host/index.ts';
 import type { ClientMessage } from '../../k8s/client/index.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';

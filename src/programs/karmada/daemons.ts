@@ -7,7 +7,7 @@
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import { type Daemon, endOnSignal, type Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
 import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import {
   clientFromFlags,

@@ -7,7 +7,7 @@ import { lastAppliedKey } from '../../api/last-applied.ts';
 import type { Node } from '../../api/types.gen.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { mergePatch } from '../../api/patch/index.ts';
-import { hollowNodeKey, zoneLabel } from '../../host/fleet.ts';
+import { hollowNodeKey, zoneLabel } from '../../host/fleet/fleet.ts';
 import { type Process, type Program, sleep } from '../../host/index.ts';
 import {
   type ApiRequest,

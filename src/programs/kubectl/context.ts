@@ -33,7 +33,7 @@ import type { Difference } from '../../lib/kubernetes/differences.ts';
 import { userAgentOf } from '../../lib/kubernetes/builds.ts';
 import { differencesOf } from './release.ts';
 import { noteNewerKind } from './newer-api.ts';
-import { readUrl } from '../../host/missing-files.ts';
+import { readUrl } from '../../host/notes/missing-files.ts';
 import { noteOptionalApi } from './optional-apis.ts';
 import { resolveUrl } from '../../lib/web/resolve-url.ts';
 

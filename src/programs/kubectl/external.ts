@@ -1,7 +1,7 @@
 /** Runs editors and plugins, which share kubectl's streams and terminal. */
 import { type Process, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { argvFor, findProgram } from '../../shell/find-program.ts';
+import { argvFor, findProgram } from '../../shell/processes/find-program.ts';
 import { ShellState } from '../../shell/state.ts';
 
 /**

@@ -13,8 +13,8 @@ import { decodeYaml } from './manifest/decode.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { proxyFor } from '../../host/runtime/containerd/resolver.ts';
-import { isOnLaptop } from '../../host/laptop-files.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { isOnLaptop } from '../../host/files/laptop-files.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 /** A named entry of a kubeconfig's clusters, contexts or users. */
 export interface NamedEntry {

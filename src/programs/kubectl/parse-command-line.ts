@@ -9,7 +9,7 @@ import { applySetFlags } from './help/apply.ts';
 import { globalFlags } from './help/flags.ts';
 import { recordFlag } from './record.ts';
 import { acceptedFlags, differencesOf, flagNote, tooOldNote } from './release.ts';
-import { alternativeToCommand } from '../../host/tool-alternatives.ts';
+import { alternativeToCommand } from '../../host/notes/tool-alternatives.ts';
 
 interface CommandLine {
   readonly command: Command | undefined;

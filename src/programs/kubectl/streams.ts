@@ -1,5 +1,5 @@
 /** Bidirectional streams to containers, for exec and attach. */
-import { screenOf } from '../../host/terminal.ts';
+import { screenOf } from '../../host/terminals/terminal.ts';
 import type { Status } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Inbox, select } from '../../host/index.ts';

@@ -2,7 +2,7 @@
  * Selects the objects of a command line: `pods`, `pods x y`, `deploy/x svc/y`, `-f file`, `-l a=b`.
  * The rules are those of cli-runtime pkg/resource/builder.go.
  */
-import { networkApiNote } from '../../host/network-plugins.ts';
+import { networkApiNote } from '../../host/notes/network-plugins.ts';
 import type { ObjectMeta } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';
@@ -14,7 +14,7 @@ import { CommandError } from '../../lib/command-error.ts';
 import { buildKustomization } from './commands/kustomize.ts';
 import { listPages } from './list-pages.ts';
 import { type ReadResult, readManifests } from './manifest/read.ts';
-import { projectNoteLine } from '../../host/tool-alternatives.ts';
+import { projectNoteLine } from '../../host/notes/tool-alternatives.ts';
 
 /** The arguments and flags that select a command's objects. */
 export interface Selection {

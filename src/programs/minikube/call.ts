@@ -1,6 +1,6 @@
 /** One run of minikube: its arguments, its styled output and its errors. Follows pkg/minikube/out. */
 import type { Process } from '../../host/index.ts';
-import { isStdoutTerminal } from '../../host/terminal.ts';
+import { isStdoutTerminal } from '../../host/terminals/terminal.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 import { type MinikubeBuild, minikubeBuilds } from '../../lib/kubernetes/builds.ts';
 import { minorOf } from '../../lib/kubernetes/releases.ts';

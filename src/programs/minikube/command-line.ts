@@ -1,5 +1,5 @@
 /** Reads minikube's command line, and prints its help. */
-import { noteOption } from '../../host/options.ts';
+import { noteOption } from '../../host/processes/options.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { type DeclaredOption, declaredOptions, withDashes } from '../../lib/flags/getopt.ts';
 import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/flags/pflag.ts';

@@ -2,7 +2,7 @@
 import { select, sleep } from '../../host/index.ts';
 import { isOk } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { Collector } from '../../shell/streams.ts';
+import { Collector } from '../../shell/streams/streams.ts';
 import { browserOf } from '../browser/browser.ts';
 import { ensureAddon } from './addons.ts';
 import type { MinikubeCall } from './call.ts';

@@ -10,7 +10,7 @@ import { Inbox, type OutputSink, type Process, select } from '../../host/index.t
 import { type PowerResponse, type PowerVerb, stackOf } from '../../host/net/index.ts';
 import type { MachineSize } from '../../host/net/net-event.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { Collector, inboxOf } from '../../shell/streams.ts';
+import { Collector, inboxOf } from '../../shell/streams/streams.ts';
 import type { MinikubeCall } from './call.ts';
 import { nodeIp, nodeKubeconfig } from './constants.ts';
 import { type MinikubeNode, minikubeNodeAt, primaryNode } from './machines.ts';

@@ -6,7 +6,7 @@
  */
 import { calicoManifest } from '../../addons/calico/manifest.ts';
 import { newestCalico } from '../../addons/calico/releases.ts';
-import { calicoNote } from '../../host/network-plugins.ts';
+import { calicoNote } from '../../host/notes/network-plugins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { bridgeConfig, kindnetConfigPath, kindnetManifest } from '../kindnet/index.ts';
 import type { NodeBoot } from './boot.ts';

@@ -1,6 +1,6 @@
 /** minikube's machines: what their disks have besides the packages of a node. */
 import type { FileTable, MachineDescription } from '../../host/index.ts';
-import { packagedUnits } from '../../host/systemd.ts';
+import { packagedUnits } from '../../host/systemd/index.ts';
 import { hostRecord, machineKey, nodeIp, podCidr } from './constants.ts';
 
 /** @param disk the disk of a machine that is prepared for kubeadm. */

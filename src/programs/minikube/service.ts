@@ -7,7 +7,7 @@
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { select, sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { Collector } from '../../shell/streams.ts';
+import { Collector } from '../../shell/streams/streams.ts';
 import { browserOf } from '../browser/browser.ts';
 import { type MinikubeCall, MinikubeExitError } from './call.ts';
 import { type Cluster, healthyCluster } from './cluster.ts';

@@ -2,8 +2,8 @@
 import type { Machine, Process, Program } from '../../host/index.ts';
 import { type RpcAnswer, rpcbindPort } from '../../host/nfs/protocol.ts';
 import { NfsServer } from '../../host/nfs/server.ts';
-import { sleep } from '../../host/program.ts';
-import { claimRoot } from '../../host/privileges.ts';
+import { sleep } from '../../host/processes/program.ts';
+import { claimRoot } from '../../host/permissions/privileges.ts';
 import { command, failWith } from '../../shell/command.ts';
 
 const controlProgram = '/usr/sbin/rpc.nfsd';

@@ -19,8 +19,8 @@ import {
 } from '../../host/nfs/exports.ts';
 import { realPath } from '../../host/nfs/server.ts';
 import { exportSettings, writeModes } from '../../host/nfs/settings.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
-import { claimRoot } from '../../host/privileges.ts';
+import { reportNotSimulated } from '../../host/notes/not-simulated.ts';
+import { claimRoot } from '../../host/permissions/privileges.ts';
 import { command, failWith, type ParsedArgs } from '../../shell/command.ts';
 import { settingsOf } from './option-lists.ts';
 

@@ -4,7 +4,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import { type Process, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { UsageError } from '../../shell/numbers.ts';
-import { Collector } from '../../shell/streams.ts';
+import { Collector } from '../../shell/streams/streams.ts';
 
 /**
  * Returns each image that a Pod has not pulled, and whether a pull of it has failed. It runs

@@ -1,13 +1,13 @@
 /** Runs yq's commands `eval` and `eval-all`. Follows mikefarah/yq cmd/utils.go. */
 import { isAllowed, normalizePath, type Process, readBit } from '../../host/index.ts';
-import { refuseNotSimulated } from '../../host/options.ts';
-import { isStdinTerminal } from '../../host/terminal.ts';
+import { refuseNotSimulated } from '../../host/processes/options.ts';
+import { isStdinTerminal } from '../../host/terminals/terminal.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { checkTextLength, StepBudget } from '../../kernel/limits.ts';
 import { YamlError } from '../../lib/yaml/errors.ts';
 import { readInput, reportError } from '../../shell/command.ts';
-import { countMatches, countSize, countSteps, throttle } from '../../shell/step-limits.ts';
-import { errnoMessage } from '../../shell/streams.ts';
+import { countMatches, countSize, countSteps, throttle } from '../../shell/limits/step-limits.ts';
+import { errnoMessage } from '../../shell/streams/streams.ts';
 import {
   type CommandLine,
   type Format,

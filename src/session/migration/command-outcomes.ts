@@ -1,5 +1,5 @@
 /** Tracks how typed lines and scripts end and what they print, from the trace. */
-import type { ScreenRecord } from '../../host/screen-report.ts';
+import type { ScreenRecord } from '../../host/terminals/screen-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { recordOf } from '../../trace/records.ts';
 import type { TimedInput } from '../../world/inputs/input.ts';

@@ -2,7 +2,7 @@
  * Adapts the values that an input copied from an earlier output: tokens, and a form's hidden fields.
  * Another release draws other uids and keys, so the values in the saved input are not valid there.
  */
-import { homeOf } from '../../host/home.ts';
+import { homeOf } from '../../host/files/home.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { decodeBase64Url } from '../../lib/formats/base64.ts';
 import { decodeForm, encodeForm, findForms } from '../../lib/web/html-form.ts';

@@ -1,11 +1,11 @@
 /** Selects the user's files for a record. A file's name is its path on the laptop, or else `MACHINE:PATH`. */
-import { parentOf } from '../../host/file-paths.ts';
+import { parentOf } from '../../host/files/file-paths.ts';
 import {
   fileOrigins,
   type FileState,
   readFileState,
   type UsersFile,
-} from '../../host/users-files.ts';
+} from '../../host/files/users-files.ts';
 import type { RecordedFiles } from '../session-file.ts';
 import type { ObservedWorld } from './replay-engine.ts';
 

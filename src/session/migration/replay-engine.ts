@@ -6,7 +6,7 @@ import type { World, WorldDefinition } from '../../world/index.ts';
 import type { TimelineEntry } from '../timeline-entry.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 import type { TypedWord } from './typed-words.ts';
-import type { UsersFile } from '../../host/users-files.ts';
+import type { UsersFile } from '../../host/files/users-files.ts';
 
 /** The state of a world that a session's record is taken from. */
 export interface ObservedWorld {

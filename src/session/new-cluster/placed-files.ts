@@ -1,6 +1,6 @@
 /** Decides where the user's files go in a new world. */
-import { homeOf } from '../../host/home.ts';
-import { maxStoredBytes } from '../../host/large-files.ts';
+import { homeOf } from '../../host/files/home.ts';
+import { maxStoredBytes } from '../../host/files/large-files.ts';
 import { earlierClusterFolder } from '../../lib/new-cluster.ts';
 import {
   type FileLimits,

@@ -1,8 +1,8 @@
 /** Looks up users and groups in /etc/passwd and /etc/group. */
-import { isOnLaptop, withLaptopOwner } from '../../host/laptop-files.ts';
-import type { Identity } from '../../host/identity.ts';
+import { isOnLaptop, withLaptopOwner } from '../../host/files/laptop-files.ts';
+import type { Identity } from '../../host/permissions/identity.ts';
 import type { FileEntry, Files, Process } from '../../host/index.ts';
-import { hasStrictPermissions } from '../../host/strict-permissions.ts';
+import { hasStrictPermissions } from '../../host/permissions/strict-permissions.ts';
 
 /** @param file /etc/passwd or /etc/group. */
 export function accountName(files: Files, file: string, id: number): string | undefined {

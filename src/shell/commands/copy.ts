@@ -5,10 +5,10 @@
  * `ln` without `-s` makes a copy, not a hard link.
  */
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
-import { moveFile } from '../../host/large-writes.ts';
+import { moveFile } from '../../host/files/large-writes.ts';
 import { command, usageError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import {
   baseName,
   cannotMessage,
@@ -18,9 +18,9 @@ import {
   noteUnasked,
 } from './file-helpers.ts';
 import { gnuOrBusybox } from './gnu.ts';
-import { isOnLaptop } from '../../host/laptop-files.ts';
+import { isOnLaptop } from '../../host/files/laptop-files.ts';
 import { ownershipOf } from './accounts.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 /**
  * A source and its destination: `from` and `to` as typed, `source` and `target` as absolute paths.

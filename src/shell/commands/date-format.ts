@@ -1,5 +1,5 @@
 import { civilTime, twoDigits, daysSince1970 } from '../../kernel/calendar.ts';
-import { utc, type ZoneOffset } from '../../host/local-time.ts';
+import { utc, type ZoneOffset } from '../../host/processes/local-time.ts';
 
 const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 const months = [

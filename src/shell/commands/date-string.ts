@@ -2,7 +2,7 @@
  * The date strings of GNU's `date -d` and `touch -d`: a day, a time, a zone, a weekday and relative
  * items such as `2 months ago`, in any order.
  */
-import { utc, type ZoneOffset } from '../../host/local-time.ts';
+import { utc, type ZoneOffset } from '../../host/processes/local-time.ts';
 import { civilTime, daysSince1970 } from '../../kernel/calendar.ts';
 import { anyWordOf, type LanguageSubset, wordsOf } from '../../lib/language-subset.ts';
 

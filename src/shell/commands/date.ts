@@ -5,7 +5,12 @@ import { command, failWith, type ParsedArgs, notSimulatedError } from '../comman
 import { formatDate } from './date-format.ts';
 import { dateStrings, parseDateString } from './date-string.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
-import { localZoneOf, unsimulatedZoneNote, utc, type ZoneOffset } from '../../host/local-time.ts';
+import {
+  localZoneOf,
+  unsimulatedZoneNote,
+  utc,
+  type ZoneOffset,
+} from '../../host/processes/local-time.ts';
 import { UsageError } from '../numbers.ts';
 
 const options = {

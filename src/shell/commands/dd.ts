@@ -4,16 +4,16 @@
  * Simplified (Other commands): The random bytes that `dd` reads repeat after a while.
  */
 import { type Process, normalizePath, sleep } from '../../host/index.ts';
-import { fileSize, maxStoredBytes } from '../../host/large-files.ts';
-import { compute, whileBusy, noteMachineLoad } from '../../host/compute.ts';
+import { fileSize, maxStoredBytes } from '../../host/files/large-files.ts';
+import { compute, whileBusy, noteMachineLoad } from '../../host/cpu/compute.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput, command, notSimulatedError, type ParsedArgs } from '../command.ts';
-import { appendLarge, bytesPerMs, freeBytesAt } from '../../host/large-writes.ts';
-import { chargeLongLine, holdBytes } from '../long-lines.ts';
-import { errnoMessage, fileSink } from '../streams.ts';
+import { appendLarge, bytesPerMs, freeBytesAt } from '../../host/files/large-writes.ts';
+import { chargeLongLine, holdBytes } from '../limits/long-lines.ts';
+import { errnoMessage, fileSink } from '../streams/streams.ts';
 import { isGnu, quoteForError } from './gnu.ts';
-import { printEndlessly } from '../devices.ts';
+import { printEndlessly } from '../streams/devices.ts';
 
 /** The largest copy to a pipe or terminal. */
 const maxBytes = 128 * 1024 * 1024;

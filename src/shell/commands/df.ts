@@ -6,8 +6,8 @@
 import { type Process, normalizePath } from '../../host/index.ts';
 import { mountsOf, runtimeOf } from '../../host/runtime/index.ts';
 import { command, failWith, type ParsedArgs } from '../command.ts';
-import { spaceOf } from '../../host/large-writes.ts';
-import { errnoMessage } from '../streams.ts';
+import { spaceOf } from '../../host/files/large-writes.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 

@@ -8,7 +8,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { command, failWith, readInput, type ParsedArgs } from '../command.ts';
 import { editScript, splitForDiff } from '../../lib/diff/edit-script.ts';
 import { hunksOf, hunkText } from '../../lib/diff/unified-diff.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { formatContext, formatNormal, formatSideBySide } from './diff-formats.ts';
 import { isGnu } from './gnu.ts';
 

@@ -1,5 +1,5 @@
 /** cksum, md5sum, sha1sum, sha256sum and shasum. */
-import { workCosts } from '../../host/work-budget.ts';
+import { workCosts } from '../../host/cpu/work-budget.ts';
 import { normalizePath, type Process, type Program } from '../../host/index.ts';
 import { md5, sha1 } from '../../lib/hashes/digests.ts';
 import { hexDigest } from '../../lib/hashes/sha256.ts';

@@ -1,14 +1,14 @@
 /** `du` (coreutils 9.1). */
-import { workCosts } from '../../host/work-budget.ts';
+import { workCosts } from '../../host/cpu/work-budget.ts';
 import { type Files, normalizePath } from '../../host/index.ts';
-import { fileSize } from '../../host/large-files.ts';
+import { fileSize } from '../../host/files/large-files.ts';
 import { command, failWith } from '../command.ts';
-import { patternToRegExp } from '../pattern.ts';
+import { patternToRegExp } from '../expansion/pattern.ts';
 import { baseName, isWalkRefused } from './file-helpers.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
-import { pathInProc } from '../../host/machine-files.ts';
+import { pathInProc } from '../../host/files/machine-files.ts';
 
 /** Returns the disk usage of a path in KiB, counting each file and directory in 4 KiB blocks. */
 function diskUsageKiB(files: Files, path: string): number {

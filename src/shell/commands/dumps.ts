@@ -4,7 +4,7 @@ import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, readOperand, notSimulatedError } from '../command.ts';
-import { endlessDevice } from '../devices.ts';
+import { endlessDevice } from '../streams/devices.ts';
 import { parseCount } from '../numbers.ts';
 
 /** The maximum number of bytes read from an endless device. */

@@ -1,12 +1,17 @@
 /** The file that an editor's process has open, and the page's requests about it. */
-import type { EditorState, EditReply, EditRequest, OpenEditor } from '../../host/editing.ts';
-import { errnoMessage } from '../../host/errno.ts';
+import type {
+  EditorState,
+  EditReply,
+  EditRequest,
+  OpenEditor,
+} from '../../host/terminals/editing.ts';
+import { errnoMessage } from '../../host/files/errno.ts';
 import { Inbox, type Process, normalizePath, select } from '../../host/index.ts';
-import { processGroupOf } from '../../host/terminal.ts';
+import { processGroupOf } from '../../host/terminals/terminal.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { argvFor, findProgram } from '../find-program.ts';
+import { argvFor, findProgram } from '../processes/find-program.ts';
 import { ShellState } from '../state.ts';
-import { Collector } from '../streams.ts';
+import { Collector } from '../streams/streams.ts';
 
 const pathOf = (process: Process, name: string): string =>
   normalizePath(

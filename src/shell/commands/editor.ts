@@ -3,7 +3,7 @@
  * entry `editing` describes the file, and the input `edited` brings the page's requests. As lines on
  * standard input, a few ex commands work: `:wq`, `:q!`, and `sed` commands such as `:%s/a/b/`.
  */
-import { type EditorState, type EditRequest, openEditors } from '../../host/editing.ts';
+import { type EditorState, type EditRequest, openEditors } from '../../host/terminals/editing.ts';
 import { type Process, type Program, select } from '../../host/index.ts';
 import type { Coroutine, TraceRecord } from '../../kernel/index.ts';
 import { nanoOptions } from '../../lib/terminal/nano-options.ts';

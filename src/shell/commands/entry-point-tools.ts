@@ -1,7 +1,7 @@
 /** The tools with which entry point scripts start their server: gosu, su-exec, tini and dumb-init. */
-import { isCapable } from '../../host/identity.ts';
+import { isCapable } from '../../host/permissions/identity.ts';
 import type { Process, Program } from '../../host/index.ts';
-import { processGroupOf } from '../../host/terminal.ts';
+import { processGroupOf } from '../../host/terminals/terminal.ts';
 import { command, failWith, withErrorReporting } from '../command.ts';
 import { accountId, accountName, lookupAccount } from './accounts.ts';
 import { execCommand, runCommand } from './wrappers.ts';

@@ -1,10 +1,10 @@
 /** Helpers for file commands: iterating over operands and formatting errors. */
 import type { Process } from '../../host/index.ts';
 import { failWith, usageError } from '../command.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { gnuOrBusybox } from './gnu.ts';
-import { isRestricted } from '../../host/privileges.ts';
-import { isOnLaptop } from '../../host/laptop-files.ts';
+import { isRestricted } from '../../host/permissions/privileges.ts';
+import { isOnLaptop } from '../../host/files/laptop-files.ts';
 
 /** Calls `visit` for each path, prints the error messages that it returns, and continues. */
 export function forEachPath(

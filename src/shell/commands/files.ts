@@ -1,10 +1,10 @@
 /** Commands that create and remove files and directories, and basename, dirname and base64. */
 import { checkLimit, checkTextLength } from '../../kernel/limits.ts';
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
-import { noteImageProgram } from '../../host/unsimulated-files.ts';
+import { noteImageProgram } from '../../host/notes/unsimulated-files.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import { command, failWith, forEachInputPart, readOperand } from '../command.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { copyCommands } from './copy.ts';
 import { find } from './find.ts';
 import { baseName, cannotMessage, forEachPath, joinPath, noteUnasked } from './file-helpers.ts';
@@ -15,7 +15,7 @@ import { dateStrings, parseDateString } from './date-string.ts';
 import { gapNote } from '../../lib/language-subset.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { endlessDevice, printEndlessly } from '../devices.ts';
+import { endlessDevice, printEndlessly } from '../streams/devices.ts';
 
 const at = (process: Process, path: string) => normalizePath(path, process.cwd);
 

@@ -4,23 +4,23 @@
  * Simplified (Other commands): `find` has no `-ls`, has no time formats in `-printf`, and does not
  * descend into symbolic links to directories.
  */
-import { workCosts } from '../../host/work-budget.ts';
+import { workCosts } from '../../host/cpu/work-budget.ts';
 import { maxDepth } from '../../lib/depth.ts';
 import { Nesting } from '../../kernel/limits.ts';
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
-import { fileSize } from '../../host/large-files.ts';
+import { fileSize } from '../../host/files/large-files.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { failWith, notSimulatedError } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { applyMode } from './permissions.ts';
-import { patternToRegExp } from '../pattern.ts';
-import { errnoMessage } from '../streams.ts';
+import { patternToRegExp } from '../expansion/pattern.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { accountId, accountName, ownershipOf } from './accounts.ts';
 import { baseName, cannotMessage, joinPath, isWalkRefused } from './file-helpers.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
 import { runCommand } from './wrappers.ts';
-import { expandEscapes } from '../printf.ts';
+import { expandEscapes } from '../builtins/printf.ts';
 import { posixToRegExpSource } from '../../lib/posix-regexp.ts';
 
 interface Visit {

@@ -1,6 +1,6 @@
 /** Messages that differ between GNU's commands and BusyBox's. */
 import type { Process } from '../../host/index.ts';
-import { isGnu } from '../../host/options.ts';
+import { isGnu } from '../../host/processes/options.ts';
 
 export { isGnu };
 

@@ -15,7 +15,7 @@ import {
   type ParsedArgs,
   notSimulatedError,
 } from '../command.ts';
-import { patternToRegExp } from '../pattern.ts';
+import { patternToRegExp } from '../expansion/pattern.ts';
 import { posixToRegExpSource } from '../../lib/posix-regexp.ts';
 import { baseName } from './file-helpers.ts';
 

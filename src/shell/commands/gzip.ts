@@ -7,8 +7,8 @@ import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readOperand, type ParsedArgs, command } from '../command.ts';
-import { errnoMessage } from '../streams.ts';
-import { endlessDevice } from '../devices.ts';
+import { errnoMessage } from '../streams/streams.ts';
+import { endlessDevice } from '../streams/devices.ts';
 
 const suffix = '.gz';
 

@@ -4,7 +4,7 @@
  * Simplified (Other commands): `htpasswd` and `openssl passwd` show a password while you type it.
  */
 import { type Process, normalizePath, take } from '../../host/index.ts';
-import { refuseNotSimulated } from '../../host/options.ts';
+import { refuseNotSimulated } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { bcrypt, maxBcryptCost } from '../../lib/hashes/bcrypt.ts';
 import { cryptLetters, md5Crypt, shaHash, verifyPassword } from '../../lib/hashes/password-hash.ts';

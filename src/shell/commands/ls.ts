@@ -1,5 +1,5 @@
 /** `ls`, with GNU's or BusyBox's output. */
-import { workCosts } from '../../host/work-budget.ts';
+import { workCosts } from '../../host/cpu/work-budget.ts';
 import {
   type FileEntry,
   type Files,
@@ -7,18 +7,18 @@ import {
   parentOf,
   type Process,
 } from '../../host/index.ts';
-import { fileSize } from '../../host/large-files.ts';
-import { isStdoutTerminal } from '../../host/terminal.ts';
+import { fileSize } from '../../host/files/large-files.ts';
+import { isStdoutTerminal } from '../../host/terminals/terminal.ts';
 import { largest } from '../../kernel/lists.ts';
 import { command, failWith, notSimulatedError, type ParsedArgs } from '../command.ts';
-import { patternToRegExp } from '../pattern.ts';
-import { errnoMessage } from '../streams.ts';
+import { patternToRegExp } from '../expansion/pattern.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { accountName, ownershipOf } from './accounts.ts';
 import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu } from './human-size.ts';
-import { executeBit } from '../../host/identity.ts';
-import { localZoneOf } from '../../host/local-time.ts';
+import { executeBit } from '../../host/permissions/identity.ts';
+import { localZoneOf } from '../../host/processes/local-time.ts';
 import { remoteReadError } from '../../host/remote-files/read-error.ts';
 
 /** Formats a mode like `drwxr-xr-x`. */

@@ -10,12 +10,12 @@ import {
 } from '../../host/index.ts';
 import { mountsOf, runtimeOf } from '../../host/runtime/index.ts';
 import { command, failWith, notSimulatedError, type ParsedArgs } from '../command.ts';
-import { argvFor, findProgram } from '../find-program.ts';
+import { argvFor, findProgram } from '../processes/find-program.ts';
 import { ShellState } from '../state.ts';
-import { sharedSink } from '../streams.ts';
+import { sharedSink } from '../streams/streams.ts';
 import { isGnu } from './gnu.ts';
-import { claimRoot } from '../../host/privileges.ts';
-import { type FstabEntry, isNfs, readFstab } from '../../host/fstab.ts';
+import { claimRoot } from '../../host/permissions/privileges.ts';
+import { type FstabEntry, isNfs, readFstab } from '../../host/files/fstab.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 
 /** The last line of util-linux's errors. */

@@ -14,12 +14,12 @@ import {
   utsHostname,
 } from '../../host/runtime/namespaces.ts';
 import { command, failWith, notSimulatedError } from '../command.ts';
-import { argvFor, findProgram } from '../find-program.ts';
+import { argvFor, findProgram } from '../processes/find-program.ts';
 import { ShellState } from '../state.ts';
-import { sharedSink } from '../streams.ts';
+import { sharedSink } from '../streams/streams.ts';
 import { commandLine, visibleProcesses } from './ps.ts';
-import { claimRoot } from '../../host/privileges.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { claimRoot } from '../../host/permissions/privileges.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 const lsns = command(
   'lsns',

@@ -7,11 +7,11 @@
  * wait for `q`: only their output does. `more` has the keys of `less`.
  */
 import { type Process, type Program, normalizePath, take } from '../../host/index.ts';
-import { type PagerOptions, reportToScreen } from '../../host/screen-report.ts';
-import { isStdinTerminal } from '../../host/terminal.ts';
+import { type PagerOptions, reportToScreen } from '../../host/terminals/screen-report.ts';
+import { isStdinTerminal } from '../../host/terminals/terminal.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, failWith, type ParsedArgs, readOperand } from '../command.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 
 /** Starts a pager that gets text until the process exits. */
 export function startPager(process: Process, options: PagerOptions): void {

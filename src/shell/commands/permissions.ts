@@ -10,7 +10,7 @@ import {
 } from '../../host/index.ts';
 import { command } from '../command.ts';
 import { UsageError } from '../numbers.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { accountId } from './accounts.ts';
 import { forEachPath, joinPath } from './file-helpers.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';

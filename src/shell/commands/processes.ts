@@ -1,11 +1,11 @@
 /** Commands that find and signal processes. */
 import { parseSignal, type Process, type Program, type Signal } from '../../host/index.ts';
-import { isUnsimulatedSignal } from '../../host/program.ts';
+import { isUnsimulatedSignal } from '../../host/processes/program.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, notSimulatedError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { commandLine, isOwnedBy, parentPidOf, ps, shortName, visibleProcesses } from './ps.ts';
-import { maySignal } from '../../host/privileges.ts';
+import { maySignal } from '../../host/permissions/privileges.ts';
 
 /** The options by which pgrep and pkill select processes. */
 const criteria = 'c,count f,full i,ignore-case n,newest o,oldest P,parent= u,U,euid,uid= x,exact';

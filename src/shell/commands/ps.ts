@@ -1,6 +1,6 @@
 /** `ps`, as in procps and BusyBox. A container's whole usage is shown on its first process. */
 import type { Process } from '../../host/index.ts';
-import { noteOption } from '../../host/options.ts';
+import { noteOption } from '../../host/processes/options.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, type ParsedArgs, notSimulatedError } from '../command.ts';
 import { formatDate } from './date-format.ts';

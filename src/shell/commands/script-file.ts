@@ -2,7 +2,7 @@ import { type Process, normalizePath } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { readInput } from '../command.ts';
 import { UsageError } from '../numbers.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 
 /**
  * Reads a file that a command cannot start without, such as the script of `sed -f`.

@@ -1,17 +1,22 @@
 /** fallocate, truncate, split and stat. */
 import { type FileEntry, type Process, type Program, normalizePath } from '../../host/index.ts';
-import { fileSize, largeFileText, maxStoredBytes, storedPrefix } from '../../host/large-files.ts';
+import {
+  fileSize,
+  largeFileText,
+  maxStoredBytes,
+  storedPrefix,
+} from '../../host/files/large-files.ts';
 import { mountsOf, runtimeOf } from '../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, failWith, splitLines, readOperand, notSimulatedError } from '../command.ts';
-import { freeBytesAt } from '../../host/large-writes.ts';
+import { freeBytesAt } from '../../host/files/large-writes.ts';
 import { parseCount } from '../numbers.ts';
-import { errnoMessage } from '../streams.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { accountName, ownershipOf } from './accounts.ts';
 import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { formatMode } from './ls.ts';
-import { expandEscapes } from '../printf.ts';
+import { expandEscapes } from '../builtins/printf.ts';
 
 /** The largest file on ext4. */
 const maxBytes = 2 ** 44;

@@ -15,9 +15,9 @@ import {
   type ParsedArgs,
   notSimulatedError,
 } from '../command.ts';
-import { argvFor, findCommand } from '../find-program.ts';
+import { argvFor, findCommand } from '../processes/find-program.ts';
 import { ShellState } from '../state.ts';
-import { errnoMessage, fileSink, inboxOf } from '../streams.ts';
+import { errnoMessage, fileSink, inboxOf } from '../streams/streams.ts';
 import { accountId } from './accounts.ts';
 import { applyMode } from './permissions.ts';
 import { baseName, cannotMessage, forEachPath, joinPath } from './file-helpers.ts';

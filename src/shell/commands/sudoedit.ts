@@ -2,7 +2,7 @@
 import { type Process, type Program, normalizePath } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, failWith } from '../command.ts';
-import { Collector } from '../streams.ts';
+import { Collector } from '../streams/streams.ts';
 import { inputOf } from './editor-file.ts';
 import { runCommand } from './wrappers.ts';
 

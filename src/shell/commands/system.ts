@@ -5,19 +5,19 @@ import { formatTime } from '../../kernel/calendar.ts';
 import { lookupAccount, accountName } from './accounts.ts';
 import { date } from './date.ts';
 import { command, failWith, parseDurationMs } from '../command.ts';
-import { formatPrintf } from '../printf.ts';
-import { countSteps, throttle } from '../step-limits.ts';
+import { formatPrintf } from '../builtins/printf.ts';
+import { countSteps, throttle } from '../limits/step-limits.ts';
 import { isGnu, quoteForError, gnuOrBusybox } from './gnu.ts';
 import { invalidNumberError } from '../numbers.ts';
-import { findProgram } from '../find-program.ts';
+import { findProgram } from '../processes/find-program.ts';
 import { ShellState } from '../state.ts';
 import { readHosts } from '../../host/net/hosts-file.ts';
 import { loadOf, runtimeOf } from '../../host/runtime/index.ts';
 import { formatDate } from './date-format.ts';
 import { utsHostname } from '../../host/runtime/namespaces.ts';
-import { echo } from '../echo.ts';
-import { expandEscapes } from '../printf.ts';
-import { printEndlessly } from '../devices.ts';
+import { echo } from '../builtins/echo.ts';
+import { expandEscapes } from '../builtins/printf.ts';
+import { printEndlessly } from '../streams/devices.ts';
 
 const printf: Program = {
   name: 'printf',

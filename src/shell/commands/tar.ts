@@ -1,17 +1,17 @@
 /**
  * tar: create, extract and list. The messages are GNU's on Debian and Ubuntu, otherwise BusyBox's.
  */
-import { workCosts } from '../../host/work-budget.ts';
+import { workCosts } from '../../host/cpu/work-budget.ts';
 import { gunzipSync, gzipSync } from 'fflate';
-import { packEntry, unpackEntry } from '../../host/file-tree.ts';
+import { packEntry, unpackEntry } from '../../host/files/file-tree.ts';
 import { type Process, normalizePath } from '../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput, command, notSimulatedError } from '../command.ts';
 import { isGnu } from './gnu.ts';
-import { patternToRegExp } from '../pattern.ts';
-import { errnoMessage } from '../streams.ts';
+import { patternToRegExp } from '../expansion/pattern.ts';
+import { errnoMessage } from '../streams/streams.ts';
 import { readTar, type TarEntry, writeTar } from '../../lib/formats/tar-archive.ts';
 
 interface TarArgs {

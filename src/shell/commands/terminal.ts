@@ -2,7 +2,7 @@
 import type { Process, Program } from '../../host/index.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { command, failWith, readOperand, notSimulatedError } from '../command.ts';
-import { evaluateTest } from '../test-expression.ts';
+import { evaluateTest } from '../builtins/test-expression.ts';
 import { gnuOrBusybox } from './gnu.ts';
 
 const test: Program = {

@@ -1,5 +1,5 @@
 /** Commands that run another command: env, timeout, nice, numactl, stdbuf, watch, xargs, sudo and su. */
-import { identityOf } from '../../host/identity.ts';
+import { identityOf } from '../../host/permissions/identity.ts';
 import {
   type Process,
   type Program,
@@ -9,8 +9,8 @@ import {
   sleep as pass,
   take,
 } from '../../host/index.ts';
-import { defaultPath, loginEnvironment } from '../../host/login.ts';
-import { outsideCloneNote } from '../../host/outside-repositories.ts';
+import { defaultPath, loginEnvironment } from '../../host/processes/login.ts';
+import { outsideCloneNote } from '../../host/notes/outside-repositories.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import {
   command,
@@ -20,19 +20,19 @@ import {
   readOperand,
   notSimulatedError,
 } from '../command.ts';
-import { argvFor, findCommand } from '../find-program.ts';
-import { adviceForMissing } from '../missing-programs.ts';
+import { argvFor, findCommand } from '../processes/find-program.ts';
+import { adviceForMissing } from '../processes/missing-programs.ts';
 import { invalidNumberError } from '../numbers.ts';
 import { ShellState } from '../state.ts';
-import { Collector, sharedSink } from '../streams.ts';
+import { Collector, sharedSink } from '../streams/streams.ts';
 import { lookupAccount, sudoRulesOf } from './accounts.ts';
 import { quoteForError } from './gnu.ts';
-import { isUnsimulatedSignal } from '../../host/program.ts';
-import { refuseNotSimulated } from '../../host/options.ts';
-import { claimRoot, isRestricted } from '../../host/privileges.ts';
-import { isAuditedView } from '../../host/checked-files.ts';
-import { hasStrictPermissions } from '../../host/strict-permissions.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { isUnsimulatedSignal } from '../../host/processes/program.ts';
+import { refuseNotSimulated } from '../../host/processes/options.ts';
+import { claimRoot, isRestricted } from '../../host/permissions/privileges.ts';
+import { isAuditedView } from '../../host/files/checked-files.ts';
+import { hasStrictPermissions } from '../../host/permissions/strict-permissions.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 
 function printEnvironment(process: Process): number {
   for (const [name, value] of Object.entries(process.env)) process.print(`${name}=${value}\n`);

@@ -1,5 +1,5 @@
 /** The actions and faults of a chaos run that are aimed at hollow nodes and zones. */
-import { type Fleet, hollowHost, hollowNodesOf } from '../../host/fleet.ts';
+import { type Fleet, hollowHost, hollowNodesOf } from '../../host/fleet/fleet.ts';
 import { type ChaosAction, type ChaosContext, type ChaosStep, scriptSteps } from './actions.ts';
 import { faultStep, randomDuration } from './faults.ts';
 

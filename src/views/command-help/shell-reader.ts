@@ -1,13 +1,13 @@
 /** Reads a machine's shells for the explanation of a command. Runs in the machine's thread. */
 import { defaultPath, type Machine, normalizePath, type Process } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/runtime.ts';
-import { systemdOf } from '../../host/systemd.ts';
+import { systemdOf } from '../../host/systemd/index.ts';
 import { parseKubeconfig } from '../../k8s/client/kubeconfig.ts';
 import { nearMiss } from '../../lib/near-miss.ts';
 import { completeDocker } from '../../programs/docker/complete.ts';
-import { builtins } from '../../shell/builtins.ts';
+import { builtins } from '../../shell/builtins/builtins.ts';
 import { type LastPrompt, lastPrompts } from '../../shell/last-prompt.ts';
-import { adviceForMissing } from '../../shell/missing-programs.ts';
+import { adviceForMissing } from '../../shell/processes/missing-programs.ts';
 import { releaseOfProgram } from '../program-release.ts';
 import { only } from './only.ts';
 

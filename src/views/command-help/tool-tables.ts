@@ -1,6 +1,6 @@
 /** The subcommands and flags of the programs, converted from their own tables to one form. */
-import { realCommand } from '../../host/real-options-data.ts';
-import { systemctl, verbs as unitVerbs } from '../../host/systemctl.ts';
+import { realCommand } from '../../host/processes/real-options-data.ts';
+import { systemctl, verbs as unitVerbs } from '../../host/systemd/systemctl.ts';
 import { type FlagTable, takesValue } from '../../lib/flags/flags.ts';
 import { declaredOptions } from '../../lib/flags/getopt.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';

@@ -1,12 +1,12 @@
 /** Reads what diagrams need from a machine. These functions run in the machine's thread. */
 import type { Files, Machine, Process } from '../../host/index.ts';
-import { hypervisor } from '../../host/hypervisor.ts';
+import { hypervisor } from '../../host/kernel-facts/hypervisor.ts';
 import { kernelRelease } from '../../host/kernel-facts/index.ts';
-import { storedPrefix } from '../../host/large-files.ts';
+import { storedPrefix } from '../../host/files/large-files.ts';
 import { type Container, runtimeOf } from '../../host/runtime/index.ts';
 import type { ContainerSandbox } from '../../host/runtime/container.ts';
 import { standaloneContainersOf } from '../../host/runtime/standalone.ts';
-import { systemdOf } from '../../host/systemd.ts';
+import { systemdOf } from '../../host/systemd/index.ts';
 import type { ConfigBinding } from './config-bindings.ts';
 import type { MachineData, RunningContainer } from './machine-data.ts';
 import type { DirectoryListing } from './volume-data.ts';

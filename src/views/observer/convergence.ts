@@ -2,7 +2,7 @@
 import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
-import { hollowHost } from '../../host/fleet.ts';
+import { hollowHost } from '../../host/fleet/fleet.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import type { HollowNodeObserver } from './hollow-nodes.ts';
 import { type MachineFacts, machineOfNode, notReadyOf } from './machine-view.ts';

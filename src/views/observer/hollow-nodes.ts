@@ -1,6 +1,6 @@
 /** Tracks the hollow nodes of a fleet, which are Node objects without a machine. */
 import type { Node, Pod } from '../../api/types.gen.ts';
-import { hollowNodeKey, zoneLabel } from '../../host/fleet.ts';
+import { hollowNodeKey, zoneLabel } from '../../host/fleet/fleet.ts';
 import type { HollowPowerRecord } from '../../trace/records.ts';
 import type { HollowNodeView, ViewUpdate } from '../views.ts';
 import { isNodeUnknown, nodeStatus } from './machine-view.ts';

@@ -2,10 +2,10 @@
  * Reads the trace and keeps the state that the page shows. It has no other input, so it cannot
  * affect the simulation, and everything it shows really happened.
  */
-import type { ScreenRecord } from '../../host/screen-report.ts';
+import type { ScreenRecord } from '../../host/terminals/screen-report.ts';
 import type { ListeningReport } from '../../host/net/namespace.ts';
 import type { AssumptionsReport } from '../../lib/assumptions.ts';
-import { panicDetails } from '../../host/panic-record.ts';
+import { panicDetails } from '../../host/processes/panic-record.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
@@ -49,7 +49,7 @@ import { Terminals } from './terminals.ts';
 import { UserActions } from './user-actions.ts';
 import { TickLog, tickOf, withProgram } from './ticks.ts';
 import { type Pane, panes, type ViewChanges } from './view-changes.ts';
-import type { MissingFileRecord } from '../../host/missing-files.ts';
+import type { MissingFileRecord } from '../../host/notes/missing-files.ts';
 import type { MissingFile } from '../../lib/web/downloads.ts';
 import { Actors, type Attribution } from './actors.ts';
 

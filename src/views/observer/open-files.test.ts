@@ -1,6 +1,6 @@
 /** Editors in a whole world: what the page learns about them, and what its requests do. */
 import { expect, it, vi } from 'vitest';
-import type { EditRequest } from '../../host/editing.ts';
+import type { EditRequest } from '../../host/terminals/editing.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
 import type { Input, OpenFile, TimedInput } from '../../worker/protocol.ts';
 import { worldByName } from '../../world/index.ts';

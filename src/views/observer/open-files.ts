@@ -1,5 +1,5 @@
 /** Files that a program has opened in the editor and is waiting for (`vim`, `kubectl edit`). */
-import type { EditorState } from '../../host/editing.ts';
+import type { EditorState } from '../../host/terminals/editing.ts';
 import type { OpenFile } from '../views.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -3,7 +3,7 @@ import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { ConsoleNotes } from '../../trace/console-notes.ts';
 import type { InputRecord, PromptRecord } from '../../trace/records.ts';
-import type { ScreenRecord } from '../../host/screen-report.ts';
+import type { ScreenRecord } from '../../host/terminals/screen-report.ts';
 import type { TerminalText } from '../views.ts';
 import { PagedOutput } from './paged-output.ts';
 import { RemoteEcho } from './remote-echo.ts';

@@ -1,6 +1,6 @@
 /** The log of what the user did, with the outcome of each action. */
-import type { RunawayOrigin } from '../../host/note-record.ts';
-import type { ScreenRecord } from '../../host/screen-report.ts';
+import type { RunawayOrigin } from '../../host/notes/note-record.ts';
+import type { ScreenRecord } from '../../host/terminals/screen-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { visitOf } from '../../programs/browser/record.ts';
 import { recordOf } from '../../trace/records.ts';

@@ -1,8 +1,8 @@
 /** Reads files for a picture, as they are and as they were. It runs in the machine's thread. */
-import { type FileEntry, type Files, normalizePath, parentOf } from '../../host/files.ts';
-import { homeOf } from '../../host/home.ts';
+import { type FileEntry, type Files, normalizePath, parentOf } from '../../host/files/files.ts';
+import { homeOf } from '../../host/files/home.ts';
 import type { Machine } from '../../host/index.ts';
-import { fileSize, storedPrefix } from '../../host/large-files.ts';
+import { fileSize, storedPrefix } from '../../host/files/large-files.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import type { Ms } from '../../kernel/index.ts';
 

@@ -5,7 +5,7 @@
 import { npmCommandNames } from '../../images/node/npm/program.ts';
 import { type Machine, type Process, defaultPath, normalizePath } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/runtime.ts';
-import { builtins } from '../../shell/builtins.ts';
+import { builtins } from '../../shell/builtins/builtins.ts';
 import { completeDocker } from '../../programs/docker/complete.ts';
 import { completeNodepool } from '../../programs/nodepool/command-line.ts';
 import type { ApiObject } from '../../api/object.ts';

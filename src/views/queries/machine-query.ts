@@ -59,7 +59,7 @@ import { type Table, machineTables, podTables, processTable } from './inspect/ta
 import { sampleUsage, type UsageSample } from '../usage/usage-reader.ts';
 import type { DecisionFacts } from '../observer/observer.ts';
 import type { Completion } from '../../lib/terminal/tab-completion.ts';
-import type { UsersFile } from '../../host/users-files.ts';
+import type { UsersFile } from '../../host/files/users-files.ts';
 
 export type MachineQuery =
   | ShellQuery

@@ -1,5 +1,5 @@
 /** Reads the CPU and memory usage of a machine's containers, in the machine's thread. */
-import type { CpuRates } from '../../host/cgroup.ts';
+import type { CpuRates } from '../../host/cpu/cgroup.ts';
 import type { Machine } from '../../host/index.ts';
 import type { Container } from '../../host/runtime/container.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';

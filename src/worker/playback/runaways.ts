@@ -1,5 +1,5 @@
 /** The workloads that went past a limit of Kubarium, each with the input that started it. */
-import type { RunawayOrigin } from '../../host/note-record.ts';
+import type { RunawayOrigin } from '../../host/notes/note-record.ts';
 import type { Ms } from '../../kernel/index.ts';
 import { isMove, type TimelineEntry } from '../../session/timeline-entry.ts';
 import { describeInput } from '../../world/inputs/input.ts';

@@ -7,7 +7,7 @@ import { QuizProgress } from '../../lesson/progress/quiz-progress.ts';
 import type { StepProgress } from '../../lesson/progress/step-progress.ts';
 import { commandErrorOf } from '../../lesson/struggle/command-errors.ts';
 import type { StepMistake, StepRecord } from '../../lesson/struggle/step-record.ts';
-import type { ScreenRecord } from '../../host/screen-report.ts';
+import type { ScreenRecord } from '../../host/terminals/screen-report.ts';
 import { withoutSimplifications } from '../../lib/notes/format.ts';
 import { ownMoves, restoreOf } from '../../session/own-work.ts';
 import type { LessonMove, SessionFile } from '../../session/session-file.ts';

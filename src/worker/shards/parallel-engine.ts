@@ -21,7 +21,7 @@ import {
 import type { Observer } from '../../views/observer/observer.ts';
 import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
 import type { HistoryMark, TimedMove } from '../protocol.ts';
-import type { UsersFile } from '../../host/users-files.ts';
+import type { UsersFile } from '../../host/files/users-files.ts';
 import { recordLimits } from '../../session/migration/recorded-files.ts';
 
 /** A shard that has taken over its machines. */

@@ -1,5 +1,5 @@
 /** Follows the commands in an engine's terminals: how they end, and the last line that they print. */
-import type { ScreenRecord } from '../../host/screen-report.ts';
+import type { ScreenRecord } from '../../host/terminals/screen-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { recordOf } from '../../trace/records.ts';

@@ -1,6 +1,6 @@
 /** Plays two branches side by side, and collects their traffic and their differences. */
 import { restoreFiles } from '../../lib/import/stored-files.ts';
-import { homeOf } from '../../host/home.ts';
+import { homeOf } from '../../host/files/home.ts';
 import { type Ms, second } from '../../kernel/index.ts';
 import { nodeHoursIn } from '../../views/provider-views.ts';
 import type { Input } from '../../world/inputs/input.ts';

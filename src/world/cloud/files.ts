@@ -1,5 +1,5 @@
 /** The files of the provider's machine, and those that only the nodes of its pool have. */
-import { zoneLabel } from '../../host/fleet.ts';
+import { zoneLabel } from '../../host/fleet/fleet.ts';
 import type { FileTable, MachineDescription } from '../../host/index.ts';
 import { poolSlotsPath } from '../../programs/cloud/node-pool/index.ts';
 import { providerKubeconfigPath } from '../../programs/cloud/provider.ts';

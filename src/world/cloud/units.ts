@@ -4,7 +4,7 @@
  */
 import type { Pod } from '../../api/types.gen.ts';
 import type { Program } from '../../host/index.ts';
-import type { Unit } from '../../host/systemd.ts';
+import type { Unit } from '../../host/systemd/index.ts';
 import { readYaml } from '../../k8s/client/read-yaml.ts';
 import { kubeControllerManager } from '../../k8s/controllers/kube-controller-manager.ts';
 import { kubeProxy } from '../../k8s/kube-proxy/index.ts';

@@ -1,6 +1,6 @@
 /** The disk of a bare machine: a fresh server installation of the operating system. */
 import { executable, type FileTable } from '../../host/index.ts';
-import { packagedUnits } from '../../host/systemd.ts';
+import { packagedUnits } from '../../host/systemd/index.ts';
 import { toAsciiArmor } from '../../shell/commands/packages/machine/keys.ts';
 import { ubuntuSources, ubuntuSourcesPath } from '../../shell/commands/packages/machine/sources.ts';
 import type { WorldDefinition } from '../definition.ts';

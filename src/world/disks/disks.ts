@@ -11,7 +11,7 @@ import {
   encodeCertificate,
   writeKubeconfig,
 } from '../../k8s/client/index.ts';
-import { systemUuidOf } from '../../host/machine-id.ts';
+import { systemUuidOf } from '../../host/kernel-facts/machine-id.ts';
 import { nodePackageDatabase } from '../../shell/commands/packages/machine/database.ts';
 import { bareDisk } from './bare-disk.ts';
 import { isNode, startsWithoutCluster, type WorldDefinition } from '../definition.ts';
@@ -33,13 +33,13 @@ import { minikubeDisk } from '../../programs/minikube/node.ts';
 import { cloudSamples } from '../cloud/samples.ts';
 import { poolNodeFiles, providerFiles } from '../cloud/files.ts';
 import { rigFiles } from '../rig/files.ts';
-import { hollowHost } from '../../host/fleet.ts';
+import { hollowHost } from '../../host/fleet/fleet.ts';
 import { hollowKubeconfig } from '../../programs/hollow-nodes/index.ts';
 import { baseRelease, componentsOf } from '../../lib/kubernetes/releases.ts';
-import { homeOf } from '../../host/home.ts';
+import { homeOf } from '../../host/files/home.ts';
 import { kubernetesRepositoryOf } from '../../shell/commands/packages/machine/lists.ts';
 import { sampleManifests } from './sample-manifests.ts';
-import { zoneFiles } from '../../host/local-time.ts';
+import { zoneFiles } from '../../host/processes/local-time.ts';
 import { moduleParameterFiles } from '../../host/kernel-facts/modules.ts';
 import { desktopHostsLines, desktopNode } from '../../programs/docker-desktop/addresses.ts';
 import { nfsClientFiles } from '../../internet/repositories/nfs.ts';

@@ -1,7 +1,7 @@
 /** Lets a node be erased: by `minikube delete`, or when its pool deletes it. */
 import type { Machine } from '../../host/index.ts';
 import type { ContainerRuntime } from '../../host/runtime/index.ts';
-import { systemdOf } from '../../host/systemd.ts';
+import { systemdOf } from '../../host/systemd/index.ts';
 
 /** The kubelet mounts a file system of its own here, which the snapshot does not cover. */
 const podsFolder = '/var/lib/kubelet/pods';

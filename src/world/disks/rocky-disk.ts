@@ -1,7 +1,7 @@
 /** The disk of a bare machine after a fresh installation of Rocky Linux 9. */
 import { executable, type FileTable } from '../../host/index.ts';
 import { bootFiles } from '../../host/kernel-facts/index.ts';
-import { packagedUnits } from '../../host/systemd.ts';
+import { packagedUnits } from '../../host/systemd/index.ts';
 import { rpmDatabase } from '../../shell/commands/packages/machine/database.ts';
 import { firewalldPackage } from '../../internet/repositories/node-packages.ts';
 

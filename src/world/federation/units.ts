@@ -3,7 +3,7 @@
  * the workload controllers, so a Deployment there makes no Pods.
  */
 import type { Program } from '../../host/index.ts';
-import type { Unit } from '../../host/systemd.ts';
+import type { Unit } from '../../host/systemd/index.ts';
 import { kubeControllerManager } from '../../k8s/controllers/kube-controller-manager.ts';
 import { karmadaInstaller } from '../../programs/karmada/index.ts';
 import type { FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';

@@ -1,6 +1,6 @@
 /** Creates stand-ins without a terminal, for the page's button and for `run --stand-ins`. */
 import type { Machine } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { publishedOf } from '../../host/runtime/published.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
 import {

@@ -1,5 +1,5 @@
 /** Writes and reads the files of a home folder as a whole. */
-import type { Files } from '../../host/files.ts';
+import type { Files } from '../../host/files/files.ts';
 import { type HomeFile, replacedFolder } from '../../lib/file-import.ts';
 
 /** Writes imported files. A file with other content is first copied to the folder `.replaced`. */

@@ -13,14 +13,14 @@ import type { ApiPort } from './api-port.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { LoginTerminals } from './login-terminals.ts';
 import { browserOf } from '../../programs/browser/browser.ts';
-import { showNote } from '../../host/not-simulated.ts';
-import { homeOf } from '../../host/home.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
+import { homeOf } from '../../host/files/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import { writeHomeFiles } from './home-files.ts';
 import type { Fault, Input } from './input.ts';
 import type { VisitorEvent, Visitors } from '../visitors/visitors.ts';
 import { sendGoalRequest } from './send-goal-request.ts';
-import { writeFileState } from '../../host/users-files.ts';
+import { writeFileState } from '../../host/files/users-files.ts';
 
 /** The handler's receiver address on every site. The network card has the first. */
 export const inputAddress = 2;

@@ -1,5 +1,5 @@
 /** The inputs of a world: everything that can be done to it from outside. */
-import type { EditRequest } from '../../host/editing.ts';
+import type { EditRequest } from '../../host/terminals/editing.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
 import type { AssumedField } from '../../lib/assumptions.ts';
 import { areStoredFiles, type StoredFile } from '../../lib/import/stored-files.ts';

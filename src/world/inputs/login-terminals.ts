@@ -1,12 +1,12 @@
 /** A machine's terminals, each with a login shell. A terminal opens on its first input. */
-import { homeOf } from '../../host/home.ts';
+import { homeOf } from '../../host/files/home.ts';
 import { loginEnvironment, type Machine, type Process, Terminal } from '../../host/index.ts';
 import { assert } from '../../kernel/index.ts';
 import { defaultColumns, terminalNumber } from '../../lib/terminal/terminal-name.ts';
-import { hangUp } from '../../shell/hang-up.ts';
+import { hangUp } from '../../shell/processes/hang-up.ts';
 import { EndedPrograms } from '../../trace/ended-programs.ts';
 import type { Input } from './input.ts';
-import { learnerView } from '../../host/laptop-files.ts';
+import { learnerView } from '../../host/files/laptop-files.ts';
 import { startParameters } from '../../host/kernel-facts/index.ts';
 
 interface Login {

@@ -9,9 +9,9 @@ import {
   type OutputSink,
   defaultPath,
 } from '../../host/index.ts';
-import { homeOf } from '../../host/home.ts';
+import { homeOf } from '../../host/files/home.ts';
 import { startParameters } from '../../host/kernel-facts/sysctl.ts';
-import { learnerView } from '../../host/laptop-files.ts';
+import { learnerView } from '../../host/files/laptop-files.ts';
 
 /** A script to run. `run` is the caller's id for it; `stdin` is its entire input. */
 export interface ScriptInput {

@@ -1,6 +1,6 @@
 /** Sets an image's description without a terminal, for the page's card. */
 import type { Machine } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { type Published, publishedOf } from '../../host/runtime/published.ts';
 import { fullNameOf, type ImageReference, parseReference } from '../../host/runtime/reference.ts';
 import {

@@ -3,7 +3,7 @@
  * flags that are simulated. There is no scheduler and no kubelet; the only Node is a plain object.
  */
 import type { Program } from '../../host/index.ts';
-import type { Unit } from '../../host/systemd.ts';
+import type { Unit } from '../../host/systemd/index.ts';
 import { kubeControllerManager } from '../../k8s/controllers/kube-controller-manager.ts';
 import { bootstrapProgram } from '../../programs/kubeadm/addons-program.ts';
 import { rigPaths } from './files.ts';

@@ -1,7 +1,7 @@
 /** Resolves the names of Services for visitors, and keeps each answer for its TTL. */
 import type { Process } from '../../host/index.ts';
 import { type DnsAnswer, type DnsQuery, isDnsAnswer } from '../../host/net/dns.ts';
-import type { UdpSocket } from '../../host/socket.ts';
+import type { UdpSocket } from '../../host/net/socket.ts';
 
 export interface ServiceLookup {
   /** The address of the cluster's name server, if it has one. */

@@ -3,7 +3,7 @@
  * cluster's first machine times its requests. Neither needs its machine to be powered on.
  */
 import type { Machine } from '../../host/index.ts';
-import { showNote } from '../../host/not-simulated.ts';
+import { showNote } from '../../host/notes/not-simulated.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import type { ServingContainer } from '../../host/net/call-tracer.ts';
 import type { EtcdDisk } from '../../k8s/etcd/index.ts';

@@ -1,7 +1,7 @@
 /** How a build includes files, bases and components. The tables are not recordings of kustomize. */
 import { posix } from 'node:path';
 import { expect, it } from 'vitest';
-import { Files } from '../../../src/host/files.ts';
+import { Files } from '../../../src/host/files/files.ts';
 import { LimitError } from '../../../src/kernel/limits.ts';
 import { CommandError } from '../../../src/lib/command-error.ts';
 import { build } from '../../../src/programs/kubectl/kustomize/build.ts';

@@ -1,6 +1,6 @@
 /** Rules of a build at their edges: paths, image names and the keys of generators. */
 import { expect, it } from 'vitest';
-import { Files } from '../../../src/host/files.ts';
+import { Files } from '../../../src/host/files/files.ts';
 import { build } from '../../../src/programs/kubectl/kustomize/build.ts';
 
 function buildWith(fields: object, spec: object = {}) {

@@ -4,7 +4,7 @@
  */
 import { type Json, type JsonObject, isList, isObject } from '../../../lib/json.ts';
 import { type TomlDocument, TomlError, parseToml } from '../../../lib/toml/parse.ts';
-import { type Files, normalizePath, parentOf } from '../../files.ts';
+import { type Files, normalizePath, parentOf } from '../../files/files.ts';
 import { criPlugin, imagesPlugin, runtimePlugin, streamingDefaults } from './defaults.ts';
 
 export type ConfigFiles = Pick<Files, 'read' | 'list'>;

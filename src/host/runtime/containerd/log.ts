@@ -1,4 +1,4 @@
-import type { Process } from '../../process.ts';
+import type { Process } from '../../processes/process.ts';
 import { nanoTime } from '../logs.ts';
 
 /** Writes a record such as `level=info msg="…"` to containerd's log, after the time. */

@@ -4,10 +4,10 @@
  * Simplified (Nodes; note ociRuntime): runc is the only OCI runtime. gVisor, Kata Containers and crun cannot be
  * installed.
  */
-import { programIn } from '../../executable.ts';
-import { defaultPath } from '../../login.ts';
-import type { Process } from '../../process.ts';
-import type { Program } from '../../program.ts';
+import { programIn } from '../../files/executable.ts';
+import { defaultPath } from '../../processes/login.ts';
+import type { Process } from '../../processes/process.ts';
+import type { Program } from '../../processes/program.ts';
 import type { RuntimeHandler } from './config.ts';
 
 const runcShim = 'containerd-shim-runc-v2';

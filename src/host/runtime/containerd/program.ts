@@ -6,10 +6,10 @@ import {
   describeUrfaveFlags,
   parseUrfaveFlags,
 } from '../../../lib/flags/urfave-flags.ts';
-import { normalizePath } from '../../files.ts';
-import { reportNotSimulated } from '../../not-simulated.ts';
-import type { Process } from '../../process.ts';
-import type { Daemon, Program } from '../../program.ts';
+import { normalizePath } from '../../files/files.ts';
+import { reportNotSimulated } from '../../notes/not-simulated.ts';
+import type { Process } from '../../processes/process.ts';
+import type { Daemon, Program } from '../../processes/program.ts';
 import { runtimeOf } from '../runtime.ts';
 import type { ContainerdConfig } from './config.ts';
 import { defaultConfig } from './defaults.ts';

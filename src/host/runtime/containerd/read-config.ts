@@ -1,5 +1,5 @@
 /** Reads containerd's configuration from a machine's disk. */
-import type { Files } from '../../files.ts';
+import type { Files } from '../../files/files.ts';
 import type { ContainerdConfig } from './config.ts';
 import { loadConfig } from './load-config.ts';
 import { defaultSandboxImage, containerdRelease } from './releases.ts';

@@ -6,7 +6,7 @@ import { goDurationProblem, parseGoDuration } from '../../../lib/go/duration.ts'
 import type { JsonObject } from '../../../lib/json.ts';
 import { type GivenSetting, hasWrongType, settingType } from '../../../lib/settings.ts';
 import { TomlError, parseToml } from '../../../lib/toml/parse.ts';
-import type { Files } from '../../files.ts';
+import type { Files } from '../../files/files.ts';
 import type { RegistryConfig } from './config.ts';
 import { typeProblem } from './config-fields.ts';
 import { stringsOf, tableAt } from './config-files.ts';

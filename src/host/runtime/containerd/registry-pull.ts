@@ -3,7 +3,7 @@
  * send no packets (`../pull.ts`). Errors have the wording of containerd 2.1.
  */
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Process } from '../../process.ts';
+import type { Process } from '../../processes/process.ts';
 import {
   type RegistryEndpoint,
   contactPublicRegistry,

@@ -14,7 +14,7 @@ import { type ImageReference, fullNameOf } from '../reference.ts';
 import type { ImageRegistry } from '../registry.ts';
 import { findStandIn } from '../stand-ins.ts';
 import { type RegistryHost, isLocalhost } from './registry-hosts.ts';
-import { showNote } from '../../not-simulated.ts';
+import { showNote } from '../../notes/not-simulated.ts';
 import { isHubMirror } from '../known-images.ts';
 
 /** Why a host did not serve an image. */

@@ -9,7 +9,7 @@ import { byteLength, bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { findJsonError } from '../../../lib/go/json-syntax.ts';
 import { type Json, isList } from '../../../lib/json.ts';
 import { type TarEntry, readTar, writeTar } from '../../../lib/formats/tar-archive.ts';
-import { normalizePath } from '../../file-paths.ts';
+import { normalizePath } from '../../files/file-paths.ts';
 import type { Image } from '../image.ts';
 import { layersOf } from '../image-history.ts';
 import { encodeImage, manifestType } from '../image-manifest.ts';

@@ -5,7 +5,7 @@ import { isIp, isPublic } from '../../net/address.ts';
 import { exchange } from '../../net/exchange.ts';
 import { type HttpResponse, httpRequest, isHttpResponse } from '../../net/http.ts';
 import { resolve } from '../../net/resolver.ts';
-import type { Process } from '../../process.ts';
+import type { Process } from '../../processes/process.ts';
 import { type Credentials, basicToken } from './credentials.ts';
 import { RegistryError } from './registry-error.ts';
 

@@ -1,6 +1,6 @@
 /** Downloads the layers of an image that a machine lacks. containerd, Docker and Podman share it. */
 import type { Coroutine } from '../../../kernel/index.ts';
-import { sleep } from '../../program.ts';
+import { sleep } from '../../processes/program.ts';
 import type { Image } from '../image.ts';
 import type { Layer } from '../image-data.ts';
 import { layersOf } from '../image-history.ts';

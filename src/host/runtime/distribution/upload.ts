@@ -1,6 +1,6 @@
 /** Uploads an image to Docker Hub, or to a registry in the local network. */
 import type { Coroutine } from '../../../kernel/index.ts';
-import { sleep } from '../../program.ts';
+import { sleep } from '../../processes/program.ts';
 import { baseOf } from '../built-image.ts';
 import type { Image } from '../image.ts';
 import type { Layer } from '../image-data.ts';

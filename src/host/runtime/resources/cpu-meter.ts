@@ -1,5 +1,5 @@
 /** Adds up a container's CPU usage, which is constant between two changes. */
-import type { CpuRates, CpuStatistics } from '../../cgroup.ts';
+import type { CpuRates, CpuStatistics } from '../../cpu/cgroup.ts';
 
 /** The period for which a limit gives a quota. */
 export const periodMs = 100;

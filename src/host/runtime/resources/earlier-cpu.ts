@@ -7,7 +7,7 @@
  * never run out, and a limit slows only `kubarium/shop`.
  */
 import type { Site } from '../../../kernel/index.ts';
-import type { ContainerCpu, CpuRates, CpuStatistics, ResourceOwner } from '../../cgroup.ts';
+import type { ContainerCpu, CpuRates, CpuStatistics, ResourceOwner } from '../../cpu/cgroup.ts';
 import type { ResourceConsumer } from './consumer.ts';
 
 const perlIdleMillis = 900;

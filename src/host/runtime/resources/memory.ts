@@ -4,8 +4,8 @@
  * Simplified (CPU and memory): An image's main program uses its typical memory from the start, whatever its
  * load. Shells and clients use at most 4 MB together. There is no page cache for files on a disk.
  */
-import type { LoadedProgram, ResourceOwner } from '../../cgroup.ts';
-import type { MemoryMount } from '../../files.ts';
+import type { LoadedProgram, ResourceOwner } from '../../cpu/cgroup.ts';
+import type { MemoryMount } from '../../files/files.ts';
 import type { Image } from '../image.ts';
 import type { ResourceConsumer } from './consumer.ts';
 

@@ -1,5 +1,5 @@
 /** The kernel's lines about an OOM kill, and the scores by which it chooses. The format is that of Linux 6.8. */
-import type { Process } from '../../process.ts';
+import type { Process } from '../../processes/process.ts';
 import {
   cgroupPathOf,
   type ContainerRecord,

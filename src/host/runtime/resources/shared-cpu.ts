@@ -4,7 +4,7 @@
  * Simplified (CPU and memory): A container can use one period's quota at full speed. After that, its
  * limit slows it evenly, where Linux would stop it for the rest of each 100 ms.
  */
-import type { ContainerCpu, CpuRates, CpuStatistics, ResourceOwner } from '../../cgroup.ts';
+import type { ContainerCpu, CpuRates, CpuStatistics, ResourceOwner } from '../../cpu/cgroup.ts';
 import type { Machine } from '../../machine.ts';
 import type { ResourceConsumer } from './consumer.ts';
 import { CpuMeter, periodMs } from './cpu-meter.ts';

@@ -1,7 +1,7 @@
 /** Keeps the calls of a running stand-in up to date with the cluster's Services. */
 import type { CallNeed } from '../../../lib/assumptions.ts';
-import type { Files } from '../../files.ts';
-import type { Process } from '../../process.ts';
+import type { Files } from '../../files/files.ts';
+import type { Process } from '../../processes/process.ts';
 import type { StandInPod } from '../stand-ins.ts';
 import { findAddresses, type NamedAddress } from './addresses.ts';
 import { correctCalls, findCalls, type PlannedCall, selects } from './find-calls.ts';

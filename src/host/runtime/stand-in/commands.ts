@@ -1,9 +1,9 @@
 /** Decides which commands run in a stand-in's container, and which the stand-in program replaces. */
-import { isCompiledProgram } from '../../executable.ts';
+import { isCompiledProgram } from '../../files/executable.ts';
 import type { Skip } from '../../../lib/guesses/guess-behind.ts';
-import { normalizePath, parentOf } from '../../files.ts';
-import { defaultPath } from '../../login.ts';
-import { type Program, sleep } from '../../program.ts';
+import { normalizePath, parentOf } from '../../files/files.ts';
+import { defaultPath } from '../../processes/login.ts';
+import { type Program, sleep } from '../../processes/program.ts';
 import { type Executable, findExecutable } from '../executables.ts';
 import { standInPath } from '../stand-ins.ts';
 import { noteAbout } from './guesses.ts';

@@ -2,7 +2,7 @@
 import { guessBehind, type Outcome, type StandInFacts } from '../../../lib/guesses/guess-behind.ts';
 import { noteOfGuess } from '../../../lib/guesses/guess-notes.ts';
 import type { Note } from '../../../lib/notes/format.ts';
-import type { Process } from '../../process.ts';
+import type { Process } from '../../processes/process.ts';
 import type { StandInRun } from './run.ts';
 import { standInScopeOf } from './scope.ts';
 

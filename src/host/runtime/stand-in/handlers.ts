@@ -1,5 +1,5 @@
 /** Judges the exec probes and hooks that fail in a stand-in. */
-import type { Process } from '../../process.ts';
+import type { Process } from '../../processes/process.ts';
 import { reportSkipped } from './commands.ts';
 import { noteGuess } from './guesses.ts';
 import { summarize } from './run.ts';

@@ -1,9 +1,9 @@
 /** The files and directories that the real image may have, and its stand-in lacks. */
 import { formatNote } from '../../../lib/notes/format.ts';
-import { type Files, normalizePath, parentOf } from '../../files.ts';
+import { type Files, normalizePath, parentOf } from '../../files/files.ts';
 import type { Machine } from '../../machine.ts';
-import { showNote } from '../../not-simulated.ts';
-import type { Process } from '../../process.ts';
+import { showNote } from '../../notes/not-simulated.ts';
+import type { Process } from '../../processes/process.ts';
 import { containerOptionsOf } from '../stand-ins.ts';
 import { type StandInRun, summarize } from './run.ts';
 import { type StandInScope, standInScopeOf } from './scope.ts';

@@ -1,5 +1,5 @@
 /** The network side of a database server: handles logins and statements. */
-import { type BindError, bindTcp } from '../../../host/bind.ts';
+import { type BindError, bindTcp } from '../../../host/net/bind.ts';
 import type { Endpoint, FileError, Process } from '../../../host/index.ts';
 import { LimitError } from '../../../kernel/limits.ts';
 import { gapNote } from '../../../lib/language-subset.ts';

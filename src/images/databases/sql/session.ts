@@ -2,7 +2,7 @@
  * A small SQL engine with databases, tables, rows, conditions and groups. It rejects joins,
  * subqueries and transaction isolation as not simulated.
  */
-import { isStorageError } from '../../../host/errno.ts';
+import { isStorageError } from '../../../host/files/errno.ts';
 import { isMisspelt } from '../../../lib/language-subset.ts';
 import { type Accounts, changeAccount } from './accounts.ts';
 import { runMetaCommand } from './catalogue.ts';

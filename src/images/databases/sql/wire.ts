@@ -1,6 +1,6 @@
 /** The protocol between SQL clients and servers, and its client side. */
 import { type Connection, Inbox, type Process, sleep, take } from '../../../host/index.ts';
-import type { CloseReason } from '../../../host/socket.ts';
+import type { CloseReason } from '../../../host/net/socket.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { FileRegistry } from '../file-locks.ts';
 import type { QueryResult } from './query-result.ts';

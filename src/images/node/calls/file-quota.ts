@@ -4,8 +4,8 @@
  * Simplified (Node.js): Programs can keep 32 MiB of files in a container, and as much in volumes. Then writing fails
  * with ENOSPC.
  */
-import type { Files } from '../../../host/files.ts';
-import { freeBytesAt } from '../../../host/large-writes.ts';
+import type { Files } from '../../../host/files/files.ts';
+import { freeBytesAt } from '../../../host/files/large-writes.ts';
 import { formatNote } from '../../../lib/notes/format.ts';
 import { HostCallError, type NodeHost } from './host.ts';
 

@@ -1,9 +1,9 @@
 /** The calls for files. Each takes a path, and fails with the code of Linux's system call. */
-import { listTree, writeTree } from '../../../host/file-tree.ts';
-import { type FileEntry, normalizePath, parentOf } from '../../../host/files.ts';
-import { executeBit, isAllowed, readBit, writeBit } from '../../../host/identity.ts';
-import { isOnLaptop, withLaptopOwner } from '../../../host/laptop-files.ts';
-import { fileSize } from '../../../host/large-files.ts';
+import { listTree, writeTree } from '../../../host/files/file-tree.ts';
+import { type FileEntry, normalizePath, parentOf } from '../../../host/files/files.ts';
+import { executeBit, isAllowed, readBit, writeBit } from '../../../host/permissions/identity.ts';
+import { isOnLaptop, withLaptopOwner } from '../../../host/files/laptop-files.ts';
+import { fileSize } from '../../../host/files/large-files.ts';
 import { reserveSpace } from './file-quota.ts';
 import {
   HostCallError,

@@ -1,9 +1,9 @@
 /** The calls for a program's standard streams, its signals and the facts of its machine. */
 import { take } from '../../../host/index.ts';
-import { recordLimit } from '../../../host/limit-notes.ts';
-import { showNote } from '../../../host/not-simulated.ts';
-import { maySignal } from '../../../host/privileges.ts';
-import { isUnsimulatedSignal, parseSignal, type Signal } from '../../../host/program.ts';
+import { recordLimit } from '../../../host/notes/limit-notes.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
+import { maySignal } from '../../../host/permissions/privileges.ts';
+import { isUnsimulatedSignal, parseSignal, type Signal } from '../../../host/processes/program.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { formatNote, type Note } from '../../../lib/notes/format.ts';
 import {

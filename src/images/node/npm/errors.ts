@@ -1,5 +1,5 @@
 /** The errors that end npm. */
-import { errnoMessage } from '../../../host/errno.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import type { FileError } from '../../../host/index.ts';
 import { formatNote, type Note } from '../../../lib/notes/format.ts';
 import { StartError } from '../../entry-point.ts';

@@ -8,7 +8,7 @@ import type { ApiResponse } from '../../client/wire.ts';
 import type { RequestContext } from '../request-context.ts';
 import { featureGateMetrics } from '../../client/feature-gates.ts';
 import { reloadMetrics } from '../encryption-reload.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 
 export function metrics({ server, request }: RequestContext): ApiResponse | undefined {
   if (request.path !== '/metrics') return undefined;

@@ -9,7 +9,7 @@ import type { EtcdDisk } from '../disk.ts';
 import type { EtcdRequestBody, EtcdAnswer } from '../protocol.ts';
 import { tlsFilesProblem } from '../tls.ts';
 import { type Difference, releaseHas } from '../../../lib/kubernetes/differences.ts';
-import { releaseOf } from '../../../host/kubernetes-release.ts';
+import { releaseOf } from '../../../host/processes/kubernetes-release.ts';
 import { formatTable } from './tables.ts';
 
 export type EtcdctlCommand = (call: EtcdctlCall, disk: EtcdDisk) => Coroutine<void>;

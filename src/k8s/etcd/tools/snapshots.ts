@@ -5,7 +5,7 @@ import { initialMemberData } from '../disk.ts';
 import { Store } from '../store.ts';
 import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { sizeText } from './tables.ts';
-import { isRestricted } from '../../../host/privileges.ts';
+import { isRestricted } from '../../../host/permissions/privileges.ts';
 import { etcdVersionOf, storageVersionOf } from '../version.ts';
 
 export const save: EtcdctlCommand = function* (call) {

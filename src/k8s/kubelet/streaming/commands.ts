@@ -9,7 +9,7 @@
  * Simplified (kubectl exec, attach and cp): Without `stdinOnce`, an attached client gets 100 ms more
  * of output after its input ends. containerd disconnects it at once, so that output may be lost.
  */
-import { BackgroundWriters } from '../../../host/background-writers.ts';
+import { BackgroundWriters } from '../../../host/processes/background-writers.ts';
 import { Inbox, type Tty, interrupt } from '../../../host/index.ts';
 import type { Container } from '../../../host/runtime/index.ts';
 import { type ApiRequest, channels } from '../../client/wire.ts';

@@ -1,6 +1,6 @@
 /** Follows the editors that the learner's commands opened. */
-import type { EditorState } from '../../../host/editing.ts';
-import { errnoMessage } from '../../../host/errno.ts';
+import type { EditorState } from '../../../host/terminals/editing.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import type { Ms, TraceEntry } from '../../../kernel/index.ts';
 import type { TimedInput } from '../../../world/index.ts';
 import type { CommandLog, LoggedCommand } from './command-log.ts';

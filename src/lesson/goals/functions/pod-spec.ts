@@ -1,6 +1,6 @@
 /** Functions that read a Pod, or a workload's Pod template, by meaning. */
 import type { Container, EnvVar, Node, PodSpec, Taint, Volume } from '../../../api/types.gen.ts';
-import { normalizePath } from '../../../host/file-paths.ts';
+import { normalizePath } from '../../../host/files/file-paths.ts';
 import { matchesRequiredAffinity, tolerates } from '../../../k8s/client/placement.ts';
 import { expandVariables } from '../../../k8s/kubelet/expansion.ts';
 import { resolveVariables, variableKinds } from '../container-variables.ts';

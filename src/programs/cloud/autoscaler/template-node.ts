@@ -1,7 +1,7 @@
 /** Describes a node that does not exist yet: what a new machine of a zone will register, and run. */
 import { poolLabel, poolName, poolRevisionLabel } from '../../../api/node-pool.ts';
 import type { Node, Pod } from '../../../api/types.gen.ts';
-import { zoneLabel } from '../../../host/fleet.ts';
+import { zoneLabel } from '../../../host/fleet/fleet.ts';
 import type { ReconcileView } from '../../../k8s/client/index.ts';
 import { daemonPod, eligibilityOf } from '../../../k8s/controllers/daemonset/daemon-pod.ts';
 

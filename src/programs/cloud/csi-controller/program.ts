@@ -4,7 +4,7 @@
  */
 import { diskDriver } from '../../../api/storage.ts';
 import type { Program } from '../../../host/index.ts';
-import { TaskGroup } from '../../../host/task-group.ts';
+import { TaskGroup } from '../../../host/processes/task-group.ts';
 import { CacheView, EventRecorder, releaseOf, resources } from '../../../k8s/client/index.ts';
 import { diskServiceOf } from '../disks/service.ts';
 import { connectProvider } from '../provider.ts';

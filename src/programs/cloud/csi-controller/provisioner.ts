@@ -10,8 +10,8 @@ import { keyOf } from '../../../api/object.ts';
 import { quantityValue } from '../../../api/quantity.ts';
 import { diskDriver, storageClassOf } from '../../../api/storage.ts';
 import type { Node, PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import { zoneLabel } from '../../../host/fleet.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { zoneLabel } from '../../../host/fleet/fleet.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 import {
   type EventRecorder,
   type Reason,

@@ -3,7 +3,7 @@ import type { ControlLoop } from '../../../addons/control-loop.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { formatQuantity, quantityOf } from '../../../api/quantity.ts';
 import { Inbox, type Process, select } from '../../../host/index.ts';
-import type { TaskGroup } from '../../../host/task-group.ts';
+import type { TaskGroup } from '../../../host/processes/task-group.ts';
 import {
   type KindName,
   type ObjectsByKind,

@@ -1,6 +1,6 @@
 /** Chooses the zone of a new disk. */
 import type { Node, PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import { zoneLabel } from '../../../host/fleet.ts';
+import { zoneLabel } from '../../../host/fleet/fleet.ts';
 import { allowsTopology } from '../../../k8s/client/index.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 

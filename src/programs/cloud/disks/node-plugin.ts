@@ -6,9 +6,9 @@
  */
 import { diskDriver as driver } from '../../../api/storage.ts';
 import { attachedDisksOf } from '../../../host/block-devices/block-devices.ts';
-import { zoneLabel } from '../../../host/fleet.ts';
+import { zoneLabel } from '../../../host/fleet/fleet.ts';
 import { endOnSignal, type Machine, type Program } from '../../../host/index.ts';
-import type { Unit } from '../../../host/systemd.ts';
+import type { Unit } from '../../../host/systemd/index.ts';
 import { type CsiNodePlugin, registerCsiPlugin } from '../../../k8s/kubelet/csi/plugins.ts';
 
 const fileSystemTypes = ['ext4', 'ext3', 'ext2', 'xfs'];

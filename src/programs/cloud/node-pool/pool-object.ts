@@ -15,7 +15,7 @@ import {
 } from '../../../api/node-pool.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import { sleep } from '../../../host/index.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 import {
   type ApiWrite,
   type EventDraft,

@@ -1,5 +1,5 @@
 /** Creates the users and groups that a missing base image has, or that a skipped step would have added. */
-import type { Files } from '../../../host/files.ts';
+import type { Files } from '../../../host/files/files.ts';
 import { accountId } from '../../../shell/commands/accounts.ts';
 
 const commonIds: ReadonlyMap<string, number> = new Map([

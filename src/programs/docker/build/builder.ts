@@ -1,7 +1,7 @@
 /** Builds the stages of a Dockerfile in order, and names each task as BuildKit does. */
-import { executable } from '../../../host/executable.ts';
-import { Files } from '../../../host/files.ts';
-import { fileSize } from '../../../host/large-files.ts';
+import { executable } from '../../../host/files/executable.ts';
+import { Files } from '../../../host/files/files.ts';
+import { fileSize } from '../../../host/files/large-files.ts';
 import { createRootFiles } from '../../../host/runtime/container.ts';
 import type { Image } from '../../../host/runtime/image.ts';
 import { normalizeReference } from '../../../host/runtime/reference.ts';

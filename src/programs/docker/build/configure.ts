@@ -1,5 +1,5 @@
 /** The instructions that change only an image's configuration, such as `ENV` and `CMD`. */
-import { isUnsimulatedSignal, parseSignal } from '../../../host/program.ts';
+import { isUnsimulatedSignal, parseSignal } from '../../../host/processes/program.ts';
 import type { ImageConfig } from '../../../host/runtime/built-image.ts';
 import { goDurationProblem, parseGoDuration } from '../../../lib/go/duration.ts';
 import { goQuote } from '../../../lib/go/text.ts';

@@ -1,5 +1,5 @@
 /** The instructions `COPY` and `ADD`. */
-import { normalizePath } from '../../../host/files.ts';
+import { normalizePath } from '../../../host/files/files.ts';
 import { formatNote } from '../../../lib/notes/format.ts';
 import { UsageError } from '../../../shell/numbers.ts';
 import { applyMode } from '../../../shell/commands/permissions.ts';

@@ -1,5 +1,5 @@
 /** Writes the files of `COPY`, `ADD` and `WORKDIR` into an image's file system. */
-import { type FileEntry, type Files, normalizePath, parentOf } from '../../../host/files.ts';
+import { type FileEntry, type Files, normalizePath, parentOf } from '../../../host/files/files.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 import { readTar } from '../../../lib/formats/tar-archive.ts';
 import { accountId } from '../../../shell/commands/accounts.ts';

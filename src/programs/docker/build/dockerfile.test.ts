@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Files } from '../../../host/files.ts';
+import { Files } from '../../../host/files/files.ts';
 import { formatExcerpt } from './build-error.ts';
 import { expand } from './expand.ts';
 import { FileSource } from './file-source.ts';

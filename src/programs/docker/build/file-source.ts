@@ -4,8 +4,8 @@
  * Simplified (Docker): One `COPY` reads at most 5,000 files and 16 MiB. `.dockerignore` can leave
  * out the rest.
  */
-import { type FileEntry, type Files, normalizePath, parentOf } from '../../../host/files.ts';
-import { maxStoredBytes } from '../../../host/large-files.ts';
+import { type FileEntry, type Files, normalizePath, parentOf } from '../../../host/files/files.ts';
+import { maxStoredBytes } from '../../../host/files/large-files.ts';
 import { BuildError } from './build-error.ts';
 import { compilePattern, hasWildcard, type IgnoreRules } from './patterns.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the changes that an instruction made to a file system. */
-import type { FileEntry, Files } from '../../../host/files.ts';
+import type { FileEntry, Files } from '../../../host/files/files.ts';
 import type { LayerChanges, LayerEntry } from '../../../host/runtime/built-image.ts';
 
 /** Returns an entry as plain data, with an owner only if that is not root. */

@@ -1,5 +1,5 @@
 /** Tells a missing source of `COPY` that a compiler or a package manager makes from a mistake. */
-import { normalizePath, parentOf } from '../../../host/files.ts';
+import { normalizePath, parentOf } from '../../../host/files/files.ts';
 import { isTypoOf } from '../../../lib/suggestions.ts';
 import type { FileSource } from './file-source.ts';
 import type { Instruction } from './instructions.ts';

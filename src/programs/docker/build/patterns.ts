@@ -1,5 +1,5 @@
 /** The patterns of `COPY` and `.dockerignore`. Follows Go's filepath.Match and moby/patternmatcher. */
-import { normalizePath } from '../../../host/file-paths.ts';
+import { normalizePath } from '../../../host/files/file-paths.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { BuildError } from './build-error.ts';
 

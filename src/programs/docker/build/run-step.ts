@@ -1,6 +1,6 @@
 /** The instruction `RUN`: a command in a container, whose changes to the files become a layer. */
-import { normalizePath } from '../../../host/files.ts';
-import { leftOutNote } from '../../../host/left-out-packages.ts';
+import { normalizePath } from '../../../host/files/files.ts';
+import { leftOutNote } from '../../../host/notes/left-out-packages.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 import { formatNote } from '../../../lib/notes/format.ts';

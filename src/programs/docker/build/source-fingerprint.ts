@@ -1,5 +1,5 @@
 /** Identifies the sources of a build, so that two versions of a stand-in differ. */
-import type { Files } from '../../../host/files.ts';
+import type { Files } from '../../../host/files/files.ts';
 import { blobDigestOf } from '../../../host/runtime/layer.ts';
 import type { StandInBuild } from '../../../host/runtime/stand-in-labels.ts';
 import { summarize } from '../../../host/runtime/stand-in/run.ts';

@@ -5,8 +5,8 @@
  * Simplified (Docker): A package that `RUN` installs adds only a few bytes to its layer, because
  * the simulated programs have no contents.
  */
-import { type Files, normalizePath } from '../../../host/files.ts';
-import { sleep } from '../../../host/program.ts';
+import { type Files, normalizePath } from '../../../host/files/files.ts';
+import { sleep } from '../../../host/processes/program.ts';
 import {
   baseOf,
   type BuiltImage,

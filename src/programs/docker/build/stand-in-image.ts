@@ -4,8 +4,8 @@
  * Simplified (Docker): A build runs no compiler, and no package manager of a language except npm.
  * Once you agree, it skips such steps, and makes a stand-in with the Dockerfile's files and settings.
  */
-import { isBuildToolWrapper, programIn } from '../../../host/executable.ts';
-import { type Files, normalizePath } from '../../../host/files.ts';
+import { isBuildToolWrapper, programIn } from '../../../host/files/executable.ts';
+import { type Files, normalizePath } from '../../../host/files/files.ts';
 import type { Machine } from '../../../host/machine.ts';
 import {
   baseOf,

@@ -1,14 +1,18 @@
 /** Finds the program of a built image that the real Docker could start, and Kubarium cannot. */
-import { isBuildToolWrapper, isCompiledProgram, programIn } from '../../../host/executable.ts';
-import { type Files, normalizePath } from '../../../host/files.ts';
-import { leftOutNote } from '../../../host/left-out-packages.ts';
-import { defaultPath } from '../../../host/login.ts';
+import {
+  isBuildToolWrapper,
+  isCompiledProgram,
+  programIn,
+} from '../../../host/files/executable.ts';
+import { type Files, normalizePath } from '../../../host/files/files.ts';
+import { leftOutNote } from '../../../host/notes/left-out-packages.ts';
+import { defaultPath } from '../../../host/processes/login.ts';
 import type { Machine } from '../../../host/machine.ts';
 import { containerPrograms } from '../../../host/runtime/added-commands.ts';
 import type { Programs } from '../../../host/runtime/executables.ts';
 import type { Image } from '../../../host/runtime/image.ts';
 import { objectIn, textIn, tryJson } from '../../../host/runtime/distribution/json-fields.ts';
-import { isUnsimulated } from '../../../host/unsimulated.ts';
+import { isUnsimulated } from '../../../host/notes/unsimulated.ts';
 import { isSimulatedPython } from '../../../images/python/run.ts';
 import type { StepScope } from './build-session.ts';
 

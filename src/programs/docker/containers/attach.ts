@@ -12,7 +12,7 @@ import {
   type Signal,
   type Source,
 } from '../../../host/index.ts';
-import { isStdinTerminal } from '../../../host/terminal.ts';
+import { isStdinTerminal } from '../../../host/terminals/terminal.ts';
 import type { LogStream } from '../../../host/runtime/logs.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';

@@ -1,9 +1,9 @@
 /** `cp` and `export`. */
-import { errnoMessage } from '../../../host/errno.ts';
-import { listTree, packEntry, type TreeEntry, writeTree } from '../../../host/file-tree.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
+import { listTree, packEntry, type TreeEntry, writeTree } from '../../../host/files/file-tree.ts';
 import { type Files, normalizePath, parentOf } from '../../../host/index.ts';
-import { isStdoutTerminal } from '../../../host/terminal.ts';
-import { unsimulatedFileNote } from '../../../host/unsimulated-files.ts';
+import { isStdoutTerminal } from '../../../host/terminals/terminal.ts';
+import { unsimulatedFileNote } from '../../../host/notes/unsimulated-files.ts';
 import { textOf } from '../../../kernel/bytes.ts';
 import { type TarEntry, writeTar } from '../../../lib/formats/tar-archive.ts';
 import { clientError, type CommandContext, type DockerCommand } from '../command.ts';

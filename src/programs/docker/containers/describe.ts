@@ -1,6 +1,6 @@
 /** A container as `inspect` shows it: the fields of the Engine API that have a meaning here. */
 import { gatewayOf, macFor } from '../../../host/net/bridge.ts';
-import { defaultPath } from '../../../host/login.ts';
+import { defaultPath } from '../../../host/processes/login.ts';
 import { nanoTime } from '../../../host/runtime/logs.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { EngineContainer } from '../engine/container.ts';

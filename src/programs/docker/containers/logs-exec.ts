@@ -1,5 +1,5 @@
 /** `logs` and `exec`. */
-import { BackgroundWriters } from '../../../host/background-writers.ts';
+import { BackgroundWriters } from '../../../host/processes/background-writers.ts';
 import { Inbox, type OutputSink, take } from '../../../host/index.ts';
 import { homeOf, identityIn } from '../../../host/runtime/container.ts';
 import { startExec } from '../../../host/runtime/exec.ts';

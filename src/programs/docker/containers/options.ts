@@ -1,8 +1,8 @@
 /** Turns the options of `run` and `create` into a spec. Follows docker/cli's container/opts.go. */
-import { anyAddress } from '../../../host/bind.ts';
+import { anyAddress } from '../../../host/net/bind.ts';
 import { normalizePath, type Signal } from '../../../host/index.ts';
 import { isIp } from '../../../host/net/address.ts';
-import { isUnsimulatedSignal, parseSignal } from '../../../host/program.ts';
+import { isUnsimulatedSignal, parseSignal } from '../../../host/processes/program.ts';
 import { invalidFlagValue } from '../../../lib/flags/pflag.ts';
 import { clientError, type CommandContext, type FlagDefinitions } from '../command.ts';
 import { EngineError, NotSimulatedError } from '../engine/errors.ts';

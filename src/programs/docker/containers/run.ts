@@ -14,8 +14,8 @@ import { familiarName, type StoredImage } from '../engine/image-store.ts';
 import { pullForContainer } from '../images/pull.ts';
 import { attachTo, checkTerminal } from './attach.ts';
 import { containerFlags, otherContainerFlags, specOf } from './options.ts';
-import { mountSourceNote } from '../../../host/unsimulated-files.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { mountSourceNote } from '../../../host/notes/unsimulated-files.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 import { configOf } from '../../../host/runtime/built-image.ts';
 
 /** Returns the image from the engine's store, after pulling it if `--pull` asks for that. */

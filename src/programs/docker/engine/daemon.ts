@@ -1,7 +1,7 @@
 /** `dockerd`, and how a client reaches it. */
 import { type Machine, type Process, type Program, sleep } from '../../../host/index.ts';
 import { loadModule, setParameter, startParameters } from '../../../host/kernel-facts/index.ts';
-import { reportNotSimulated } from '../../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../../host/notes/not-simulated.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { goJsonError } from '../../../lib/go/json-syntax.ts';
@@ -11,7 +11,7 @@ import { startSwarm } from '../../swarm/node-runner.ts';
 import { type Engine, engineOf, findEngine, swarmStatePath } from './engine.ts';
 import type { Flavor } from './errors.ts';
 import { daemonConfigPath, daemonSettings } from './settings.ts';
-import { claimRoot, isInGroup } from '../../../host/privileges.ts';
+import { claimRoot, isInGroup } from '../../../host/permissions/privileges.ts';
 
 const socketPath = '/run/docker.sock';
 const socketUrl = 'unix:///var/run/docker.sock';

@@ -33,7 +33,7 @@ import type { ContainerSpec, MountSpec } from './spec.ts';
 import { networkFiles, prepareRun, startError } from './start.ts';
 import { Volumes } from './volumes.ts';
 import { freeMemory } from '../../../host/runtime/resources/oom-killer.ts';
-import { reportChange, withoutCommand } from '../../../host/command-tracer.ts';
+import { reportChange, withoutCommand } from '../../../host/processes/command-tracer.ts';
 
 const defaultStopTimeoutMs = 10_000;
 /** The delay before a restart doubles up to its limit, and starts over after a long run. */

@@ -2,7 +2,7 @@
 import { type Image, renameImage } from '../../../host/runtime/image.ts';
 import { familiarName, fullNameOf, parseReference } from '../../../host/runtime/reference.ts';
 import { EngineError, type Flavor } from './errors.ts';
-import { beforeChange } from '../../../host/command-tracer.ts';
+import { beforeChange } from '../../../host/processes/command-tracer.ts';
 
 /** An image with its names. One without a name is dangling. */
 export interface StoredImage {

@@ -2,7 +2,7 @@
 import type { Process } from '../../../host/index.ts';
 import { type DnsAnswer, isDnsAnswer, isDnsQuery } from '../../../host/net/dns.ts';
 import { resolverConfig } from '../../../host/net/resolver.ts';
-import type { Endpoint, NetNamespace } from '../../../host/socket.ts';
+import type { Endpoint, NetNamespace } from '../../../host/net/socket.ts';
 
 export const nameServerAddress = '127.0.0.11';
 /** The router, which answers if the machine names only a local name server. */

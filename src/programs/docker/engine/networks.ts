@@ -15,7 +15,7 @@ import { bytesOf } from '../../../kernel/bytes.ts';
 import { hexDigest } from '../../../lib/hashes/sha256.ts';
 import { EngineError, type Flavor } from './errors.ts';
 import { newId, shortId } from './ids.ts';
-import { reportChange } from '../../../host/command-tracer.ts';
+import { reportChange } from '../../../host/processes/command-tracer.ts';
 
 export interface Network {
   readonly id: string;

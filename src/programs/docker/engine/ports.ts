@@ -3,7 +3,7 @@
  * port, and forwards the connections from localhost and from the container's own network.
  */
 import { type Endpoint, type Machine, type Process } from '../../../host/index.ts';
-import { anyAddress } from '../../../host/bind.ts';
+import { anyAddress } from '../../../host/net/bind.ts';
 import { relay } from '../../../host/net/relay.ts';
 import { jump, type IptablesRule } from '../../../host/net/rule.ts';
 import { stackOf } from '../../../host/net/stack.ts';

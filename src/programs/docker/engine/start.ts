@@ -1,7 +1,7 @@
 /** Prepares one run of a container: its network, ports and mounts. Follows moby's daemon/start.go. */
 import { Files, type Machine, parentOf, type Process } from '../../../host/index.ts';
-import { anyAddress } from '../../../host/bind.ts';
-import { bindMountView } from '../../../host/laptop-files.ts';
+import { anyAddress } from '../../../host/net/bind.ts';
+import { bindMountView } from '../../../host/files/laptop-files.ts';
 import { gatewayOf } from '../../../host/net/bridge.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import type { ContainerConfig, ContainerMount } from '../../../host/runtime/config.ts';

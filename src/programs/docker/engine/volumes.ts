@@ -1,9 +1,9 @@
 /** An engine's volumes: directories on the machine's disk that outlive containers. */
 import type { Files, Machine } from '../../../host/index.ts';
 import { EngineError } from './errors.ts';
-import { listTree, writeTree } from '../../../host/file-tree.ts';
+import { listTree, writeTree } from '../../../host/files/file-tree.ts';
 import { newId, validName } from './ids.ts';
-import { reportChange } from '../../../host/command-tracer.ts';
+import { reportChange } from '../../../host/processes/command-tracer.ts';
 
 export interface Volume {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** `save` and `load`. */
-import { errnoMessage } from '../../../host/errno.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import { normalizePath } from '../../../host/index.ts';
 import {
   type ArchivedImage,
@@ -12,7 +12,7 @@ import { type Image, renameImage } from '../../../host/runtime/image.ts';
 import { layersOf } from '../../../host/runtime/image-history.ts';
 import { reportTransfer } from '../../../host/runtime/image-transfer.ts';
 import { fullNameOf, parseReference } from '../../../host/runtime/reference.ts';
-import { Terminal, isStdoutTerminal } from '../../../host/terminal.ts';
+import { Terminal, isStdoutTerminal } from '../../../host/terminals/terminal.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readInput } from '../../../shell/command.ts';
 import { decompress } from '../../../shell/commands/gzip.ts';

@@ -1,5 +1,5 @@
 /** The files in which `login` stores credentials: Docker's config.json and Podman's auth.json. */
-import { errnoMessage } from '../../../host/errno.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import { normalizePath, parentOf } from '../../../host/index.ts';
 import {
   type Credentials,

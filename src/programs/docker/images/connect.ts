@@ -34,7 +34,7 @@ import { type FlagDefinitions, clientError } from '../command.ts';
 import { EngineError, NotSimulatedError } from '../engine/errors.ts';
 import { dockerVersion, podmanVersion } from '../versions.ts';
 import { type RegistryContext, storedCredentials } from './auth-file.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 
 export const podmanRegistryFlags: FlagDefinitions = {
   'authfile=string': 'Path of the authentication file',

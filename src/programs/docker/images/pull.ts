@@ -32,7 +32,7 @@ import {
   requireReference,
   shortDigest,
 } from './connect.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 import { isHubMirror } from '../../../host/runtime/known-images.ts';
 import { addonOfImage } from '../../../host/runtime/addon-releases.ts';
 

@@ -1,5 +1,5 @@
 /** Loads a chart from a folder, an archive or a release's JSON. Follows Helm's pkg/chart/loader and pkg/chart/v2/loader. */
-import type { Files } from '../../../host/files.ts';
+import type { Files } from '../../../host/files/files.ts';
 import { normalizePath } from '../../../host/index.ts';
 import { checkLimit, checkNesting } from '../../../kernel/limits.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';

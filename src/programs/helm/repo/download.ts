@@ -16,7 +16,7 @@ import { resolveUrl } from '../../../lib/web/resolve-url.ts';
 import { userAgent } from '../build-info.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError, withErrorPrefix } from '../errors.ts';
-import { printDownloadNote } from '../../../host/missing-files.ts';
+import { printDownloadNote } from '../../../host/notes/missing-files.ts';
 
 /** The settings of a connection, with the names that they have in repositories.yaml. */
 export interface DownloadOptions {

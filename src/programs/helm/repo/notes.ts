@@ -1,6 +1,6 @@
 /** Kubarium's notes on where charts come from. */
 import type { HelmContext } from '../context.ts';
-import { alternativeToProject, projectNoteLine } from '../../../host/tool-alternatives.ts';
+import { alternativeToProject, projectNoteLine } from '../../../host/notes/tool-alternatives.ts';
 
 export const sampleRepository = 'https://stefanprodan.github.io/podinfo';
 

@@ -1,7 +1,7 @@
 /** The phases of `kubeadm init` that write files: certificates, kubeconfigs, static Pods, the kubelet's. */
 import { signerProblem, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { Inbox, select, sleep } from '../../../host/index.ts';
-import { systemdOf } from '../../../host/systemd.ts';
+import { systemdOf } from '../../../host/systemd/index.ts';
 import { decodeCertificate, publicKeyOf } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { serverUrlOf } from '../configuration.ts';

@@ -10,11 +10,11 @@ import {
   rpcText,
   runtimeOf,
 } from '../../../host/runtime/index.ts';
-import { systemdOf } from '../../../host/systemd.ts';
+import { systemdOf } from '../../../host/systemd/index.ts';
 import { releaseOf } from '../../../k8s/client/index.ts';
 import { runtimeEndpointProblem } from '../../../k8s/kubelet/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { findProgram } from '../../../shell/find-program.ts';
+import { findProgram } from '../../../shell/processes/find-program.ts';
 import { ShellState } from '../../../shell/state.ts';
 import {
   addressIn,
@@ -26,7 +26,7 @@ import { type KubeadmCall, KubeadmError } from './call.ts';
 import { criSocketOf } from './cri-socket.ts';
 import { nodeNameOf } from './node-name.ts';
 import { verifySystem } from './system-verification.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 import { minorNumberOf } from '../../../lib/kubernetes/releases.ts';
 
 /** An error or a warning from a check. */

@@ -1,5 +1,5 @@
 /** Declares which of kubeadm's flags and configuration fields are simulated. */
-import { reportNotSimulated } from '../../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../../host/notes/not-simulated.ts';
 import {
   type GivenSetting,
   listConfigFields,

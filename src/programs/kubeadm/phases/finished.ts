@@ -5,7 +5,7 @@
 import { withLastApplied } from '../../../api/last-applied.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { derivePublicKey } from '../../../lib/x509/keys.ts';
-import type { Fleet } from '../../../host/fleet.ts';
+import type { Fleet } from '../../../host/fleet/fleet.ts';
 import type { FileTable } from '../../../host/index.ts';
 import {
   credentialPaths,

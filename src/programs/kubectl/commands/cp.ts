@@ -6,11 +6,11 @@
  * names, and never retries.
  */
 import type { Pod } from '../../../api/types.gen.ts';
-import { listTree, packEntry, unpackEntry } from '../../../host/file-tree.ts';
+import { listTree, packEntry, unpackEntry } from '../../../host/files/file-tree.ts';
 import { Inbox, type Process } from '../../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { inboxOf } from '../../../shell/streams.ts';
+import { inboxOf } from '../../../shell/streams/streams.ts';
 import { command } from '../command.ts';
 import { defaultContainer, checkContainer } from '../containers.ts';
 import type { Context } from '../context.ts';

@@ -5,8 +5,8 @@
  * Simplified (kubectl port-forward and proxy): `kubectl port-forward` prints that it also listens
  * on `[::1]`, but there is no IPv6.
  */
-import { type BindError, bindTcp } from '../../../host/bind.ts';
-import { errnoMessage } from '../../../host/errno.ts';
+import { type BindError, bindTcp } from '../../../host/net/bind.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
 import { type Connection, type ConnectionHandler, Inbox, select } from '../../../host/index.ts';

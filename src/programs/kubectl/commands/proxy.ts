@@ -6,8 +6,8 @@
  * ends, unless the client is a Node.js program. The proxy cannot listen on a Unix socket.
  */
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
-import { bindTcp, listenAddress } from '../../../host/bind.ts';
-import { errnoMessage } from '../../../host/errno.ts';
+import { bindTcp, listenAddress } from '../../../host/net/bind.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import type { Json } from '../../../lib/json.ts';
 import { type Connection, Inbox, normalizePath, select } from '../../../host/index.ts';
 import {

@@ -8,7 +8,7 @@ import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { quantityMillis } from '../../../api/quantity.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
-import { hollowNodeKey } from '../../../host/fleet.ts';
+import { hollowNodeKey } from '../../../host/fleet/fleet.ts';
 import type { Process } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';

@@ -9,7 +9,7 @@ import {
   quantityValue,
 } from '../../../api/quantity.ts';
 import type { Lease, Node, Pod } from '../../../api/types.gen.ts';
-import { releaseOf } from '../../../host/kubernetes-release.ts';
+import { releaseOf } from '../../../host/processes/kubernetes-release.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { ServerError } from '../errors.ts';

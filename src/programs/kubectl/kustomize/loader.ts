@@ -5,7 +5,7 @@
 import { type Files, normalizePath } from '../../../host/index.ts';
 import type { FetchUrl } from '../context.ts';
 import { cmdError } from '../errors.ts';
-import { remoteKustomizationNote } from '../../../host/missing-files.ts';
+import { remoteKustomizationNote } from '../../../host/notes/missing-files.ts';
 
 /** The prefix of an HTTP error. Such a path is not retried as a directory. */
 export const httpError = 'HTTP Error';

@@ -11,8 +11,8 @@ import type { FetchUrl } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { decodeDocuments } from './decode.ts';
-import { patternToRegExp } from '../../../shell/pattern.ts';
-import { isOnInternet } from '../../../host/missing-files.ts';
+import { patternToRegExp } from '../../../shell/expansion/pattern.ts';
+import { isOnInternet } from '../../../host/notes/missing-files.ts';
 import { jsonAsYaml } from '../../../lib/yaml/json-input.ts';
 
 /** One object of a manifest. */

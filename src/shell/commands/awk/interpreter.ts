@@ -1,5 +1,5 @@
 /** The awk interpreter: variables, fields and rules. */
-import { workCosts } from '../../../host/work-budget.ts';
+import { workCosts } from '../../../host/cpu/work-budget.ts';
 import { checkListLength, checkTextLength, Nesting, StepBudget } from '../../../kernel/limits.ts';
 import type { Process } from '../../../host/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';

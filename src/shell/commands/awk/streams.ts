@@ -3,7 +3,7 @@ import { normalizePath, type Process, type OutputSink } from '../../../host/inde
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { posixToRegExpSource } from '../../../lib/posix-regexp.ts';
-import { fileSink, inboxOf } from '../../streams.ts';
+import { fileSink, inboxOf } from '../../streams/streams.ts';
 import { runCommand } from '../wrappers.ts';
 
 /** Splits a text into records by RS. An empty RS splits it into paragraphs. */

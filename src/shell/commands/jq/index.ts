@@ -17,7 +17,7 @@ import {
   notSimulatedError,
   type ParsedArgs,
 } from '../../command.ts';
-import { countSteps, throttle } from '../../step-limits.ts';
+import { countSteps, throttle } from '../../limits/step-limits.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { readScriptFile } from '../script-file.ts';
 import { UsageError } from '../../numbers.ts';
@@ -28,7 +28,7 @@ import type { Filter } from './filter.ts';
 import { parseFilter } from './parser.ts';
 import { JqError, compare, isTrue } from './values.ts';
 import { FilterError } from './tokens.ts';
-import { isStdinTerminal, isStdoutTerminal } from '../../../host/terminal.ts';
+import { isStdinTerminal, isStdoutTerminal } from '../../../host/terminals/terminal.ts';
 import { gapNote } from '../../../lib/language-subset.ts';
 
 interface Options {

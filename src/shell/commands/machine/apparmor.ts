@@ -8,8 +8,8 @@ import {
 } from '../../../host/kernel-facts/apparmor.ts';
 import { hasIgnoredRules, syntaxErrorIn } from '../../../host/kernel-facts/apparmor-rules.ts';
 import { command, failWith, readOperand } from '../../command.ts';
-import { claimRoot } from '../../../host/privileges.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 
 const options = {
   simulated: 'r,replace R,remove',

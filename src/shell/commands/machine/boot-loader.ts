@@ -1,11 +1,11 @@
 /** Commands that set the kernel's boot arguments: Ubuntu's `update-grub` and Red Hat's `grubby`. */
 import type { Process } from '../../../host/index.ts';
 import { bootEntryOf, bootFiles } from '../../../host/kernel-facts/index.ts';
-import { reportNotSimulated } from '../../../host/not-simulated.ts';
+import { reportNotSimulated } from '../../../host/notes/not-simulated.ts';
 import { grubSettings } from './grub-settings.ts';
-import { readEnvironmentFile } from '../../../host/unit-file.ts';
+import { readEnvironmentFile } from '../../../host/systemd/unit-file.ts';
 import { command, failWith } from '../../command.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 
 function writeEntry({ files }: Process, words: readonly (string | undefined)[]): void {
   const table = bootFiles(bootEntryOf(files).release, words.filter(Boolean).join(' '));

@@ -4,9 +4,9 @@
  * Simplified (Certificates and TLS): The system's bundle of CAs has only those that you add with
  * `update-ca-certificates`. curl, kubectl and `openssl verify` read it.
  */
-import { errnoMessage } from '../../../host/errno.ts';
-import type { Files } from '../../../host/files.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
+import type { Files } from '../../../host/files/files.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 import { readPemBlocks } from '../../../lib/x509/pem.ts';
 import { systemBundle } from '../../../lib/x509/verify.ts';
 import { command, failWith } from '../../command.ts';

@@ -1,9 +1,9 @@
 /** `dmesg` of util-linux 2.39. */
 import { Inbox, type Process, type Program, take } from '../../../host/index.ts';
-import type { KernelLine } from '../../../host/kernel-log.ts';
+import type { KernelLine } from '../../../host/kernel-facts/kernel-log.ts';
 import { readParameter } from '../../../host/net/parameters.ts';
-import { showNote } from '../../../host/not-simulated.ts';
-import { claimRoot, claimRootIfStrict } from '../../../host/privileges.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
+import { claimRoot, claimRootIfStrict } from '../../../host/permissions/privileges.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
 import { isGnu } from '../gnu.ts';

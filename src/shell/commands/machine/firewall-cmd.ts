@@ -14,7 +14,7 @@ import {
   zonesFolder,
   zoneText,
 } from './firewalld.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 
 /** The output text and the exit code. */
 type Result = readonly [text: string, code: number];

@@ -1,16 +1,16 @@
 /** `hostnamectl` and `timedatectl` (systemd 255), and `lsb_release`. */
-import { hypervisor } from '../../../host/hypervisor.ts';
+import { hypervisor } from '../../../host/kernel-facts/hypervisor.ts';
 import type { Process } from '../../../host/index.ts';
 import { kernelRelease } from '../../../host/kernel-facts/index.ts';
 import { command, failWith, notSimulatedError } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 import {
   linkedZoneName,
   localZoneOf,
   localZonePath,
   zoneDirectory,
-} from '../../../host/local-time.ts';
+} from '../../../host/processes/local-time.ts';
 import { zoneNames } from '../../../lib/time-zones.ts';
 
 const valueIn = ({ files }: Process, path: string, name: string): string | undefined =>

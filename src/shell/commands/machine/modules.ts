@@ -7,7 +7,7 @@ import {
   unloadModule,
 } from '../../../host/kernel-facts/index.ts';
 import { command, failWith } from '../../command.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 
 const folderOf = (name: string): string =>
   ({

@@ -7,8 +7,8 @@
 import type { Files, Program } from '../../../host/index.ts';
 import { configuredSelinux, enforcePath } from '../../../host/kernel-facts/index.ts';
 import { command, failWith } from '../../command.ts';
-import { claimRoot } from '../../../host/privileges.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 
 function modeOf(files: Files): string {
   const text = files.read(enforcePath)?.trim();

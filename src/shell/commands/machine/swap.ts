@@ -1,5 +1,5 @@
 /** `swapon`, `swapoff`, `mkswap`, `losetup` and `free`: util-linux 2.39 and procps 4. */
-import { fileSize, largeFileText } from '../../../host/large-files.ts';
+import { fileSize, largeFileText } from '../../../host/files/large-files.ts';
 import {
   addSwap,
   swapsInFstab,
@@ -8,11 +8,11 @@ import {
   writeSwaps,
 } from '../../../host/kernel-facts/index.ts';
 import { normalizePath, type Process } from '../../../host/index.ts';
-import { hexIdFrom, uuidFrom } from '../../../host/machine-id.ts';
+import { hexIdFrom, uuidFrom } from '../../../host/kernel-facts/machine-id.ts';
 import { memoryOf } from '../../../host/runtime/index.ts';
 import { command, failWith } from '../../command.ts';
-import { errnoMessage } from '../../streams.ts';
-import { claimRoot, isRestricted } from '../../../host/privileges.ts';
+import { errnoMessage } from '../../streams/streams.ts';
+import { claimRoot, isRestricted } from '../../../host/permissions/privileges.ts';
 
 const notRoot = 'Not superuser.';
 

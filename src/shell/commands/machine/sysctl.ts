@@ -10,9 +10,9 @@ import { readParameter, writeParameter } from '../../../host/net/parameters.ts';
 import { gnuOrBusybox } from '../gnu.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { command, type ParsedArgs } from '../../command.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 import { isModuleParameter } from '../../../host/kernel-facts/modules.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 import { isInertParameter } from '../../../host/kernel-facts/sysctl.ts';
 
 /** The parameters in older guides that a current kernel does not have. */

@@ -9,7 +9,7 @@ import type { Files, Machine, Program } from '../../../host/index.ts';
 import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';
 import { coversPort, firewalldServices } from './firewalld.ts';
 import { command } from '../../command.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 
 const settingsPath = '/etc/ufw/ufw.conf';
 const rulesPath = '/etc/ufw/user.rules';

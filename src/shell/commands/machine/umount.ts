@@ -1,7 +1,7 @@
 /** `umount`, for the NFS mounts of a machine. */
 import { Inbox, type Process, normalizePath, take } from '../../../host/index.ts';
 import { NfsMountTable, nfsMountsOf } from '../../../host/nfs/mount-table.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 import { mountsOf, runtimeOf } from '../../../host/runtime/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import {

@@ -7,7 +7,7 @@
 import type { Files, Process, Program } from '../../../host/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { lookupAccount, accountName, readAccountRows } from '../accounts.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 
 type Row = string[];
 

@@ -5,12 +5,12 @@
  * real manual. There are no pages for file formats.
  */
 import { Inbox, type Process, type Program } from '../../../host/index.ts';
-import { optionLines } from '../../../host/options.ts';
+import { optionLines } from '../../../host/processes/options.ts';
 import { command } from '../../command.ts';
-import { findProgram } from '../../find-program.ts';
-import { adviceForMissing } from '../../missing-programs.ts';
+import { findProgram } from '../../processes/find-program.ts';
+import { adviceForMissing } from '../../processes/missing-programs.ts';
 import { ShellState } from '../../state.ts';
-import { Collector } from '../../streams.ts';
+import { Collector } from '../../streams/streams.ts';
 import { printPaged, startPager } from '../pager.ts';
 import { type ManualEntry, manualEntries } from './entries.ts';
 

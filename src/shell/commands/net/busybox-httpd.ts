@@ -3,15 +3,15 @@
  *
  * Simplified (Container images; note busyboxCgi): BusyBox's `httpd` has no CGI and no httpd.conf.
  */
-import { bindTcp, listenAddress, splitHostPort } from '../../../host/bind.ts';
-import { errnoMessage } from '../../../host/errno.ts';
+import { bindTcp, listenAddress, splitHostPort } from '../../../host/net/bind.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import { normalizePath, type Process, type Program } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse, reasons } from '../../../host/net/http.ts';
 import { serveHttp } from '../../../host/net/serve-http.ts';
 import { failWith } from '../../command.ts';
 import { isPort } from './nc.ts';
-import { readOptions } from '../../../host/options.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { readOptions } from '../../../host/processes/options.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 
 const options = { simulated: 'f h= p= v' };
 

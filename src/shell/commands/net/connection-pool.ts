@@ -1,6 +1,6 @@
 /** A client's keep-alive connections, reused for later requests to the same server. */
 import { type Process, Inbox } from '../../../host/index.ts';
-import { fleetPodSubnet } from '../../../host/fleet.ts';
+import { fleetPodSubnet } from '../../../host/fleet/fleet.ts';
 import { isInCidr } from '../../../host/net/address.ts';
 import {
   type ConnectHint,
@@ -11,7 +11,7 @@ import {
   nextEvent,
 } from '../../../host/net/exchange.ts';
 import { stackOf } from '../../../host/net/stack.ts';
-import type { Connection, Endpoint } from '../../../host/socket.ts';
+import type { Connection, Endpoint } from '../../../host/net/socket.ts';
 import { presentedCertificate } from '../../../host/net/server-certificate.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { Certificate } from '../../../lib/x509/certificate.ts';

@@ -5,7 +5,7 @@ import { CookieJar } from './curl-cookies.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { findOption, type OptionSpec } from '../../../lib/flags/getopt.ts';
-import { noteOption, realOptionsOf } from '../../../host/options.ts';
+import { noteOption, realOptionsOf } from '../../../host/processes/options.ts';
 
 /** curl's parsed command line. */
 export interface CurlOptions {

@@ -22,14 +22,14 @@ import {
 import { formatUrl, parseUrl, redirectTarget, type WebAddress } from '../../../lib/web/url.ts';
 import { type Handshake, requestTo, responseOf } from './http-messages.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
-import { fileSink } from '../../streams.ts';
-import { readOptions } from '../../../host/options.ts';
-import { printDownloadNote } from '../../../host/missing-files.ts';
+import { fileSink } from '../../streams/streams.ts';
+import { readOptions } from '../../../host/processes/options.ts';
+import { printDownloadNote } from '../../../host/notes/missing-files.ts';
 import { downloadKey } from '../../../lib/web/downloads.ts';
 import { resolveUrl } from '../../../lib/web/resolve-url.ts';
 import { copyStream, startsStream } from './curl-stream.ts';
 import { parseVerifyError } from '../../../lib/x509/openssl-errors.ts';
-import { refuseFile } from '../../../host/file-refusals.ts';
+import { refuseFile } from '../../../host/permissions/file-refusals.ts';
 import { noteLoadLoop } from './load-loop.ts';
 
 interface Transfer {

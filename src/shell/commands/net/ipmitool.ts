@@ -5,7 +5,7 @@
  * Simplified (Network tools): `ipmitool` needs no password to power a machine on or off. In `fleet-N`,
  * its host may also be a hollow node or a whole zone.
  */
-import { isHollowTarget, realWorkersIn } from '../../../host/fleet.ts';
+import { isHollowTarget, realWorkersIn } from '../../../host/fleet/fleet.ts';
 import { Inbox, type Process, select } from '../../../host/index.ts';
 import { type PowerResponse, type PowerVerb, stackOf } from '../../../host/net/index.ts';
 import { addressInHosts, resolve } from '../../../host/net/resolver.ts';

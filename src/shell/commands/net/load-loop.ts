@@ -1,5 +1,5 @@
 import type { Process } from '../../../host/index.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 import { startedWith } from '../../../lib/corrections.ts';
 
 /** Only a loop without a pause starts this many clients in this time. */

@@ -5,7 +5,7 @@
  * with numeric addresses. It has no devices, sizes or inode numbers, and takes no file names.
  */
 import type { Endpoint, Process } from '../../../host/index.ts';
-import { anyAddress } from '../../../host/bind.ts';
+import { anyAddress } from '../../../host/net/bind.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import { command, notSimulatedError, type ParsedArgs } from '../../command.ts';
 import { isOwnedBy, shortName, visibleProcesses } from '../ps.ts';

@@ -4,7 +4,7 @@ import { serveHttp } from '../../../host/net/serve-http.ts';
 import { httpResponse } from '../../../host/net/http.ts';
 import { network } from '../../../host/net/testing.ts';
 import { shell } from '../../shell.ts';
-import { Collector } from '../../streams.ts';
+import { Collector } from '../../streams/streams.ts';
 import { commands } from '../index.ts';
 import { networkCommands as netCommands } from './index.ts';
 

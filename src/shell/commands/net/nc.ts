@@ -1,6 +1,6 @@
 /** BusyBox's netcat: connects, listens, or only tests whether a port is open (-z). */
-import { bindTcp, listenAddress } from '../../../host/bind.ts';
-import { errnoMessage } from '../../../host/errno.ts';
+import { bindTcp, listenAddress } from '../../../host/net/bind.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import {
   type CloseReason,
   type Connection,

@@ -3,7 +3,7 @@ import { isCapable, type Process, type Program } from '../../../host/index.ts';
 import { Namespace } from '../../../host/net/namespace.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot } from '../../../host/permissions/privileges.ts';
 
 /** An error whose message is printed without the command's name. */
 export class NetCommandError extends Error {

@@ -15,7 +15,7 @@ import {
 import { resolve, resolverConfig } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { failWith } from '../../command.ts';
-import { noteOption, refuseNotSimulated } from '../../../host/options.ts';
+import { noteOption, refuseNotSimulated } from '../../../host/processes/options.ts';
 
 const timeoutMs = 5_000;
 const tries = 2;

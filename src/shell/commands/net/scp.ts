@@ -6,11 +6,11 @@
 import { type Process, normalizePath, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, notSimulatedError, type ParsedArgs, splitLines } from '../../command.ts';
-import { Collector, errnoMessage, inboxOf } from '../../streams.ts';
+import { Collector, errnoMessage, inboxOf } from '../../streams/streams.ts';
 import { ssh } from './ssh.ts';
-import { fileSize } from '../../../host/large-files.ts';
+import { fileSize } from '../../../host/files/large-files.ts';
 import { baseName, joinPath } from '../file-helpers.ts';
-import { showNote } from '../../../host/not-simulated.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
 
 const usage =
   'usage: scp [-346ABCOpqRrsTv] [-i identity_file] [-l limit] [-P port] source ... target\n';

@@ -1,6 +1,6 @@
 /** `ssh -L` and `-D`: each forwarded connection is a channel inside the SSH connection (RFC 4254). */
-import { bindTcp, listenAddress } from '../../../host/bind.ts';
-import { errnoMessage } from '../../../host/errno.ts';
+import { bindTcp, listenAddress } from '../../../host/net/bind.ts';
+import { errnoMessage } from '../../../host/files/errno.ts';
 import type { CloseReason, Connection, ConnectionHandler, Process } from '../../../host/index.ts';
 import { isIp } from '../../../host/net/address.ts';
 import { addressInHosts } from '../../../host/net/resolver.ts';

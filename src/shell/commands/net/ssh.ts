@@ -13,11 +13,11 @@ import {
   normalizePath,
 } from '../../../host/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
-import { screenOf } from '../../../host/terminal.ts';
+import { screenOf } from '../../../host/terminals/terminal.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, notSimulatedError, type ParsedArgs } from '../../command.ts';
 import { type SshMessage, sshPort } from './sshd.ts';
-import { noteOption, readOptions } from '../../../host/options.ts';
+import { noteOption, readOptions } from '../../../host/processes/options.ts';
 import { closeMessages, type Forward, LocalChannels, parseForward } from './ssh-forwarding.ts';
 
 const usage = 'usage: ssh [-t] [-l login_name] [-p port] destination [command [argument ...]]\n';

@@ -4,7 +4,7 @@
  * Simplified (SSH): Connections are not encrypted. The client names its public key, and does not
  * have to prove that it has the private key.
  */
-import { BackgroundWriters } from '../../../host/background-writers.ts';
+import { BackgroundWriters } from '../../../host/processes/background-writers.ts';
 import {
   type Connection,
   Inbox,
@@ -17,11 +17,11 @@ import {
 } from '../../../host/index.ts';
 import { lookupAccount } from '../accounts.ts';
 import { command } from '../../command.ts';
-import { hangUp } from '../../hang-up.ts';
+import { hangUp } from '../../processes/hang-up.ts';
 import { type ChannelMessage, RemoteChannels } from './ssh-forwarding.ts';
 import { startParameters } from '../../../host/kernel-facts/index.ts';
-import { showNote } from '../../../host/not-simulated.ts';
-import { currentCommand, withoutCommand } from '../../../host/command-tracer.ts';
+import { showNote } from '../../../host/notes/not-simulated.ts';
+import { currentCommand, withoutCommand } from '../../../host/processes/command-tracer.ts';
 
 /** A message between client and server. `code` is an exit code. */
 export type SshMessage =

@@ -11,7 +11,7 @@ import { Netem, type NetemSettings } from '../../../host/net/netem.ts';
 import { netemOf, qdiscOf } from './link-state.ts';
 import { notSimulatedError } from '../../command.ts';
 import { NetCommandError, isNetAdmin, netCommand } from './net-command.ts';
-import { beforeChange } from '../../../host/command-tracer.ts';
+import { beforeChange } from '../../../host/processes/command-tracer.ts';
 
 export const tc: Program = netCommand('tc', function* (process, net) {
   const [object = '', verb = 'show', ...rest] = process.args.slice(1);

@@ -15,7 +15,7 @@ import { parseHeaderOptions } from './header-options.ts';
 import { parseUrl, type WebAddress } from '../../../lib/web/url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
-import { printDownloadNote } from '../../../host/missing-files.ts';
+import { printDownloadNote } from '../../../host/notes/missing-files.ts';
 import { noteLoadLoop } from './load-loop.ts';
 
 const reasons: Readonly<Record<string, string>> = {

@@ -7,7 +7,7 @@ import {
   validityOf,
 } from '../../../k8s/client/index.ts';
 import type { Site } from '../../../kernel/index.ts';
-import { hexIdFrom } from '../../../host/machine-id.ts';
+import { hexIdFrom } from '../../../host/kernel-facts/machine-id.ts';
 import { formatModulus, formatPublicKey } from './keys.ts';
 import { formatDate } from '../date-format.ts';
 import { writtenSubject } from '../../../lib/x509/certificate.ts';

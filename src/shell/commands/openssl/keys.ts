@@ -1,6 +1,6 @@
 /** `openssl genrsa`, `genpkey`, `ecparam`, `rsa` and `pkey`. A private key is random characters. */
 import { sleep } from '../../../host/index.ts';
-import { hexIdFrom } from '../../../host/machine-id.ts';
+import { hexIdFrom } from '../../../host/kernel-facts/machine-id.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { realKeyPrefix } from '../../../lib/x509/der.ts';
 import { publicKeyOfPrivateKey, publicKeysIn } from '../../../lib/x509/keys.ts';

@@ -6,11 +6,11 @@ import {
   utcZonePath,
   zoneDirectory,
   zoneFiles,
-} from '../../../host/local-time.ts';
+} from '../../../host/processes/local-time.ts';
 import { command, notSimulatedError } from '../../command.ts';
 import type { PackageManager } from './missing-packages.ts';
 import { configureNginx, nginxFiles } from './nginx.ts';
-import { shippedMode } from '../../../host/files.ts';
+import { shippedMode } from '../../../host/files/files.ts';
 import { installOtherPrograms, removeOtherPrograms } from './other-programs.ts';
 
 export interface ContainerPackage {

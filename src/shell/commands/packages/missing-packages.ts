@@ -6,12 +6,12 @@
  */
 import { hasSwappedLetters, isTypoOf } from '../../../lib/suggestions.ts';
 import type { Process } from '../../../host/index.ts';
-import { recordLeftOut } from '../../../host/left-out-packages.ts';
-import { multiplexerAdvice } from '../../missing-programs.ts';
+import { recordLeftOut } from '../../../host/notes/left-out-packages.ts';
+import { multiplexerAdvice } from '../../processes/missing-programs.ts';
 import { toolPackages } from './archive.ts';
 import { isKnownPackage } from './known-packages.ts';
 import { formatNote } from '../../../lib/notes/format.ts';
-import { alternativeToCommand } from '../../../host/tool-alternatives.ts';
+import { alternativeToCommand } from '../../../host/notes/tool-alternatives.ts';
 
 export type PackageManager = 'apt' | 'apk' | 'dnf';
 

@@ -7,7 +7,7 @@
 import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { failWith, command, notSimulatedError } from '../../command.ts';
-import { errnoMessage } from '../../streams.ts';
+import { errnoMessage } from '../../streams/streams.ts';
 import { isGnu, gnuOrBusybox } from '../gnu.ts';
 import { readScriptFile } from '../script-file.ts';
 import { SedInterpreter } from './interpreter.ts';

@@ -3,7 +3,7 @@ import { checkTextLength, checkListLength } from '../../../kernel/limits.ts';
 import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { stepsPerLine } from '../../command.ts';
-import { countSteps, throttle, countMatches } from '../../step-limits.ts';
+import { countSteps, throttle, countMatches } from '../../limits/step-limits.ts';
 import { escapeText } from './escapes.ts';
 import type { LineReader } from './lines.ts';
 import type { Address, Command } from './script.ts';

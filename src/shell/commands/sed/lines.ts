@@ -1,7 +1,7 @@
 import { type Process, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { splitLines, readOperand, stepsPerLine } from '../../command.ts';
-import { countSteps, throttle } from '../../step-limits.ts';
+import { countSteps, throttle } from '../../limits/step-limits.ts';
 
 /** Reads the lines of files or standard input one at a time, with lookahead. */
 export class LineReader {

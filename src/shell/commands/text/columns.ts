@@ -1,5 +1,5 @@
 /** cut, paste, expand, fold and wc. */
-import { fileSize } from '../../../host/large-files.ts';
+import { fileSize } from '../../../host/files/large-files.ts';
 import type { Process } from '../../../host/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { command, failWith, forEachLine, splitLines, readOperand } from '../../command.ts';

@@ -1,5 +1,5 @@
 /** head and tail, following POSIX, GNU and BusyBox. */
-import { maxStoredBytes } from '../../../host/large-files.ts';
+import { maxStoredBytes } from '../../../host/files/large-files.ts';
 import { Inbox, type Process, normalizePath, sleep, take } from '../../../host/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -11,9 +11,9 @@ import {
   readOperand,
   type ParsedArgs,
 } from '../../command.ts';
-import { endlessDevice } from '../../devices.ts';
-import { appendLarge } from '../../../host/large-writes.ts';
-import { chargeLongLine, exhaustMemory } from '../../long-lines.ts';
+import { endlessDevice } from '../../streams/devices.ts';
+import { appendLarge } from '../../../host/files/large-writes.ts';
+import { chargeLongLine, exhaustMemory } from '../../limits/long-lines.ts';
 import { startedWith } from '../../../lib/corrections.ts';
 import { parseCount, UsageError } from '../../numbers.ts';
 import { gnuOrBusybox } from '../gnu.ts';

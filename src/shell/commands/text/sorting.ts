@@ -3,7 +3,7 @@ import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, failWith, splitLines, readInput, readOperand } from '../../command.ts';
 import { UsageError, invalidNumberError, parseCount, parseSize } from '../../numbers.ts';
-import { errnoMessage } from '../../streams.ts';
+import { errnoMessage } from '../../streams/streams.ts';
 import { isGnu, quoteForError } from '../gnu.ts';
 
 /**

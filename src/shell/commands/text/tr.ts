@@ -1,7 +1,7 @@
 /** tr. Follows POSIX.1-2017, tr. */
 import { take } from '../../../host/index.ts';
 import { command, failWith } from '../../command.ts';
-import { countSteps, throttle } from '../../step-limits.ts';
+import { countSteps, throttle } from '../../limits/step-limits.ts';
 import { UsageError } from '../../numbers.ts';
 import { quoteForError } from '../gnu.ts';
 

@@ -3,7 +3,7 @@ import type { Machine } from '../../../host/index.ts';
 import { swapsInFstab, swapsOf } from '../../../host/kernel-facts/index.ts';
 import { stackOf } from '../../../host/net/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
-import { type Service, systemdOf } from '../../../host/systemd.ts';
+import { type Service, systemdOf } from '../../../host/systemd/index.ts';
 import { errorLine, haveFilesChanged } from '../error-line.ts';
 import type { ClusterCauses } from './causes.ts';
 import { readManifests, type StaticManifests } from './manifest-reader.ts';

@@ -5,7 +5,7 @@ import { isIp } from '../../../host/net/address.ts';
 import type { ClientConfig } from '../../../k8s/client/kubeconfig.ts';
 import { decodeCertificate, publicKeyOf } from '../../../lib/x509/certificate.ts';
 import { expiryProblem, signerProblem, verifyOptionsFor } from '../../../lib/x509/verify.ts';
-import { quoteForTrace } from '../../../shell/reporting.ts';
+import { quoteForTrace } from '../../../shell/interpreter/reporting.ts';
 import { clientIfValid, parseIfValid } from '../../queries/current-context.ts';
 import type { Diagnosis, RuleFinding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';

@@ -4,7 +4,7 @@ import type { AccessAttributes } from '../../../k8s/apiserver/authorization.ts';
 import { isAllowedByRule, subjectsOf } from '../../../k8s/apiserver/rbac.ts';
 import type { User } from '../../../k8s/apiserver/request-context.ts';
 import { mayMean } from '../../../lib/near-miss.ts';
-import { quoteForTrace } from '../../../shell/reporting.ts';
+import { quoteForTrace } from '../../../shell/interpreter/reporting.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { fieldsOf, subjectIn } from '../../diagrams/rbac-grants.ts';
 import type { Diagnosis, RuleFinding } from '../diagnosis.ts';

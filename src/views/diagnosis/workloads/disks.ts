@@ -7,7 +7,7 @@ import type {
   StatefulSet,
   VolumeAttachment,
 } from '../../../api/types.gen.ts';
-import { zoneLabel } from '../../../host/fleet.ts';
+import { zoneLabel } from '../../../host/fleet/fleet.ts';
 import { matchesVolumeAffinity } from '../../../k8s/client/volume-match.ts';
 import {
   allowsManyNodes,

@@ -17,7 +17,7 @@ import { findEngine } from '../../../programs/docker/engine/engine.ts';
 import type { EngineName } from '../../diagrams/image-store-reader.ts';
 import type { CpuShortage } from '../../usage/usage-data.ts';
 import { shortageOfRun } from '../../usage/usage-reader.ts';
-import { lastLimitIn } from '../../../host/limit-notes.ts';
+import { lastLimitIn } from '../../../host/notes/limit-notes.ts';
 
 const maxLogLines = 30;
 

@@ -5,7 +5,7 @@ import type { Machine, Process } from '../../../host/index.ts';
 import { Namespace, stackOf } from '../../../host/net/index.ts';
 import { ruleText } from '../../../host/net/iptables-save.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
-import { systemdOf } from '../../../host/systemd.ts';
+import { systemdOf } from '../../../host/systemd/index.ts';
 import type { DecisionFacts } from '../../observer/observer.ts';
 import type { Inspection } from '../../views.ts';
 

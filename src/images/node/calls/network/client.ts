@@ -8,7 +8,7 @@ import { type Endpoint, Inbox } from '../../../../host/index.ts';
 import { isPublic } from '../../../../host/net/address.ts';
 import { type ConnectionEvent, nextEvent } from '../../../../host/net/exchange.ts';
 import { isHttpResponse } from '../../../../host/net/http.ts';
-import { showNote } from '../../../../host/not-simulated.ts';
+import { showNote } from '../../../../host/notes/not-simulated.ts';
 import { bodyPart } from '../../../../k8s/client/body-stream.ts';
 import type { ServerMessage } from '../../../../k8s/client/wire.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';

@@ -5,7 +5,7 @@
  * requests and DNS queries. It holds at most 16 MiB of HTTP bodies for its clients, and as much for its own requests.
  */
 import type { Process } from '../../../../host/index.ts';
-import { showNote } from '../../../../host/not-simulated.ts';
+import { showNote } from '../../../../host/notes/not-simulated.ts';
 
 export const maxSockets = 1_024;
 export const maxHeaderLength = 16_384;

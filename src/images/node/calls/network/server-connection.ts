@@ -2,7 +2,7 @@
 import type { Connection, ConnectionHandler } from '../../../../host/index.ts';
 import { RequestReader } from '../../../../host/net/http-text.ts';
 import { type HttpRequest, httpResponse, isHttpRequest } from '../../../../host/net/http.ts';
-import { showNote } from '../../../../host/not-simulated.ts';
+import { showNote } from '../../../../host/notes/not-simulated.ts';
 import { bodyEnd, bodyPiece } from '../../../../k8s/client/body-stream.ts';
 import { fromTlsRequest, toTlsResponse } from '../../../../k8s/client/tls-port.ts';
 import { presentCertificate } from '../../../../host/net/server-certificate.ts';

@@ -1,5 +1,5 @@
 /** The calls for a program's HTTP servers. */
-import { bindTcp, listenAddress } from '../../../../host/bind.ts';
+import { bindTcp, listenAddress } from '../../../../host/net/bind.ts';
 import type { Connection, ConnectionHandler, Endpoint, Listener } from '../../../../host/index.ts';
 import { HostCallError, type HostCalls, type NodeHost, stringArgument } from '../host.ts';
 import { headArgument, hostArgument, pemArgument, portArgument } from './arguments.ts';

@@ -6,7 +6,7 @@
  * the Kubernetes API.
  */
 import { type Process, sleep } from '../../../../host/index.ts';
-import { showNote } from '../../../../host/not-simulated.ts';
+import { showNote } from '../../../../host/notes/not-simulated.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import type { OutgoingRequest } from './protocol.ts';
 

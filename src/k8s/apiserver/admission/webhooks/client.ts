@@ -5,7 +5,7 @@
  */
 import type { Service } from '../../../../api/types.gen.ts';
 import type { CloseReason, Endpoint } from '../../../../host/index.ts';
-import { showNote } from '../../../../host/not-simulated.ts';
+import { showNote } from '../../../../host/notes/not-simulated.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { decodeBase64 } from '../../../../lib/formats/base64.ts';
 import { type JsonObject, isObject } from '../../../../lib/json.ts';

@@ -4,7 +4,7 @@
  * Simplified (Network tools): `ip` can add only dummy devices and bridges, knows only the main routing
  * table, and cannot change the address of a machine. It refuses what it cannot do.
  */
-import { noteOption } from '../../../../host/options.ts';
+import { noteOption } from '../../../../host/processes/options.ts';
 import type { Process, Program } from '../../../../host/index.ts';
 import { notSimulatedError } from '../../../command.ts';
 import { NetCommandError, netCommand } from '../net-command.ts';

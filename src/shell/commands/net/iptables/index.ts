@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../../host/index.ts';
 import { saveTable } from '../../../../host/net/iptables-save.ts';
 import type { Namespace } from '../../../../host/net/namespace.ts';
 import { Iptables, type TableName, builtInChains } from '../../../../host/net/rule.ts';
-import { readOptions } from '../../../../host/options.ts';
+import { readOptions } from '../../../../host/processes/options.ts';
 import { civilTime, monthNames, twoDigits, weekdayNames } from '../../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { notSimulatedError, readOperand, splitLines } from '../../../command.ts';

@@ -11,13 +11,13 @@ import { vxlanPort } from '../../../../host/net/path.ts';
 import { resolve } from '../../../../host/net/resolver.ts';
 import { stackOf } from '../../../../host/net/stack.ts';
 import type { CapturedPacket } from '../../../../host/net/tap.ts';
-import { noteOption } from '../../../../host/options.ts';
+import { noteOption } from '../../../../host/processes/options.ts';
 import { formatTime } from '../../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../../command.ts';
 import { type Filter, compileFilter, type Header, hostNamesIn, tokenizeFilter } from './filter.ts';
 import { formatHeader, formatPacket, packetText } from './line.ts';
-import { claimRoot } from '../../../../host/privileges.ts';
+import { claimRoot } from '../../../../host/permissions/privileges.ts';
 import type { Packet } from '../../../../host/net/packet.ts';
 import { CaptureBudget } from './budget.ts';
 

@@ -17,7 +17,7 @@ import {
 } from './resolver.ts';
 import { readCatalogue, aptUpdate } from './update.ts';
 import { refuseUnsimulated } from '../apt-options.ts';
-import { claimRoot } from '../../../../host/privileges.ts';
+import { claimRoot } from '../../../../host/permissions/privileges.ts';
 import { isWrongPackage, leaveOut } from '../missing-packages.ts';
 
 /** Whether a tool is preinstalled on the system. */

@@ -7,7 +7,7 @@ import { DnfError, progressLine } from './dnf-text.ts';
 import { controlField, type PackageOffer, readOffer, readPackageList } from './lists.ts';
 import { downloadMs } from './unpack.ts';
 import type { ParsedArgs } from '../../../command.ts';
-import { noteMissingRepository } from '../../../../host/missing-files.ts';
+import { noteMissingRepository } from '../../../../host/notes/missing-files.ts';
 
 export const reposFolder = '/etc/yum.repos.d';
 export const cacheFolder = '/var/cache/dnf';

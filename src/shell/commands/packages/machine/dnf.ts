@@ -20,9 +20,9 @@ import {
   availableUpgrades,
 } from './resolver.ts';
 import { rpm } from './rpm.ts';
-import { claimRoot } from '../../../../host/privileges.ts';
+import { claimRoot } from '../../../../host/permissions/privileges.ts';
 import { isWrongPackage, leaveOut } from '../missing-packages.ts';
-import { noteMissingRepository } from '../../../../host/missing-files.ts';
+import { noteMissingRepository } from '../../../../host/notes/missing-files.ts';
 
 /**
  * Returns the packages that match a spec (`kubelet`, `kube*`, `kubelet-VERSION-*`), oldest first.

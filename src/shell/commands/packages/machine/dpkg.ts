@@ -7,7 +7,7 @@ import { type InstalledPackage, installedPackages, statusText } from './database
 import { archiveOf, readOffer } from './lists.ts';
 import { planInstall } from './resolver.ts';
 import { command } from '../../../command.ts';
-import { claimRoot, isRestricted } from '../../../../host/privileges.ts';
+import { claimRoot, isRestricted } from '../../../../host/permissions/privileges.ts';
 import { otherProgramPaths } from '../other-programs.ts';
 
 function table(rows: readonly InstalledPackage[]): string {

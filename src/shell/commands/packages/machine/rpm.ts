@@ -10,8 +10,8 @@ import { installedPackages } from './database.ts';
 import { plainName } from './dnf-text.ts';
 import { keyLine, parseSigningKeys, type SigningKey } from './keys.ts';
 import { archiveOf, type PackageOffer } from './lists.ts';
-import { claimRoot } from '../../../../host/privileges.ts';
-import { noteMissingRepository } from '../../../../host/missing-files.ts';
+import { claimRoot } from '../../../../host/permissions/privileges.ts';
+import { noteMissingRepository } from '../../../../host/notes/missing-files.ts';
 import { otherProgramPaths } from '../other-programs.ts';
 
 const keyring = '/var/lib/rpm/pubkeys';

@@ -10,7 +10,7 @@ import { formatFingerprint, isArmoured, parseSigningKeys, withoutArmour } from '
 import { legacyKeys } from './sources.ts';
 import { aptUpdate } from './update.ts';
 import { aptOptions, unknownAptOption } from '../apt-options.ts';
-import { claimRoot } from '../../../../host/privileges.ts';
+import { claimRoot } from '../../../../host/permissions/privileges.ts';
 
 const aptMark = command(
   'apt-mark',

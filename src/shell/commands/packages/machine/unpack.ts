@@ -1,7 +1,7 @@
 /** Downloads a package, and installs or removes its files. */
 import { parentOf, type Process, programIn, sleep } from '../../../../host/index.ts';
-import { shippedMode } from '../../../../host/files.ts';
-import { installSystemd, type Systemd, systemdOf } from '../../../../host/systemd.ts';
+import { shippedMode } from '../../../../host/files/files.ts';
+import { installSystemd, type Systemd, systemdOf } from '../../../../host/systemd/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { type InstalledPackage, recordPackage } from './database.ts';
 import { archiveOf, type PackageArchive, type PackageOffer } from './lists.ts';

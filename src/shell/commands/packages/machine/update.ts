@@ -7,8 +7,8 @@ import { isArmoured } from './keys.ts';
 import { readPackageList, toolOffers } from './lists.ts';
 import { type PackageCatalogue, availableUpgrades } from './resolver.ts';
 import { keyringOf, legacyKeys, type AptSource, readAptSources } from './sources.ts';
-import { claimRoot } from '../../../../host/privileges.ts';
-import { noteMissingRepository } from '../../../../host/missing-files.ts';
+import { claimRoot } from '../../../../host/permissions/privileges.ts';
+import { noteMissingRepository } from '../../../../host/notes/missing-files.ts';
 
 const lists = '/var/lib/apt/lists';
 

@@ -1,5 +1,5 @@
 /** Reads a machine's files and containers once, in the machine's thread. Unlike a watch, it reports nothing to a lesson. */
-import { homeOf } from '../../../../host/home.ts';
+import { homeOf } from '../../../../host/files/home.ts';
 import type { Files, Machine } from '../../../../host/index.ts';
 import { profileTexts } from '../../../../host/kernel-facts/apparmor.ts';
 import { kernelRelease } from '../../../../host/kernel-facts/index.ts';

@@ -4,7 +4,7 @@ import { loadedProfiles, runtimeProfile } from '../../../../host/kernel-facts/ap
 import { forwardingPath } from '../../../../host/kernel-facts/forwarding.ts';
 import * as kernel from '../../../../host/kernel-facts/index.ts';
 import { runtimeOf } from '../../../../host/runtime/index.ts';
-import { type Service, systemdOf } from '../../../../host/systemd.ts';
+import { type Service, systemdOf } from '../../../../host/systemd/index.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import {
   readZones,

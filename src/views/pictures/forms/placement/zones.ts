@@ -1,5 +1,5 @@
 /** The nodes and Pods of each zone, as counts. */
-import { zoneLabel } from '../../../../host/fleet.ts';
+import { zoneLabel } from '../../../../host/fleet/fleet.ts';
 import { box, grid, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Arrangement, Group, Item, Tone } from '../../../../lib/picture/picture.ts';
