@@ -397,6 +397,18 @@ describe('names', () => {
     expect(found).toEqual([]);
   });
 
+  it.each([
+    // kubeadm marks a node.
+    ['Marks?', /^(lesson|app\/teaching|programs\/kubeadm)\//],
+    // These folders declare the trace's records, and those of DNS.
+    ['Records?', /^(kernel|trace|host|programs\/browser|views\/observer)\//],
+  ])('a type whose name ends in %s has the meaning that ARCHITECTURE.md gives', (end, owners) => {
+    const declaration = new RegExp(`^(export )?(class|interface|type) \\w*${end}\\b`, 'm');
+    const files = sources.filter((file) => declaration.test(textOf(file)));
+    expect(files).not.toEqual([]);
+    expect(files.filter((file) => !owners.test(file))).toEqual([]);
+  });
+
   it('a doc comment starts by naming its subject, not with What, Who, Of or It', () => {
     const unnamed = /\/\*\*[\s*]*((?:What|Who|Whoever|Of|Somebody|Nobody|It)\b.{0,40})/g;
     const found = sources.flatMap((file) =>

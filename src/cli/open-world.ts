@@ -92,9 +92,12 @@ export function sessionInText(file: string, text: string): SessionFile {
 }
 
 /** Says on standard error that a replay will take long, since it prints nothing until its end. */
-export function announceLongReplay(file: string, { until, inputs, record }: SessionFile): void {
+export function announceLongReplay(
+  file: string,
+  { until, inputs, record: savedState }: SessionFile,
+): void {
   const days = Math.floor(
-    Math.max(until, inputs.at(-1)?.at ?? 0, record?.mark.at ?? 0) / 86_400_000,
+    Math.max(until, inputs.at(-1)?.at ?? 0, savedState?.mark.at ?? 0) / 86_400_000,
   );
   if (days < 2) return;
   process.stderr.write(

@@ -3,7 +3,7 @@ import { type Ms, roundTime, timeResolution } from '../kernel/index.ts';
 import { HeadlessEngine } from '../session/headless-engine.ts';
 import type { SessionFile } from '../session/session-file.ts';
 import { ConsoleNotes } from '../trace/console-notes.ts';
-import { withRecord } from '../worker/sessions/with-record.ts';
+import { withSavedState } from '../worker/sessions/with-saved-state.ts';
 import { defaultEpoch } from '../world/definition.ts';
 import type { ApiResponder, Input, TimedInput, World } from '../world/index.ts';
 import { descriptions } from './descriptions.ts';
@@ -46,13 +46,13 @@ export class ScriptWorld {
     this.world.runUntil(this.world.now + roundTime(ms));
   }
 
-  /** Returns the history so far, without a record. This also works after a crash. */
+  /** Returns the history so far, without a saved state. This also works after a crash. */
   session(): SessionFile {
     return sessionOf(this.opening, this.inputs, this.world.now);
   }
 
   recordedSession(): SessionFile {
     this.world.runUntil(Math.max(this.world.now, this.inputs.at(-1)?.at ?? 0));
-    return withRecord(this.session(), this.engine);
+    return withSavedState(this.session(), this.engine);
   }
 }

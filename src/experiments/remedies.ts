@@ -6,7 +6,7 @@ import type { Application } from './application.ts';
 import { zoneLabel } from './blame.ts';
 import { Change, type NewObject } from './change.ts';
 import { zonesOf } from './plan.ts';
-import { manifestOf } from '../session/migration/session-record.ts';
+import { manifestOf } from '../session/migration/saved-state.ts';
 import type { Workload } from './workloads.ts';
 
 const stopDelaySeconds = 5;

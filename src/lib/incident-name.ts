@@ -41,9 +41,10 @@ export function incidentIdOf({ seed, level, edition }: IncidentName): string {
 
 /** Returns the incident that a lesson id names; undefined for any other lesson. */
 export function parseIncidentId(id: string): IncidentName | undefined {
-  const [, edition, level, mark, written] = /^incident-(\d+)-(\d)(u?)-(.{1,200})$/.exec(id) ?? [];
+  const [, edition, level, isEncoded, written] =
+    /^incident-(\d+)-(\d)(u?)-(.{1,200})$/.exec(id) ?? [];
   if (written === undefined) return undefined;
-  const seed = mark
+  const seed = isEncoded
     ? String.fromCharCode(...written.split('-').map((unit) => Number.parseInt(unit, 36)))
     : written;
   const name = parseIncidentCode(`${seed}.${level}.${edition}`);

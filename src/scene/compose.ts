@@ -48,8 +48,8 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
     const version = versions.get(glyph.pod.owner ?? '');
     return version === undefined ? glyph : { ...glyph, version };
   });
-  const marks = { ...inside, ...outside, pods, notes: [...inside.notes, ...outside.notes] };
-  const places = placesOf(marks);
+  const drawn = { ...inside, ...outside, pods, notes: [...inside.notes, ...outside.notes] };
+  const places = placesOf(drawn);
   // A ReplicaSet that is not drawn is found at its Deployment.
   for (const { uid, owner = '' } of items.workloads.flatMap(({ children }) => children)) {
     const box = places.get(uid) ?? places.get(owner);
@@ -60,15 +60,15 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
     bottom: above.y + above.height,
   };
   const plain: Frame = {
-    ...marks,
+    ...drawn,
     bounds: boundsOf(
-      [...marks.machines, ...marks.owners, ...marks.services, ...marks.cards],
+      [...drawn.machines, ...drawn.owners, ...drawn.services, ...drawn.cards],
       viewport,
     ),
     lines: [
       ...controlPlaneLinks(inside.components),
-      ...relationLines({ ...marks, places, model, related, gap, viewState }),
-      ...(cardArea?.lines(model, marks, viewState) ?? []),
+      ...relationLines({ ...drawn, places, model, related, gap, viewState }),
+      ...(cardArea?.lines(model, drawn, viewState) ?? []),
     ],
     wires: wiresOf(machineBoxes),
     focus: [],
@@ -160,20 +160,20 @@ export const portsOf = (machineBoxes: readonly MachineBox[]): Frame['ports'] =>
   );
 
 export function placesOf(
-  marks: Pick<
+  drawn: Pick<
     Frame,
     'machines' | 'components' | 'pods' | 'groups' | 'owners' | 'services' | 'cards'
   >,
 ): Map<string, Box> {
   const places = new Map<string, Box>();
   const lists = [
-    marks.machines,
-    marks.components,
-    marks.groups,
-    marks.owners,
-    marks.services,
-    marks.cards,
-    marks.pods,
+    drawn.machines,
+    drawn.components,
+    drawn.groups,
+    drawn.owners,
+    drawn.services,
+    drawn.cards,
+    drawn.pods,
   ];
   for (const list of lists) for (const { key, box } of list) places.set(key, box);
   return places;

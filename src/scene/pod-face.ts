@@ -185,11 +185,11 @@ function piecesOf(pod: PodView, form: PodForm, tags: readonly Piece[], standIn: 
     text: statusTexts(pod)[1],
     width: statusWidth(pod, form),
   };
-  const mark = form.isRoomy ? standIn : '';
-  const marks: Piece[] = hasStandIn(pod)
-    ? [{ kind: 'stand-in', text: mark, width: textWidth(mark) + 10 }]
+  const sign = form.isRoomy ? standIn : '';
+  const signs: Piece[] = hasStandIn(pod)
+    ? [{ kind: 'stand-in', text: sign, width: textWidth(sign) + 10 }]
     : [];
-  if (form.size === 'medium') return [name, status, ...tags, ...marks];
+  if (form.size === 'medium') return [name, status, ...tags, ...signs];
   const width = shownContainers(pod).reduce(
     (sum, each) => sum + 22 + textWidth(containerText(each)),
     16,
@@ -200,7 +200,7 @@ function piecesOf(pod: PodView, form: PodForm, tags: readonly Piece[], standIn: 
     { ...name, width: KIND_WIDTH + name.width * LARGE_TEXT },
     { kind: 'containers', text: '', width, startsRow: true },
     status,
-    ...[...tags, ...marks, address].map((each, index) => ({ ...each, startsRow: index === 0 })),
+    ...[...tags, ...signs, address].map((each, index) => ({ ...each, startsRow: index === 0 })),
   ];
 }
 

@@ -1,5 +1,5 @@
 /**
- * Plays a history that nobody watches. Of the trace it keeps only what a session's record needs: the
+ * Plays a history that nobody watches. Of the trace it keeps only what a session's saved state needs: the
  * cluster's objects, and which commands failed. It makes no views, narration or diagrams.
  */
 import type { Machine } from '../host/index.ts';

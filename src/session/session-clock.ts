@@ -3,7 +3,7 @@
  * later release opens the world earlier or later, all times are shifted with it.
  */
 import { worldByName } from '../world/definition.ts';
-import type { SavedBranch, SessionFile, SessionRecord, TimedMove } from './session-file.ts';
+import type { SavedBranch, SessionFile, SavedState, TimedMove } from './session-file.ts';
 import type { TimedInput } from '../world/inputs/input.ts';
 
 /** The opening time of sessions without `openAt`. */
@@ -47,10 +47,10 @@ export function shiftToOpening(session: SessionFile, openAt: number): SessionFil
 const shiftedAll = <T extends TimedInput | TimedMove>(all: readonly T[], shift: number): T[] =>
   all.map((timed) => ({ ...timed, at: timed.at + shift }));
 
-function shiftedHistory({ inputs, record }: SessionFile | SavedBranch, shift: number) {
+function shiftedHistory({ inputs, record: savedState }: SessionFile | SavedBranch, shift: number) {
   return {
     inputs: shiftedAll(inputs, shift),
-    ...(record === undefined ? {} : { record: shiftedRecord(record, shift) }),
+    ...(savedState === undefined ? {} : { record: shiftedSavedState(savedState, shift) }),
   };
 }
 
@@ -62,9 +62,9 @@ const shiftedBranch = (branch: SavedBranch, shift: number): SavedBranch => ({
   ...(branch.moves === undefined ? {} : { moves: shiftedAll(branch.moves, shift) }),
 });
 
-const shiftedRecord = (record: SessionRecord, shift: number): SessionRecord => ({
-  ...record,
-  mark: { ...record.mark, at: record.mark.at + shift },
-  failed: record.failed.map((at) => at + shift),
-  ...(record.running && { running: record.running.map((at) => at + shift) }),
+const shiftedSavedState = (savedState: SavedState, shift: number): SavedState => ({
+  ...savedState,
+  mark: { ...savedState.mark, at: savedState.mark.at + shift },
+  failed: savedState.failed.map((at) => at + shift),
+  ...(savedState.running && { running: savedState.running.map((at) => at + shift) }),
 });

@@ -6,7 +6,7 @@ import { parseLenientJson } from '../api/lenient-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { isObject } from '../lib/json.ts';
 import { openingOf, shiftToCurrentOpening } from './session-clock.ts';
-import { recordProblem } from './record-validation.ts';
+import { savedStateProblem } from './saved-state-validation.ts';
 import { type TimedInput, isInput } from '../world/inputs/input.ts';
 import {
   versionedWorldNames,
@@ -72,18 +72,19 @@ export interface TimedMove {
 }
 
 /** The hash of a history up to and including a time. */
-export interface HistoryMark {
+export interface HistoryFingerprint {
   readonly at: number;
   readonly hash: string;
 }
 
 /**
- * A record of a history when it was saved. With it, a later release checks whether its replay is
- * the same, and replays the recorded random choices if not. It says nothing about the inputs after its mark.
+ * The state of a history when it was saved. With it, a later release checks whether its replay is
+ * the same, and replays the recorded random choices if not. It says nothing about the inputs after its own time.
  */
-export interface SessionRecord {
-  readonly mark: HistoryMark;
-  /** The revision of the release that made the record. Absent means 0. */
+export interface SavedState {
+  /** The stored format names this `mark`, and the whole saved state `record`. */
+  readonly mark: HistoryFingerprint;
+  /** The revision of the release that made the saved state. Absent means 0. */
   readonly revision?: number;
   readonly book: RecordedChoices;
   /** The times of the commands that failed. */
@@ -92,7 +93,7 @@ export interface SessionRecord {
   readonly running?: readonly number[];
   /** For each typed line and script, its `OutputDigest`, or '' if its output is not compared. */
   readonly outputs?: readonly string[];
-  /** The state at the mark. It and `outputs` are omitted where space is short, as in a link. */
+  /** The user's objects and files. It and `outputs` are omitted where space is short, as in a link. */
   readonly end?: RecordedFiles & {
     /** The user's objects as manifests, without the fields that the cluster adds. */
     readonly objects: readonly RecordedObject[];
@@ -132,7 +133,7 @@ export interface SessionFile {
   readonly branches?: readonly SavedBranch[];
   /** The session's lesson and the learner's moves. They do not affect the world. */
   readonly lesson?: { readonly id: string; readonly moves: readonly TimedMove[] };
-  readonly record?: SessionRecord;
+  readonly record?: SavedState;
   /** The revision and the random choices of the release that started this history. */
   readonly book?: RecordedChoices;
 }
@@ -147,7 +148,7 @@ export interface SavedBranch {
   readonly whatIf?: 'requested' | 'offered';
   /** Set if the user has left this branch to look at an experiment, whose run is the current branch. */
   readonly leftFor?: SavedExperiment;
-  readonly record?: SessionRecord;
+  readonly record?: SavedState;
   readonly book?: RecordedChoices;
 }
 
@@ -242,7 +243,7 @@ function problemOf(value: Record<string, unknown>): string | undefined {
   if (!Number.isInteger(value['revision'] ?? 0)) return '"revision" must be a whole number';
   const openAt = value['openAt'];
   if (openAt !== undefined && !Number.isFinite(openAt)) return '"openAt" must be a number';
-  const problem = inputsProblem(value['inputs']) ?? recordProblem(value);
+  const problem = inputsProblem(value['inputs']) ?? savedStateProblem(value);
   if (problem !== undefined) return problem;
   return lessonProblem(value['lesson']) ?? branchesProblem(value['branches']);
 }
@@ -258,7 +259,7 @@ function branchesProblem(branches: unknown): string | undefined {
       return '"leftFor" of a branch must have a name and a time';
     const inside =
       inputsProblem(inputs) ??
-      recordProblem(branch) ??
+      savedStateProblem(branch) ??
       (moves === undefined ? undefined : movesProblem(moves));
     if (inside !== undefined) return inside;
   }

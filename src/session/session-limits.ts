@@ -54,10 +54,10 @@ const lastTimesOf = ({
   until,
   inputs,
   moves,
-  record,
+  record: savedState,
 }: Pick<SavedBranch, 'until' | 'inputs' | 'moves' | 'record'>): readonly number[] => [
   until,
   inputs.at(-1)?.at ?? 0,
   moves?.at(-1)?.at ?? 0,
-  record?.mark.at ?? 0,
+  savedState?.mark.at ?? 0,
 ];

@@ -2,27 +2,27 @@
 import { currentRevision, revisionKey, revisions } from '../lib/corrections.ts';
 import { baseRelease, minorOf } from '../lib/kubernetes/releases.ts';
 import { minorOfWorld, versionOfWorld } from '../lib/kubernetes/world-name.ts';
-import type { SavedBranch, SessionFile, SessionRecord } from './session-file.ts';
+import type { SavedBranch, SessionFile, SavedState } from './session-file.ts';
 
-export const revisionOfRecord = ({ revision = revisions.cd656bc }: SessionRecord): number =>
+export const revisionOfSavedState = ({ revision = revisions.cd656bc }: SavedState): number =>
   revision;
 
 /** Adds an earlier revision to each history's book, which all of its engines and later branches get. */
 export function pinRevisions(session: SessionFile): SessionFile {
   const saved = session.revision ?? inferRevision(session);
   const pin = <History extends SessionFile | SavedBranch>(history: History): History => {
-    const revision = history.record === undefined ? saved : revisionOfRecord(history.record);
+    const revision = history.record === undefined ? saved : revisionOfSavedState(history.record);
     if (revision >= currentRevision) return history;
     return { ...history, book: { [revisionKey]: String(revision), ...history.book } };
   };
   return { ...pin(session), ...(session.branches && { branches: session.branches.map(pin) }) };
 }
 
-/** Up to 1.0.0, only a record names a revision. Without one, the session's other fields date it. */
+/** Up to 1.0.0, only a saved state names a revision. Without one, the session's other fields date it. */
 function inferRevision(session: SessionFile): number {
   const { world, lesson, book, branches = [] } = session;
-  const records = [session, ...branches].flatMap(({ record }) => record ?? []);
-  if (records.length > 0) return Math.max(...records.map(revisionOfRecord));
+  const savedStates = [session, ...branches].flatMap(({ record: savedState }) => savedState ?? []);
+  if (savedStates.length > 0) return Math.max(...savedStates.map(revisionOfSavedState));
   const hasEditions = lesson?.moves.some(({ move }) => 'edition' in move);
   if (hasEditions || minorOfWorld(world) !== minorOf(baseRelease)) return revisions['1.0.0'];
   return revisions[lesson || book || versionOfWorld(world) ? '63f09cf5' : '37c7164'];

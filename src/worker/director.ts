@@ -45,7 +45,7 @@ import type {
   RestoreOutcome,
   RestoreRequest,
 } from './protocol.ts';
-import { updateRecord } from './sessions/update-record.ts';
+import { updateSavedState } from './sessions/update-saved-state.ts';
 import { isSingleThreadPace } from './shards/handover.ts';
 import { runInSlices } from './playback/advance-in-slices.ts';
 import { playableBranch, type RunContext } from './what-if/branch-run.ts';
@@ -255,7 +255,9 @@ export class SessionDirector extends DirectorQueries implements Director {
     await runner.runSeek(async (isWanted) => {
       await runner.host.advancing;
       if (!isWanted()) return;
-      await updateRecord(engine, runner.timeline.current, () => runner.host.markOf(engine));
+      await updateSavedState(engine, runner.timeline.current, () =>
+        runner.host.fingerprintOf(engine),
+      );
       outcome = await this.replayer.branchToWorkingCluster(engine, request, {
         isWanted,
         onProgress: (progress) => runner.seeking.reportProgress(progress),
@@ -282,7 +284,7 @@ export class SessionDirector extends DirectorQueries implements Director {
 
   async startWhatIf(before: number): Promise<void> {
     await this.runner.seeking.whenIdle();
-    // The original branch is saved with the record that it has when it is left.
+    // The original branch is saved with the state that it has when it is left.
     await this.export();
     if (startWhatIf(this.runner.timeline, before - timeResolution)) await this.seek(Infinity);
   }
@@ -327,7 +329,7 @@ export class SessionDirector extends DirectorQueries implements Director {
     await runner.seeking.whenIdle();
     const { isPlaying } = runner.player;
     runner.pause();
-    // The user's branch is saved with the record that it has when it is left.
+    // The user's branch is saved with the state that it has when it is left.
     await this.export();
     const { timeline, now = 0 } = runner;
     if (!startExperimentBranch(timeline, { history, run, name }, { at: now, isPlaying }))
@@ -377,7 +379,9 @@ export class SessionDirector extends DirectorQueries implements Director {
     const engine =
       isQuick || runner.seeking.isRunning || runner.isCrashed ? undefined : runner.host.engine;
     if (engine)
-      await updateRecord(engine, runner.timeline.current, () => runner.host.markOf(engine));
+      await updateSavedState(engine, runner.timeline.current, () =>
+        runner.host.fingerprintOf(engine),
+      );
     return runner.timeline.session(runner.now);
   }
 
@@ -385,7 +389,7 @@ export class SessionDirector extends DirectorQueries implements Director {
     const before = this.countSteps();
     const { current } = this.runner.timeline;
     await this.export(isQuick);
-    // A seek or an undo may have started while the record was made.
+    // A seek or an undo may have started while the saved state was made.
     return this.runner.seeking.isRunning || this.runner.timeline.current !== current
       ? before
       : this.countSteps();

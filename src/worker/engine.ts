@@ -19,7 +19,7 @@ import {
 import { Observer } from '../views/observer/observer.ts';
 import type { ObservedWorld } from '../views/observed-world.ts';
 import { CommandOutcomes } from '../session/migration/command-outcomes.ts';
-import type { HistoryMark, TimedMove } from './protocol.ts';
+import type { HistoryFingerprint, TimedMove } from './protocol.ts';
 import { withEarlierValues } from '../lesson/earlier-values.ts';
 import { bookKey, type KeptViews } from './kept-views/kept-views.ts';
 import { ViewRecorder } from './kept-views/view-recorder.ts';
@@ -63,7 +63,7 @@ export interface Engine extends ObservedWorld {
   /** Replaces the list of inputs. Those already entered must be unchanged. */
   setInputs(inputs: readonly TimelineEntry[]): void;
   /** Returns the time and hash of the trace, or undefined if events at this time are pending. */
-  mark(): Promise<HistoryMark | undefined>;
+  fingerprint(): Promise<HistoryFingerprint | undefined>;
 }
 
 export interface EngineOptions {
@@ -323,7 +323,7 @@ export class InlineEngine implements Engine {
     return found === undefined ? undefined : runMachineQuery(found, request);
   }
 
-  async mark(): Promise<HistoryMark | undefined> {
+  async fingerprint(): Promise<HistoryFingerprint | undefined> {
     const { shard, hash, now } = this.world;
     return this.isWhole && shard.queue.nextAt > now ? { at: now, hash } : undefined;
   }

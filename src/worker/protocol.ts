@@ -71,12 +71,12 @@ export type * from './what-if/comparison.ts';
 export type * from './experiments/tested-history.ts';
 
 export type {
-  HistoryMark,
+  HistoryFingerprint,
   SessionProblem,
   SavedBranch,
   SavedExperiment,
   SessionFile,
-  SessionRecord,
+  SavedState,
   TimedMove,
 } from '../session/session-file.ts';
 import type { EditorSchema } from '../views/queries/editor-schema.ts';
@@ -334,7 +334,7 @@ export interface Director {
   schema(knownRelease?: string): Promise<EditorSchema | undefined>;
   /** The causes of the errors in a YAML text. A patch may leave out required fields. */
   yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]>;
-  /** @param isQuick whether to leave the session's record as it is, and answer at once. */
+  /** @param isQuick whether to leave the session's saved state as it is, and answer at once. */
   export(isQuick?: boolean): Promise<SessionFile>;
   /** Exports the session together with the steps that it has solved at the time that is shown. */
   exportCounted(isQuick?: boolean): Promise<CountedSession>;

@@ -93,7 +93,7 @@ test('twelve services fit a small window with their assumed calls, which open th
   await page.mouse.click(middle.x, middle.y);
   await expect(page.getByRole('dialog')).toContainText('tickets/storefront');
   await page.keyboard.press('Escape');
-  await picture.locator('.stand-in-mark').first().click();
+  await picture.locator('.stand-in-sign').first().click();
   await expect(page.getByRole('dialog')).toContainText('tickets/banners');
   await page.keyboard.press('Escape');
   const svg = await savedSvg(page);

@@ -1,4 +1,4 @@
-/** Checks on the screen that the marks of traffic cover no text. */
+/** Checks on the screen that the signs of traffic cover no text. */
 import type { Page } from '@playwright/test';
 
 /** Returns the visible view's texts that a badge, an arrow or a dot touches, and the badges that overlap. */
@@ -6,14 +6,14 @@ export const coveredTexts = (page: Page): Promise<string[]> =>
   page.evaluate(() =>
     [...document.querySelectorAll('.visitor-overlay')].flatMap((overlay) => {
       const badges = [...overlay.querySelectorAll('.flow-counts, [role=switch] span')];
-      const marks = badges.map((badge) => badge.getBoundingClientRect());
+      const signs = badges.map((badge) => badge.getBoundingClientRect());
       for (const path of overlay.querySelectorAll<SVGPathElement>('.flow-line, .flow-arrow'))
         for (let at = path.getTotalLength(); at > 0; at -= 2) {
           const { x, y } = path.getPointAtLength(at).matrixTransform(path.getScreenCTM()!);
-          marks.push(new DOMRect(x, y));
+          signs.push(new DOMRect(x, y));
         }
       for (const dot of overlay.querySelectorAll('.flow-dots i'))
-        if (getComputedStyle(dot).opacity !== '0') marks.push(dot.getBoundingClientRect());
+        if (getComputedStyle(dot).opacity !== '0') signs.push(dot.getBoundingClientRect());
       return [...overlay.parentElement!.querySelectorAll('svg text'), ...badges]
         .filter((text) => {
           const { left, right, top, bottom, height } = text.getBoundingClientRect();
@@ -21,15 +21,15 @@ export const coveredTexts = (page: Page): Promise<string[]> =>
           const leading = 0.16 * height;
           return (
             height > 0 &&
-            marks
+            signs
               .slice(0, badges.includes(text) ? badges.length : undefined)
               .some(
-                (mark, index) =>
+                (sign, index) =>
                   badges[index] !== text &&
-                  mark.left < right - 1 &&
-                  mark.right > left + 1 &&
-                  mark.top < bottom - leading &&
-                  mark.bottom > top + leading,
+                  sign.left < right - 1 &&
+                  sign.right > left + 1 &&
+                  sign.top < bottom - leading &&
+                  sign.bottom > top + leading,
               )
           );
         })

@@ -6,7 +6,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { openEditors } from '../../src/host/terminals/editing.ts';
 import { SeededRandom } from '../../src/kernel/index.ts';
 import { HeadlessEngine } from '../../src/session/headless-engine.ts';
-import { usersState } from '../../src/session/migration/session-record.ts';
+import { usersState } from '../../src/session/migration/saved-state.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { shareOf } from '../../tools/testing/shares.mjs';

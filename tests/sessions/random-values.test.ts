@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import importedRoles from '../../src/k8s/apiserver/bootstrap-roles.json' with { type: 'json' };
 import { readPack } from '../../src/lesson/pack.ts';
 import { HeadlessEngine } from '../../src/session/headless-engine.ts';
-import { buildSessionRecord } from '../../src/session/migration/session-record.ts';
+import { buildSavedState } from '../../src/session/migration/saved-state.ts';
 import { Player } from '../../src/session/player.ts';
 import { readSession } from '../../src/session/session-file.ts';
 import { requestedTimeline } from '../../src/worker/playback/requested-timeline.ts';
@@ -83,7 +83,7 @@ test("a record keeps a JavaScript program's random values, even if the world dra
   function play(seed, book) {
     const engine = new HeadlessEngine({ definition, seed, epoch: defaultEpoch, inputs, book });
     engine.advance(definition.openAt + 5_000);
-    const record = buildSessionRecord(engine, inputs, { at: engine.now, hash: '' });
+    const record = buildSavedState(engine, inputs, { at: engine.now, hash: '' });
     return { record, drawn: engine.machines.get('laptop').files.read('/home/learner/drawn') };
   }
   const { record, drawn } = play(1);

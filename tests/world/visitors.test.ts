@@ -220,7 +220,7 @@ describe('visitors of an Ingress', () => {
     };
     const finish = async (engine: Engine) => {
       await engine.advance(start + 9_000, unlimited);
-      return { mark: await engine.mark(), ...engine.observer.traffic.update(true) };
+      return { mark: await engine.fingerprint(), ...engine.observer.traffic.update(true) };
     };
     const workers = new ShardWorkers(2, async () => inlineShard());
     const parallel = await workers.takeOver(begin(), {

@@ -14,7 +14,7 @@ import { solvedStepsOf } from '../../src/lesson/results/result.ts';
 import { incidentIdOf } from '../../src/lib/incident-name.ts';
 import { HeadlessEngine } from '../../src/session/headless-engine.ts';
 import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
-import { withRecord } from '../../src/worker/sessions/with-record.ts';
+import { withSavedState } from '../../src/worker/sessions/with-saved-state.ts';
 import {
   lessonsFolder,
   markOfScore,
@@ -54,7 +54,7 @@ export function solve(entry: string): SolvedResult {
     (history) => new HeadlessEngine({ ...history, descriptions }),
   );
   engine.advance(result.until);
-  const { record } = withRecord(result, engine);
+  const { record } = withSavedState(result, engine);
   if (record === undefined) throw new Error('the session has no record');
   // The final objects would be most of the file, and no mark depends on them.
   const { end: _, ...withoutEnd } = record;

@@ -3,7 +3,7 @@ import type { Deployment } from '../../api/types.gen.ts';
 import { pressButton } from '../../lib/web/html-form.ts';
 import { HeadlessEngine } from '../../session/headless-engine.ts';
 import { migrateHistory } from '../../session/migration/migrate-history.ts';
-import { buildSessionRecord } from '../../session/migration/session-record.ts';
+import { buildSavedState } from '../../session/migration/saved-state.ts';
 import { Player } from '../../session/player.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 
@@ -71,7 +71,7 @@ describe('the Dashboard', () => {
     const inputs = [...player.inputs];
     const options = { definition, epoch: defaultEpoch, inputs };
     const original = { definition, epoch: defaultEpoch, machines: player.world.machines };
-    const { book } = buildSessionRecord(
+    const { book } = buildSavedState(
       { ...new HeadlessEngine({ ...options, seed: 1 }), ...original },
       inputs,
       { at, hash: '' },

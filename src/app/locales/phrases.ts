@@ -3,7 +3,7 @@ import { truncateMiddle, hueOf } from '../../scene/text.ts';
 import type { Activity, ActivityType, NarratedObject } from '../../worker/protocol.ts';
 
 /** A styled piece of a sentence: the actor, an object, code or a label. */
-export interface Mark {
+export interface StyledText {
   readonly text: string;
   readonly tone: 'who' | 'thing' | 'code' | 'label';
   /** Its key in the cluster view. */
@@ -12,7 +12,7 @@ export interface Mark {
   readonly hue?: number;
 }
 
-export type Piece = string | number | Mark;
+export type Piece = string | number | StyledText;
 export type Phrase = readonly Piece[];
 
 /** The user name for faults that a lesson injects. */
@@ -49,7 +49,7 @@ export const withProgramReasons = (
     ]),
   ) as NarrationSentences;
 
-/** A template tag that builds a phrase from text and marks. */
+/** A template tag that builds a phrase from text and styled texts. */
 export const say = (texts: TemplateStringsArray, ...pieces: (Piece | Phrase)[]): Phrase =>
   texts.flatMap((text, i): Phrase => {
     const piece = pieces[i];
@@ -57,13 +57,13 @@ export const say = (texts: TemplateStringsArray, ...pieces: (Piece | Phrase)[]):
     return [text, ...(typeof piece === 'object' && !('tone' in piece) ? piece : [piece])];
   });
 
-export const code = (text: string | number | undefined): Mark => ({
+export const code = (text: string | number | undefined): StyledText => ({
   text: String(text ?? ''),
   tone: 'code',
 });
 
 /** `app=web`, in its colour. */
-export function label(pair: string | number | undefined): Mark {
+export function label(pair: string | number | undefined): StyledText {
   const text = String(pair ?? '');
   const [key = '', value = ''] = text.split('=');
   return { text, tone: 'label', hue: hueOf(key, value) };
@@ -88,7 +88,7 @@ export function nameOf({ kind, name, isGenerated }: NarratedObject): string {
 export const shortName = (name: string | number | undefined): string =>
   truncateMiddle(String(name ?? ''), MAX_NAME_LENGTH, 1);
 
-export const mark = (thing: NarratedObject): Mark => ({
+export const objectName = (thing: NarratedObject): StyledText => ({
   text: nameOf(thing),
   tone: 'thing',
   key: thing.key,
@@ -117,7 +117,7 @@ export const hasMoreMachines = (activity: Activity): boolean =>
 export const isCountExplained = ({ facts, count }: Activity): boolean =>
   count <= Math.abs(Number(facts['wanted']) - Number(facts['had']));
 
-export const machine = (name: string): Mark => ({
+export const machine = (name: string): StyledText => ({
   text: name,
   tone: 'thing',
   key: `machine/${name}`,

@@ -6,22 +6,22 @@ import type {
   SettingView,
   SetupActivityType,
 } from '../../worker/protocol.ts';
-import { code, machine, type Mark, type Phrase, type NarrationSentences } from './phrases.ts';
+import { code, machine, type StyledText, type Phrase, type NarrationSentences } from './phrases.ts';
 
 export type SetupSentences = Pick<NarrationSentences, SetupActivityType | RaftActivityType>;
 
-export const actor = (text: string): Mark => ({ text, tone: 'who' });
+export const actor = (text: string): StyledText => ({ text, tone: 'who' });
 
 /** The machine where an activity happens, and the other machine that it names. */
-export const activityMachine = ({ things }: Activity): Mark => machine(things[0]?.name ?? '');
-export const otherMachine = ({ facts }: Activity): Mark => machine(String(facts['other']));
+export const activityMachine = ({ things }: Activity): StyledText => machine(things[0]?.name ?? '');
+export const otherMachine = ({ facts }: Activity): StyledText => machine(String(facts['other']));
 
 /** Returns one of an activity's facts, as text or as a dictionary key. */
 export const fact = <T extends string = string>({ facts }: Activity, name: string): T =>
   String(facts[name] ?? '') as T;
 
 /** Returns the start of a program's error. The console and the inspector have all of it. */
-export const errorTextOf = (activity: Activity): Mark =>
+export const errorTextOf = (activity: Activity): StyledText =>
   code(truncateEnd(fact(activity, 'problem'), 140, 1));
 
 export const packagesOf = (activity: Activity, comma: string): Phrase =>

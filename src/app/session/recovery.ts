@@ -25,7 +25,7 @@ export function recoveryOf(
   // A new revision comes with the input after it.
   const undone = inputs.at(-2)?.input.type === 'revision' ? 2 : 1;
   const kept = without === undefined ? inputs : inputs.slice(0, -undone);
-  // The saved time and record belong to the old end of the session.
+  // The saved time and state belong to the old end of the session.
   const { at: _at, record: _record, ...rest } = session;
   return {
     session: { ...rest, inputs: kept, until: at },

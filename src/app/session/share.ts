@@ -13,19 +13,19 @@ export const LINK_MAX = 30_000;
 const UNPACKED_MAX = 16 * 1024 * 1024;
 
 /**
- * Returns a session's fragment, or undefined if it is too long for a link. The record of its final
+ * Returns a session's fragment, or undefined if it is too long for a link. The saved state of its final
  * state is left out if there is no room for it.
  */
 export const toFragment = (session: SessionFile): string | undefined =>
   fragmentOf(session) ?? fragmentOf(withoutEnd(session));
 
-/** Returns a history without the record of its final state and of its outputs. */
+/** Returns a history without the objects, files and outputs of its saved state. */
 export function withoutEnd<T extends SavedBranch | SessionFile>(history: T): T {
-  const { record, branches } = history as T & SessionFile;
-  const { end: _end, outputs: _outputs, ...rest } = record ?? {};
+  const { record: savedState, branches } = history as T & SessionFile;
+  const { end: _end, outputs: _outputs, ...rest } = savedState ?? {};
   return {
     ...history,
-    ...(record === undefined ? {} : { record: rest }),
+    ...(savedState === undefined ? {} : { record: rest }),
     ...(branches === undefined ? {} : { branches: branches.map(withoutEnd) }),
   };
 }

@@ -94,8 +94,8 @@ export const measureReplay = ({ baseline, runs, minutes }: BenchOptions): Rows =
 
 /** Returns a pattern for the hash that a complete replay prints. */
 function recordedHashOf(file: string): RegExp {
-  const { record } = JSON.parse(readFileSync(file, 'utf8')) as SessionFile;
-  return new RegExp(`^${record?.mark.hash}$`, 'm');
+  const { record: savedState } = JSON.parse(readFileSync(file, 'utf8')) as SessionFile;
+  return new RegExp(`^${savedState?.mark.hash}$`, 'm');
 }
 
 export const measureIdleNight = ({ baseline, runs, minutes }: BenchOptions): Rows =>

@@ -35,7 +35,7 @@ export function medianMs(runs: number, work: () => void): number {
   return median(Array.from({ length: runs }, () => timed(work)));
 }
 
-interface Mark {
+interface Counter {
   state: number;
   count: number;
 }
@@ -45,30 +45,30 @@ interface Mark {
  * cost of a state machine.
  */
 export function bareStepMs(): number {
-  const marks = Array.from({ length: 1_024 }, (): Mark => ({ state: 0, count: 0 }));
+  const counters = Array.from({ length: 1_024 }, (): Counter => ({ state: 0, count: 0 }));
   const steps = 2_000_000;
   const ms = medianMs(5, () => {
-    for (let i = 0; i < steps; i += 1) step(marks[i & 1_023] as Mark);
+    for (let i = 0; i < steps; i += 1) step(counters[i & 1_023] as Counter);
   });
-  if (marks.some(({ count }) => count === 0)) throw new Error('the baseline loop did no work');
+  if (counters.some(({ count }) => count === 0)) throw new Error('the baseline loop did no work');
   return ms / steps;
 }
 
-function step(mark: Mark): void {
-  switch (mark.state) {
+function step(counter: Counter): void {
+  switch (counter.state) {
     case 0:
-      mark.state = 1;
+      counter.state = 1;
       break;
     case 1:
-      mark.state = mark.count % 7 === 0 ? 3 : 2;
+      counter.state = counter.count % 7 === 0 ? 3 : 2;
       break;
     case 2:
-      mark.state = 0;
+      counter.state = 0;
       break;
     default:
-      mark.state = 2;
+      counter.state = 2;
   }
-  mark.count += 1;
+  counter.count += 1;
 }
 
 /** Returns a row that is not compared with the baseline loop. */

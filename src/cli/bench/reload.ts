@@ -5,7 +5,7 @@ import type { Director } from '../../worker/protocol.ts';
 import { measureBuiltPage } from './chromium.ts';
 import { type Measurement, measurement, median, repeat, withBaselineRows } from './measure.ts';
 import type { BenchOptions } from './options.ts';
-import { openStoredSession, waitForRecord } from './reopen.ts';
+import { openStoredSession, waitForSavedState } from './reopen.ts';
 import { workSession } from './work-session.ts';
 
 declare const kubarium: { readonly world: { readonly director: Director } };
@@ -58,7 +58,7 @@ async function measureIn(
   const start = place === 'lesson' ? await startLesson(browser, url) : undefined;
   const page = await newPage(browser);
   await openStoredSession(page, url, withWork(work, start));
-  await waitForRecord(page);
+  await waitForSavedState(page);
   const parts: Parts = partsOf[place];
   if ('editor' in parts) await showEditor(page);
   await page.addInitScript(watchParts, parts);

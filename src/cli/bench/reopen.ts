@@ -32,9 +32,9 @@ export function measureReopening(
     const context = await browser.newContext({ serviceWorkers: 'block' });
     context.setDefaultTimeout(timeoutMs);
     const page = await context.newPage();
-    // The page plays the session once, and stores it with its own record.
+    // The page plays the session once, and stores it with its own saved state.
     await openStoredSession(page, url, typedSession(minutes));
-    await waitForRecord(page);
+    await waitForSavedState(page);
     const times: number[] = [];
     for (let i = 0; i < reloads; i += 1) times.push(await reloadMs(page));
     const name = `reopen ${minutes} min on the page`;
@@ -55,8 +55,8 @@ export async function openStoredSession(
 }
 
 /** Waits until the page has replayed that session and stored it again. */
-export async function waitForRecord(page: Page): Promise<void> {
-  while (!(await page.evaluate(hasRecord, tab))) await page.waitForTimeout(500);
+export async function waitForSavedState(page: Page): Promise<void> {
+  while (!(await page.evaluate(hasSavedState, tab))) await page.waitForTimeout(500);
 }
 
 /** Returns a session in which the commands are typed into the console. */
@@ -90,8 +90,8 @@ function store({ tab: key, session }: { tab: string; session: unknown }): Promis
   });
 }
 
-/** Runs on the page. Returns whether the stored session has a record. */
-function hasRecord(key: string): Promise<boolean> {
+/** Runs on the page. Returns whether the stored session has a saved state. */
+function hasSavedState(key: string): Promise<boolean> {
   const opening = indexedDB.open('kubarium', 1);
   return new Promise((resolve) => {
     opening.onsuccess = () => {

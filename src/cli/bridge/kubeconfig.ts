@@ -33,7 +33,7 @@ export interface ServedKubeconfig {
 }
 
 /** The first line, which marks the file as safe to overwrite. */
-const mark = '# Written by kubarium serve.';
+const firstLine = '# Written by kubarium serve.';
 
 /** Writes the kubeconfig, to a temporary file if none is given. Returns its path. */
 export async function saveKubeconfig(
@@ -42,7 +42,7 @@ export async function saveKubeconfig(
 ): Promise<string> {
   const at = file ?? path.join(await mkdtemp(path.join(tmpdir(), 'kubarium-')), 'kubeconfig');
   const existing = await readFile(at, 'utf8').catch(() => undefined);
-  if (existing !== undefined && existing !== '' && !existing.startsWith(mark)) {
+  if (existing !== undefined && existing !== '' && !existing.startsWith(firstLine)) {
     throw new UsageError(
       `${at} was not written by kubarium: choose another file with --kubeconfig`,
       1,
@@ -65,7 +65,7 @@ function textOf({ clusters, ca, users }: ServedKubeconfig): string {
     }),
   );
   const lines = [
-    mark,
+    firstLine,
     'apiVersion: v1',
     'kind: Config',
     'clusters:',

@@ -19,9 +19,9 @@ const streamed = ['application/json', 'application/vnd.kubernetes.protobuf'];
 export function negotiateFormat(message: IncomingMessage): ResponseFormat {
   const { headers, url = '/', method } = message;
   const isGzip = /(^|,) *gzip *(,|$)/.test(headers['accept-encoding'] ?? '');
-  const mark = url.indexOf('?');
-  const path = mark < 0 ? url : url.slice(0, mark);
-  const query = mark < 0 ? '' : url.slice(mark + 1);
+  const queryAt = url.indexOf('?');
+  const path = queryAt < 0 ? url : url.slice(0, queryAt);
+  const query = queryAt < 0 ? '' : url.slice(queryAt + 1);
   const isPretty =
     isPrettyPrint(query, headers['user-agent'] ?? '') || path === '/version' || path === '/';
   const { accept } = headers;

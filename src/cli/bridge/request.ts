@@ -33,9 +33,9 @@ export function readHead(message: IncomingMessage, credential: Credential | unde
     );
   }
   const target = message.url ?? '/';
-  const mark = target.indexOf('?');
-  const path = mark < 0 ? target : target.slice(0, mark);
-  const query = mark < 0 ? {} : readQuery(target.slice(mark + 1));
+  const queryAt = target.indexOf('?');
+  const path = queryAt < 0 ? target : target.slice(0, queryAt);
+  const query = queryAt < 0 ? {} : readQuery(target.slice(queryAt + 1));
   const headers: Record<string, string> = {};
   const forwarded = /\/proxy(\/|$)/.test(path) ? proxiedHeaders : forwardedHeaders;
   for (const [name, value] of Object.entries(message.headers)) {

@@ -107,10 +107,10 @@ class Replay extends HeadlessEngine {
 
 /** Replays in several threads. Returns the hash at `until`, if the session needs no migration. */
 async function hashIfUnchanged(session: SessionFile, until: Ms, workers: number) {
-  const mark = session.record?.mark;
-  if (mark === undefined) return undefined;
-  const hashes = await hashesInParallel(session, [until, mark.at], workers, startThread);
-  return hashes.get(mark.at) === mark.hash ? hashes.get(until) : undefined;
+  const fingerprint = session.record?.mark;
+  if (fingerprint === undefined) return undefined;
+  const hashes = await hashesInParallel(session, [until, fingerprint.at], workers, startThread);
+  return hashes.get(fingerprint.at) === fingerprint.hash ? hashes.get(until) : undefined;
 }
 
 function printHash({ world, seed, inputs }: SessionFile, until: Ms, hash: string): number {

@@ -1,6 +1,6 @@
 /** `kubarium serve`: runs a world in real time, and serves its API and the app. */
 import { openSession } from '../open-session.ts';
-import { withRecord } from '../../worker/sessions/with-record.ts';
+import { withSavedState } from '../../worker/sessions/with-saved-state.ts';
 import { roundTime, type TraceEntry } from '../../kernel/index.ts';
 import { serveApp } from '../bridge/app-server.ts';
 import type { KeyPair } from '../bridge/certificates.ts';
@@ -88,7 +88,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   }
   if (file !== undefined) {
     const played = sessionOf(opening, paced.inputs, paced.now);
-    await saveSession(file, withRecord(played, world.engine));
+    await saveSession(file, withSavedState(played, world.engine));
   }
   return 0;
 }

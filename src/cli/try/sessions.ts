@@ -5,7 +5,7 @@ import type { TestState } from '../../experiments/test-application.ts';
 import { type Ms, second } from '../../kernel/index.ts';
 import type { Finding } from '../../lib/experiments/report.ts';
 import type { SessionFile } from '../../session/session-file.ts';
-import { withRecord } from '../../worker/sessions/with-record.ts';
+import { withSavedState } from '../../worker/sessions/with-saved-state.ts';
 import { UsageError } from '../command.ts';
 import { describeSystemError } from '../files.ts';
 import type { ScriptWorld } from '../script-world.ts';
@@ -25,7 +25,7 @@ function sessionAt(finding: Finding, { runs }: TestState, deployed: ScriptWorld)
   const until = moment.at + Math.floor(shownMs);
   const added = runs[moment.run]?.inputs.filter(({ at }) => at <= until) ?? [];
   const inputs = [...deployed.inputs, ...added];
-  return withRecord({ ...deployed.session(), inputs, until, at: until }, deployed.engine);
+  return withSavedState({ ...deployed.session(), inputs, until, at: until }, deployed.engine);
 }
 
 /**

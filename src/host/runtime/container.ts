@@ -24,7 +24,7 @@ import { addDescribedFiles } from './stand-in/image-files.ts';
 import { StandInRun } from './stand-in/run.ts';
 import { type StandInScope, setStandInScope } from './stand-in/scope.ts';
 import { capabilitiesOf } from './capabilities.ts';
-import type { RuntimeRecords, SandboxRecord } from './namespaces.ts';
+import type { RuntimeIndex, SandboxInfo } from './namespaces.ts';
 import type { Tty } from '../terminals/terminal.ts';
 import { startedWith } from '../../lib/corrections.ts';
 import type { Cgroup, ContainerCpu } from '../cpu/cgroup.ts';
@@ -53,7 +53,7 @@ export interface ContainerExit {
 }
 
 /** The namespaces in which a container runs: a Pod's sandbox, or those that Docker has made. */
-export interface ContainerSandbox extends SandboxRecord {
+export interface ContainerSandbox extends SandboxInfo {
   readonly sharedMemory: Files;
   /** ms since 1970. */
   readonly createdAt?: number;
@@ -61,7 +61,7 @@ export interface ContainerSandbox extends SandboxRecord {
 
 export interface ContainerPort<S extends ContainerSandbox = Sandbox> {
   readonly machine: Machine;
-  readonly records: RuntimeRecords;
+  readonly records: RuntimeIndex;
   changed(container: Container<S>): void;
   /** Enforces the limits above the container's own. */
   memoryGrown(container: Container<S>, cause: 'start' | 'allocation'): void;

@@ -23,7 +23,7 @@ export type { PullResult } from './pull.ts';
 export { ImageRegistry } from './registry.ts';
 export {
   ContainerRuntime,
-  type PodRecords,
+  type RuntimePod,
   type RuntimeOptions,
   runtimeOf,
   unavailable,

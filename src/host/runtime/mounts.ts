@@ -4,7 +4,7 @@ import type { Files } from '../files/files.ts';
 import { cgroupRoot } from '../kernel-facts/cgroups.ts';
 import type { Process } from '../processes/process.ts';
 import type { ContainerMount } from './config.ts';
-import type { RuntimeRecords } from './namespaces.ts';
+import type { RuntimeIndex } from './namespaces.ts';
 import { type NfsMount, nfsMountsOf } from '../nfs/mount-table.ts';
 
 /** containerd's size for /dev/shm. */
@@ -101,7 +101,7 @@ const diskMount = (disk: AttachedDisk, at: string, mode: string): MountInfo => (
 
 export function mountsOf(
   { container, files, machine }: Process,
-  runtime: RuntimeRecords | undefined,
+  runtime: RuntimeIndex | undefined,
 ): readonly MountInfo[] {
   // The Pods' directories are on the machine's system disk.
   if (container === undefined) {

@@ -11,25 +11,25 @@ import type { ContainerConfig, SandboxConfig } from './config.ts';
 import type { Identity } from '../permissions/identity.ts';
 import type { NetNamespace } from '../net/socket.ts';
 
-export interface SandboxRecord {
+export interface SandboxInfo {
   readonly id: string;
   readonly config: SandboxConfig;
   readonly net: NetNamespace | undefined;
 }
 
-export interface ContainerRecord {
+export interface ContainerInfo {
   readonly id: string;
   readonly config: ContainerConfig;
-  readonly sandbox: SandboxRecord;
+  readonly sandbox: SandboxInfo;
   readonly identity: Identity;
   readonly process: Process | undefined;
   readonly memory: { bytesOf(process: Process): number };
 }
 
 /** The part of the container runtime that tells where a process belongs. */
-export interface RuntimeRecords {
-  readonly containers: ReadonlyMap<string, ContainerRecord>;
-  readonly sandboxes: ReadonlyMap<string, SandboxRecord>;
+export interface RuntimeIndex {
+  readonly containers: ReadonlyMap<string, ContainerInfo>;
+  readonly sandboxes: ReadonlyMap<string, SandboxInfo>;
 }
 
 /** The inode numbers of the namespaces that Linux 6.8 boots with. */
@@ -71,14 +71,14 @@ const enteredBy = (process: Process): Entered | undefined =>
 /** Returns the host name in a process's UTS namespace. */
 export const utsHostname = (
   process: Process,
-  runtime: RuntimeRecords | undefined,
+  runtime: RuntimeIndex | undefined,
 ): string | undefined =>
   enteredBy(process)?.hostname ??
   runtime?.sandboxes.get(process.container ?? '')?.config.hostname ??
   process.files.read('/etc/hostname')?.trim();
 
 /** Returns the container and the sandbox of a process. A pause process has only a sandbox. */
-function placeOf({ container: id = '' }: Process, runtime: RuntimeRecords | undefined) {
+function placeOf({ container: id = '' }: Process, runtime: RuntimeIndex | undefined) {
   const container = runtime?.containers.get(id);
   return { container, sandbox: container?.sandbox ?? runtime?.sandboxes.get(id) };
 }
@@ -93,11 +93,11 @@ export const commandOf = ({ args, program, container }: Process): string =>
 export const idsPerPod = 65_536;
 
 /** Returns the machine's ID for root in a process's user namespace. */
-export const firstHostIdOf = (process: Process, runtime: RuntimeRecords | undefined): number =>
+export const firstHostIdOf = (process: Process, runtime: RuntimeIndex | undefined): number =>
   placeOf(process, runtime).sandbox?.config.firstHostId ?? 0;
 
 /** Returns the inode number of each of a process's namespaces. */
-export function namespacesOf(process: Process, runtime: RuntimeRecords | undefined): Namespaces {
+export function namespacesOf(process: Process, runtime: RuntimeIndex | undefined): Namespaces {
   const known = enteredBy(process);
   if (known !== undefined) return known.namespaces;
   const { container, sandbox } = placeOf(process, runtime);
@@ -121,7 +121,7 @@ export function namespacesOf(process: Process, runtime: RuntimeRecords | undefin
 }
 
 /** Returns the path of a process's control group, as the systemd cgroup driver names it. */
-export function cgroupPathOf(process: Process, runtime: RuntimeRecords | undefined): string {
+export function cgroupPathOf(process: Process, runtime: RuntimeIndex | undefined): string {
   const { sandbox } = placeOf(process, runtime);
   // A container of Docker has no sandbox in containerd's records, and no namespace in its own.
   if (process.container !== undefined && (sandbox?.config.namespace ?? '') === '')

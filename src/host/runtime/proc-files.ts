@@ -19,8 +19,8 @@ import {
   namespacesOf,
   type NamespaceType,
   namespaceTypes,
-  type RuntimeRecords,
-  type ContainerRecord,
+  type RuntimeIndex,
+  type ContainerInfo,
   firstHostIdOf,
   idsPerPod,
 } from './namespaces.ts';
@@ -51,10 +51,10 @@ const names = [
 /** The directories of the processes, as seen from a machine or from one of its containers. */
 export class ProcessDirectories extends Files {
   protected readonly machine: Machine;
-  protected readonly viewer: ContainerRecord | undefined;
-  private readonly runtime: RuntimeRecords | undefined;
+  protected readonly viewer: ContainerInfo | undefined;
+  private readonly runtime: RuntimeIndex | undefined;
 
-  constructor(machine: Machine, runtime: RuntimeRecords | undefined, viewer?: ContainerRecord) {
+  constructor(machine: Machine, runtime: RuntimeIndex | undefined, viewer?: ContainerInfo) {
     super();
     this.machine = machine;
     this.runtime = runtime;

@@ -45,12 +45,12 @@ export interface PullOptions {
 }
 
 /** A Pod's sandboxes and containers, oldest first. */
-export interface PodRecords {
+export interface RuntimePod {
   readonly sandboxes: readonly Sandbox[];
   readonly containers: readonly Container[];
 }
 
-const noRecords: PodRecords = { sandboxes: [], containers: [] };
+const noRecords: RuntimePod = { sandboxes: [], containers: [] };
 const socketPath = '/run/containerd/containerd.sock';
 const defaultBandwidth = 25_000_000;
 /** The error for every call while `containerd` is not running. */
@@ -72,7 +72,7 @@ export class ContainerRuntime {
   /** All sandboxes and containers by id, oldest first. */
   readonly sandboxes = new Map<string, Sandbox>();
   readonly containers = new Map<string, Container>();
-  private readonly pods = new Map<string, PodRecords>();
+  private readonly pods = new Map<string, RuntimePod>();
   /** The release of the `containerd` that ran last. */
   release = containerdRelease;
   hasSocket = false;
@@ -371,7 +371,7 @@ export class ContainerRuntime {
   }
 
   /** Returns a Pod's sandboxes and containers. */
-  recordsOf(uid: string): PodRecords {
+  recordsOf(uid: string): RuntimePod {
     return this.pods.get(uid) ?? noRecords;
   }
 

@@ -9,7 +9,7 @@ import {
   restartsAfter,
 } from '../../api/kinds/pod/queries.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
-import type { Container, ContainerExit, PodRecords, Sandbox } from '../../host/runtime/index.ts';
+import type { Container, ContainerExit, RuntimePod, Sandbox } from '../../host/runtime/index.ts';
 import { resizeNeedsRestart } from './resize.ts';
 
 export class PodView {
@@ -17,7 +17,7 @@ export class PodView {
   readonly sandboxes: readonly Sandbox[];
   readonly containers: readonly Container[];
 
-  constructor({ sandboxes, containers }: PodRecords) {
+  constructor({ sandboxes, containers }: RuntimePod) {
     this.sandboxes = sandboxes.length > 1 ? sandboxes.toReversed() : sandboxes;
     this.containers = containers.length > 1 ? containers.toReversed() : containers;
   }

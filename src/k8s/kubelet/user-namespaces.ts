@@ -6,14 +6,14 @@
  * limit what a privileged container may do on the node.
  */
 import type { Pod } from '../../api/types.gen.ts';
-import { idsPerPod, type RuntimeRecords } from '../../host/runtime/namespaces.ts';
+import { idsPerPod, type RuntimeIndex } from '../../host/runtime/namespaces.ts';
 import { fnv1a } from '../../kernel/fnv.ts';
 
 /** The first range belongs to the node, and the last one contains an invalid ID. */
 const rangeCount = 2 ** 32 / idsPerPod - 2;
 
 /** Returns the first ID of a range that no other Pod on the node has. */
-export function allocateHostIds({ metadata: { uid } }: Pod, runtime: RuntimeRecords): number {
+export function allocateHostIds({ metadata: { uid } }: Pod, runtime: RuntimeIndex): number {
   const others = [...runtime.sandboxes.values()].filter(({ config }) => config.uid !== uid);
   for (let range = fnv1a(uid) >>> 0; ; range += 1) {
     const first = (1 + (range % rangeCount)) * idsPerPod;

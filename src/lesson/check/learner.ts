@@ -89,7 +89,7 @@ export class Learner {
       typeof start === 'number' ? newWorld(lesson, start) : start;
     this.worldName = world;
     let take = (entry: TraceEntry): void => {
-      this.mark(entry);
+      this.noteEntry(entry);
       this.cluster.apply(entry);
     };
     this.player = new Player({
@@ -369,13 +369,13 @@ export class Learner {
   private handleEntry(entry: TraceEntry): void {
     const { record } = entry;
     if (record.type === 'output') this.printed += String(record['text']);
-    this.mark(entry);
+    this.noteEntry(entry);
     if (!isForLessons(entry)) return;
     this.recording.items.push(entry);
     this.evaluator.handleEntry(entry);
   }
 
-  private mark({ at, record }: TraceEntry): void {
+  private noteEntry({ at, record }: TraceEntry): void {
     const { type } = record;
     if (type === 'daemon' && !record['container']) {
       const daemon = `${String(record['machine'])} ${String(record['name'])}`;

@@ -3,7 +3,7 @@ import { firstRelease } from '../../lib/release.ts';
 import { compareEditions, type MarkComparison, markStatusOf } from '../results/comparison.ts';
 import { type TypedLines, typedLinesOf } from '../results/copied-sessions.ts';
 import { isFromEarlierRelease } from '../results/earlier-release.ts';
-import { type TaskRecord, taskRecordOf } from '../struggle/task-record.ts';
+import { type TaskSummary, taskSummaryOf } from '../struggle/task-summary.ts';
 import type { ExamName } from '../exams-data.ts';
 import { setCodeOf } from './draw.ts';
 import type { ExamFile } from './exam-file.ts';
@@ -17,7 +17,7 @@ export interface ExamMark extends ExamScore, Pick<ExamFile, 'isPractice' | 'seed
   /** The code of a practice set, for which `isPassed` means nothing. */
   readonly setCode: string | undefined;
   /** Set after a replay. */
-  readonly records?: readonly TaskRecord[] | undefined;
+  readonly records?: readonly TaskSummary[] | undefined;
 }
 
 /** Returns the code of a practice set, or undefined for a mock exam. */
@@ -95,7 +95,7 @@ export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMa
     markStatusOf(comparison) === 'unverified'
       ? scoreExam(exam, { ...cappedClaims(file, exam), ...late }, file.answers)
       : score;
-  const records = replays && exam.tasks.map((task) => taskRecordOf(task, replays[task.id]));
+  const records = replays && exam.tasks.map((task) => taskSummaryOf(task, replays[task.id]));
   const attempt = { certification: exam.exam, isPractice, seed, seconds };
   return { ...shown, ...attempt, comparison, setCode, records };
 }

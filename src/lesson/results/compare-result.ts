@@ -3,7 +3,7 @@ import { type Grade, gradeKey } from '../../lib/grade.ts';
 import type { CommandDifference } from '../../lib/session-difference.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { Lesson } from '../lesson.ts';
-import type { StepRecord } from '../struggle/step-record.ts';
+import type { StepSummary } from '../struggle/step-summary.ts';
 import { compareEditions, type MarkComparison } from './comparison.ts';
 import { isFromEarlierRelease } from './earlier-release.ts';
 import {
@@ -25,7 +25,7 @@ export interface LessonReplay {
   readonly stoppedAt?: { readonly step: string; readonly goals: readonly string[] } | undefined;
   /** The ids of the unmet goals of the steps that only the result calls solved, by step. */
   readonly unmetGoals?: ReadonlyMap<string, readonly string[]>;
-  readonly records?: readonly StepRecord[];
+  readonly records?: readonly StepSummary[];
   /** Whether the replay reached the recorded hash. Undefined if the session has none. */
   readonly isHistorySame?: boolean | undefined;
   readonly firstDifference?: CommandDifference | undefined;

@@ -2,7 +2,7 @@
 import { isLastTask } from '../last-tasks.ts';
 import type { Lesson } from '../lesson.ts';
 import type { RepairReview } from '../review/review.ts';
-import type { StepRecord } from '../struggle/step-record.ts';
+import type { StepSummary } from '../struggle/step-summary.ts';
 
 /** `failed` also stands for a review that took too long. */
 export type MarkReview = ReviewedWork | 'failed';
@@ -18,9 +18,9 @@ export function reviewedStepOf(
   {
     records = [],
     missing,
-  }: { readonly records: readonly StepRecord[] | undefined; readonly missing: readonly string[] },
+  }: { readonly records: readonly StepSummary[] | undefined; readonly missing: readonly string[] },
   { steps }: Lesson,
-): StepRecord | undefined {
+): StepSummary | undefined {
   const last = records.findLast(({ step }) => isLastTask(steps, step));
   return last?.solvedAt === undefined || missing.includes(last.step) ? undefined : last;
 }

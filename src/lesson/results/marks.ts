@@ -15,7 +15,7 @@ import { gradeKey } from '../../lib/grade.ts';
 import { type GradedItem, gradedItemsOfSession, gradeOf } from './points.ts';
 import { resultOf } from './result.ts';
 import { hasGivenUp, ownMoves } from '../../session/own-work.ts';
-import type { StepRecord } from '../struggle/step-record.ts';
+import type { StepSummary } from '../struggle/step-summary.ts';
 import { type HelpReport, helpReportOf } from './help-used.ts';
 import type { MarkReview } from './mark-review.ts';
 
@@ -44,7 +44,7 @@ export interface Mark {
   readonly guesses: ReadonlyMap<string, string>;
   readonly help: HelpReport;
   /** The guesses and mistakes in each step that the learner reached. Undefined without a replay. */
-  readonly records: readonly StepRecord[] | undefined;
+  readonly records: readonly StepSummary[] | undefined;
   /** Absent until the work has been reviewed, and if it has nothing to review. */
   readonly review?: MarkReview | undefined;
 }

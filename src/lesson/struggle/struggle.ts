@@ -7,8 +7,8 @@ import type { Mark } from '../results/marks.ts';
 import type { ResultRow } from '../results/result-row.ts';
 import type { ReviewVerdict } from '../review/review.ts';
 import { type CommandError, knownCommandOf } from './command-errors.ts';
-import type { StepRecord } from './step-record.ts';
-import { wordsOfTask } from './task-record.ts';
+import type { StepSummary } from './step-summary.ts';
+import { wordsOfTask } from './task-summary.ts';
 import type { StepWords } from '../words.ts';
 
 export interface MarkedWork {
@@ -109,13 +109,13 @@ function countSteps<Work extends MarkedWork>(
 ): StepStruggle<Work>[] {
   const { lesson, words } = module;
   const attemptAt = (step: Step, { row: { mark } }: Work): Attempt | undefined => {
-    const record = mark?.records?.find((each) => each.step === step.id);
+    const summary = mark?.records?.find((each) => each.step === step.id);
     return (
       mark &&
-      record && {
+      summary && {
         isSolved: !mark.missing.includes(step.id),
         isHelpUnrecorded: mark.help.unrecorded.includes(step.id),
-        occurrences: [...problemsIn(record, mark, step, module)],
+        occurrences: [...problemsIn(summary, mark, step, module)],
       }
     );
   };
@@ -136,12 +136,12 @@ function countTasks<Work extends MarkedWork>(
     ...{ step: { id, goals: [], hints: [] }, isTask: true, number: undefined },
     words: wordsOfTask(all.filter(({ task }) => task === id)),
     ...countLearners(learners, ({ row }) => {
-      const record = row.exam?.records?.find(({ task, isOpened }) => task === id && isOpened);
+      const summary = row.exam?.records?.find(({ task, isOpened }) => task === id && isOpened);
       return (
-        record && {
-          isSolved: record.isSolved,
+        summary && {
+          isSolved: summary.isSolved,
           isHelpUnrecorded: false,
-          occurrences: record.missed.map(({ goal, at }) => ({
+          occurrences: summary.missed.map(({ goal, at }) => ({
             problem: { is: 'missed', goal },
             at,
           })),
@@ -220,7 +220,7 @@ interface Occurrence {
 }
 
 function* problemsIn(
-  { guess, mistakes, solvedAt }: StepRecord,
+  { guess, mistakes, solvedAt }: StepSummary,
   { missed, help, review, isGivenUp }: Mark,
   { id, open }: Step,
   { outcomes, words }: LessonModule,

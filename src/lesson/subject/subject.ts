@@ -98,7 +98,7 @@ export interface PictureSubject extends SubjectExtras {
   readonly form: FormName;
   /** Set if it comes from the step's goals. */
   readonly isDerived?: true;
-  /** Set if a question-only step keeps the picture of the step before it, with its marks. */
+  /** Set if a question-only step keeps the picture of the step before it, with its signs. */
   readonly isKept?: true;
   /** Targets: see `target.ts`. */
   readonly of: readonly string[];

@@ -36,8 +36,8 @@ export function statusSpan(
   { messages }: Pick<DrawingContext, 'messages'>,
 ): Span {
   const status = statusOf(pod);
-  const mark = pod.cpuSign ?? (hasStandIn(pod) && messages.standIn);
-  const marked = mark ? [`${status} · ${mark}`] : [];
+  const sign = pod.cpuSign ?? (hasStandIn(pod) && messages.standIn);
+  const marked = sign ? [`${status} · ${sign}`] : [];
   const short = status.replace(/^(Create|Run)?Container|BackOff$|^Pod|^Err(?=Image)/, '');
   return fittingSpan(
     'status',

@@ -18,8 +18,8 @@ export interface LayoutOptions extends Size {
   readonly messages: ApplicationMessages;
 }
 
-/** The mark on a workload that runs a stand-in. */
-export interface StandInMark extends Box {
+/** The sign on a workload that runs a stand-in. */
+export interface StandInSign extends Box {
   readonly key: string;
   readonly image: string;
 }
@@ -33,7 +33,7 @@ export interface ApplicationLayout extends Size {
   readonly edges: readonly EdgeGlyph[];
   /** The objects, from back to front. */
   readonly glyphs: readonly Glyph[];
-  readonly standIns: readonly StandInMark[];
+  readonly standIns: readonly StandInSign[];
   /** The form that is drawn. The other one is undefined. */
   readonly details: DetailedDrawing | undefined;
   readonly map: MapDrawing | undefined;
@@ -76,7 +76,7 @@ function standInsOf(
   { sections }: ApplicationGraph,
   glyphs: readonly Glyph[],
   isMap: boolean,
-): StandInMark[] {
+): StandInSign[] {
   const boxes = new Map(glyphs.map((glyph) => [glyph.key, glyph]));
   const [right, top] = isMap ? [MARK_SIZE + 2, 1] : [MARK_SIZE - 6, -5];
   return sections.flatMap(({ nodes }) =>

@@ -147,7 +147,7 @@ it('draws a selector only to the Pods of its own cluster', () => {
   ]);
 });
 
-it('marks the cluster of the current context', () => {
+it('signs the cluster of the current context', () => {
   const frame = frameOf(1100, 480);
   expect(wordsOf(frame, 'labels/a')).toEqual(['Cluster a']);
   expect(wordsOf(frame, 'labels/b')).toEqual(['Cluster b', 'current prod']);

@@ -1,4 +1,4 @@
-/** Builds each cluster's outline, with its name and the mark of the current context. */
+/** Builds each cluster's outline, with its name and the sign of the current context. */
 import type { CurrentContext } from '../../worker/protocol.ts';
 import type { Figure } from '../frame.ts';
 import { centreOf } from '../geometry.ts';

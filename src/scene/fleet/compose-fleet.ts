@@ -166,7 +166,7 @@ function focusFigures(
     const box = places.get(key) ?? (census.nodes.has(node) && places.get(machineKey(node)));
     if (!box) return [];
     places.set(key, box);
-    const className = key === hovered && key !== selected ? 'mark light' : 'mark';
+    const className = key === hovered && key !== selected ? 'sign light' : 'sign';
     return [{ key: `focus/${key}`, shapes: [{ tag: 'rect', class: className, ...box }] }];
   });
 }

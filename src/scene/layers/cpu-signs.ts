@@ -27,7 +27,7 @@ function drawSign(g: SVGGElement, glyph: PodGlyph): void {
   const width = hasText ? wholeWidth : SIDE;
   const [x, y] = hasText ? [0, -7] : [-7, (box.height - SIDE) / 2];
   setAttrs(g, { transform: `translate(${round(box.x + x)},${round(box.y + y)})` });
-  setAttrs(childOf(g, 'rect', 'mark'), { width: round(width), height: SIDE, rx: 4 });
+  setAttrs(childOf(g, 'rect', 'sign'), { width: round(width), height: SIDE, rx: 4 });
   setAttrs(childOf(g, 'path', 'hourglass'), { d: HOURGLASS });
   const label = childOf(g, 'text', 'text');
   setAttrs(label, { x: SIDE, y: 10.5 });

@@ -9,11 +9,11 @@ export const standIns: Layer = {
   name: 'stand-ins',
   draw(root, { pods }) {
     const marked = pods.filter(({ pod, size }) => size !== 'quiet' && hasStandIn(pod));
-    joinGlyphs(root, 'stand-in', marked, drawMark);
+    joinGlyphs(root, 'stand-in', marked, drawSign);
   },
 };
 
-function drawMark(g: SVGGElement, glyph: PodGlyph): void {
+function drawSign(g: SVGGElement, glyph: PodGlyph): void {
   const { box } = glyph;
   const side = Math.min(7, box.height / 2);
   const part = partOf(glyph, 'stand-in') ?? {
@@ -30,7 +30,7 @@ function drawMark(g: SVGGElement, glyph: PodGlyph): void {
     transform: `translate(${round(x)},${round(y)})`,
     'data-shape': isPlate ? 'plate' : 'diamond',
   });
-  setAttrs(childOf(g, 'rect', 'mark'), {
+  setAttrs(childOf(g, 'rect', 'sign'), {
     width: round(width),
     height: round(height),
     rx: isPlate ? 3 : 1,

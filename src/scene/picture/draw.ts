@@ -6,7 +6,7 @@ import { fonts, type Size } from '../../lib/picture/text-size.ts';
 import { pairColours } from './pair-colours.ts';
 import { fadeIn, fadeOut } from './motion.ts';
 
-export interface Marks {
+export interface Highlights {
   /** During a replay: the ids of the moments that are still to come. */
   readonly later?: ReadonlySet<string>;
   /** The ids of the shapes that are pointed at, and of those that are selected or cued. */
@@ -14,7 +14,7 @@ export interface Marks {
   readonly selected?: ReadonlySet<string>;
 }
 
-export interface DrawOptions extends Marks {
+export interface DrawOptions extends Highlights {
   /** The images in the visitors' chart. */
   readonly versions?: readonly string[];
   /** Whether shapes move, enter and leave gradually. */
@@ -83,14 +83,14 @@ export function drawPicture(
     .each((shape, index, nodes) => drawShape(select(nodes[index] as SVGGElement), shape));
 }
 
-/** Changes the marks of a drawn picture. */
-export function markShapes(svg: SVGSVGElement, marks: Marks): void {
+/** Changes the highlights of a drawn picture. */
+export function highlightShapes(svg: SVGSVGElement, highlights: Highlights): void {
   select(svg)
     .selectAll<SVGGElement, Shape>('[data-shape]')
-    .attr('class', (shape) => classesOf(shape, marks));
+    .attr('class', (shape) => classesOf(shape, highlights));
 }
 
-function classesOf(shape: Shape, { later, highlighted, selected }: Marks): string {
+function classesOf(shape: Shape, { later, highlighted, selected }: Highlights): string {
   const { type, part, id, addedIn, removedIn } = shape;
   const isLater = (moment: string | undefined): boolean =>
     later !== undefined && (moment === afterReplay ? later.size > 0 : later.has(moment ?? ''));

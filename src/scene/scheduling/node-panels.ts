@@ -135,7 +135,7 @@ function panelShapes(
   ];
 }
 
-/** Returns a bar: the node's requests, then the Pod's, a mark at the allocatable amount, and the usage below. */
+/** Returns a bar: the node's requests, then the Pod's, a sign at the allocatable amount, and the usage below. */
 function barShapes(
   box: Box,
   node: EvaluatedNode,

@@ -1,4 +1,4 @@
-/** Keeps the marks of traffic off a picture's labels: lines and dots pass behind them, and badges move aside. */
+/** Keeps the signs of traffic off a picture's labels: lines and dots pass behind them, and badges move aside. */
 import { span } from '../application/glyph.ts';
 import {
   boundingBox,

@@ -117,7 +117,7 @@ export function applicationPicture(
   return {
     boxes,
     tileOf,
-    signs: [...dots, ...standIns.map((mark) => inset(mark, 3))],
+    signs: [...dots, ...standIns.map((sign) => inset(sign, 3))],
     entrances: map?.entrances,
     assumedCall(from, to) {
       const edge = arrowBetween(from, to);

@@ -1,8 +1,8 @@
-/** Compares the user's objects and files in a record with those of a replay. */
+/** Compares the user's objects and files in a saved state with those of a replay. */
 import { isObject } from '../../lib/json.ts';
 import type { RecordedObject } from '../session-file.ts';
 import { maskGeneratedValues } from './output-digest.ts';
-import type { UsersState } from './session-record.ts';
+import type { UsersState } from './saved-state.ts';
 import { isDeepEqual } from '../../api/equal.ts';
 
 export interface StateDifference {
@@ -57,7 +57,7 @@ type Compared = RecordedObject & { readonly data?: unknown; readonly type?: stri
 /** Whether an object has its saved data, labels and fields. Annotations are mostly the controllers' notes. */
 export function isUnchanged(saved: Compared, replayed: Compared): boolean {
   const { data: _, metadata, ...fields } = saved;
-  // Helm's record contains times, and the chart's source.
+  // Helm's release contains times, and the chart's source.
   if (saved.type === 'helm.sh/release.v1')
     return metadata.labels?.['status'] === replayed.metadata.labels?.['status'];
   return (
@@ -68,10 +68,10 @@ export function isUnchanged(saved: Compared, replayed: Compared): boolean {
 
 const dataOf = ({ data = {} }: Compared): string => JSON.stringify(data).replace(minikubeHosts, '');
 
-/** The block that `minikube start` adds to CoreDNS's ConfigMap, in JSON. Older records lack it. */
+/** The block that `minikube start` adds to CoreDNS's ConfigMap, in JSON. Older saved states lack it. */
 const minikubeHosts = /hosts \{\\n +[\d.]+ host\.minikube\.internal\\n +fallthrough\\n +\}\\n +/;
 
-/** The API server assigns these. A record's book keeps an address that the user typed. */
+/** The API server assigns these. A saved state's book keeps an address that the user typed. */
 const assignedFields = new Set(['resourceVersion', 'clusterIP', 'clusterIPs']);
 
 /** Whether a value has everything that was saved. A later release may add defaults and list items. */

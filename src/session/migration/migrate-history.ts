@@ -1,13 +1,13 @@
 /**
- * Opens a history that another release saved: replays it, compares it with its record at the record's
- * own time, and restores there what was lost. So a record never overrules a later input.
+ * Opens a history that another release saved: replays it, compares it with its saved state at that state's
+ * own time, and restores there what was lost. So a saved state never overrules a later input.
  */
 import type { Pod } from '../../api/types.gen.ts';
 import type { Ms, RecordedChoices } from '../../kernel/index.ts';
 import { revisionOf } from '../../lib/corrections.ts';
 import type { SessionDifference } from '../../lib/session-difference.ts';
-import type { SessionRecord } from '../session-file.ts';
-import { revisionOfRecord } from '../session-revision.ts';
+import type { SavedState } from '../session-file.ts';
+import { revisionOfSavedState } from '../session-revision.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { compareCommands } from './compare-commands.ts';
 import { compareStates, type StateDifference } from './compare-states.ts';
@@ -29,31 +29,31 @@ export interface MigratedHistory<Engine> extends ReplayedHistory<Engine> {
 
 interface SavedHistory {
   readonly inputs: readonly TimelineEntry[];
-  readonly record?: SessionRecord | undefined;
+  readonly record?: SavedState | undefined;
   readonly book?: RecordedChoices | undefined;
 }
 
 /** Whether a history must be replayed to find out how it differs in this release. */
-export const mayDiffer = ({ inputs, record, book }: SavedHistory): boolean =>
-  record !== undefined ||
+export const mayDiffer = ({ inputs, record: savedState, book }: SavedHistory): boolean =>
+  savedState !== undefined ||
   inputsOf(inputs).some(dependsOnHistory) ||
   guessesFor(inputs, revisionOf(book)).length > 0;
 
 /** Returns the time up to which a migration replays. */
-export const endOfHistory = (inputs: readonly TimelineEntry[], record?: SessionRecord): Ms =>
-  Math.max(inputs.at(-1)?.at ?? 0, record?.mark.at ?? 0);
+export const endOfHistory = (inputs: readonly TimelineEntry[], savedState?: SavedState): Ms =>
+  Math.max(inputs.at(-1)?.at ?? 0, savedState?.mark.at ?? 0);
 
 /** Migrates a history. Each `next` advances by one slice, and yields the time reached. */
 export function* migrateHistory<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
-  record: SessionRecord | undefined,
+  savedState: SavedState | undefined,
 ): Generator<Ms, MigratedHistory<Engine>> {
-  if (record === undefined) {
+  if (savedState === undefined) {
     const replayed = yield* replayHistory(driver, endOfHistory(driver.inputs));
     return { ...replayed, differences: unrecordedDifferences(replayed), isRestored: false };
   }
-  const { at } = record.mark;
-  const [replayed, [earlier, atMark]] = yield* replayAndObserve(driver, record, [
+  const { at } = savedState.mark;
+  const [replayed, [earlier, atSave]] = yield* replayAndObserve(driver, savedState, [
     at - maxLeadMs,
     at,
   ]);
@@ -61,19 +61,22 @@ export function* migrateHistory<Engine extends ReplayEngine>(
 
   // This release may create more objects by itself, for example as part of an add-on.
   const typed = wordsIn(driver.inputs);
-  const states = record.end
-    ? compareStates(record.end, atMark, ({ metadata }) => !typed.has(metadata.name))
+  const states = savedState.end
+    ? compareStates(savedState.end, atSave, ({ metadata }) => !typed.has(metadata.name))
     : [];
-  const isBusy = record.running !== undefined || atMark.commands.some(({ isRunning }) => isRunning);
-  const settled = isBusy ? withoutRecent(states, earlier, atMark) : states;
-  const lost = settled.filter((each) => isRestorable(each, atMark));
-  const restored = yield* restoreState(driver, record, lost);
+  const isBusy =
+    savedState.running !== undefined || atSave.commands.some(({ isRunning }) => isRunning);
+  const settled = isBusy ? withoutRecent(states, earlier, atSave) : states;
+  const lost = settled.filter((each) => isRestorable(each, atSave));
+  const restored = yield* restoreState(driver, savedState, lost);
   const history = restored ?? replayed;
   const differences = [
     ...states.map((each) => restored?.reports.get(each) ?? each),
-    ...(record.end?.leftOut ? [{ ...record.end.leftOut, what: 'unrecorded' } as const] : []),
-    ...compareCommands(record, atMark.commands),
-    ...unrecordedDifferences(history, record),
+    ...(savedState.end?.leftOut
+      ? [{ ...savedState.end.leftOut, what: 'unrecorded' } as const]
+      : []),
+    ...compareCommands(savedState, atSave.commands),
+    ...unrecordedDifferences(history, savedState),
   ];
   return { ...history, differences, isRestored: restored !== undefined };
 }
@@ -89,15 +92,18 @@ function withoutRecent(
   return differences.filter(({ object }) => !recent.has(object));
 }
 
-/** Returns the differences that can be found where no record says what happened. */
+/** Returns the differences that can be found where no saved state says what happened. */
 function unrecordedDifferences(
   { engine, inputs, book, unassigned }: ReplayedHistory<ReplayEngine>,
-  record?: SessionRecord,
+  savedState?: SavedState,
 ): SessionDifference[] {
-  const guesses = guessesFor(inputs, record ? revisionOfRecord(record) : revisionOf(book));
+  const guesses = guessesFor(
+    inputs,
+    savedState ? revisionOfSavedState(savedState) : revisionOf(book),
+  );
   return [
     ...unassigned
-      .filter(({ at }) => at > (record?.mark.at ?? 0))
+      .filter(({ at }) => at > (savedState?.mark.at ?? 0))
       .map(({ word }) => ({ what: 'unassigned', word }) as const),
     ...guessedDifferences(guesses, [...engine.observer.cluster.of<Pod>('Pod').values()]),
   ];

@@ -1,10 +1,10 @@
 /** Replays a history, and notes its commands, objects and files at given times on the way. */
 import type { Ms } from '../../kernel/index.ts';
-import type { SessionRecord } from '../session-file.ts';
+import type { SavedState } from '../session-file.ts';
 import type { CommandOutcome } from './command-outcomes.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { replayHistory } from './replay-history.ts';
-import { type UsersState, usersManifests } from './session-record.ts';
+import { type UsersState, usersManifests } from './saved-state.ts';
 import { filesNamedIn } from './recorded-files.ts';
 
 export interface Observation extends UsersState {
@@ -16,7 +16,7 @@ type Observations<Times> = { readonly [Index in keyof Times]: Observation };
 /** @param times in ascending order. The replay ends at the last of them, or at a later input. */
 export function* replayAndObserve<Engine extends ReplayEngine, const Times extends readonly Ms[]>(
   driver: ReplayDriver<Engine>,
-  record: SessionRecord,
+  savedState: SavedState,
   times: Times,
 ): Generator<Ms, [ReplayedHistory<Engine>, Observations<Times>]> {
   const { inputs } = driver;
@@ -35,7 +35,7 @@ export function* replayAndObserve<Engine extends ReplayEngine, const Times exten
         if (!driver.advance(engine, Math.max(at, engine.now))) return false;
         seen.push({
           objects: usersManifests(engine),
-          ...filesNamedIn(record.end ?? { files: {} }, engine),
+          ...filesNamedIn(savedState.end ?? { files: {} }, engine),
           commands: engine.outcomes.of(inputs, at),
         });
       }
@@ -45,7 +45,7 @@ export function* replayAndObserve<Engine extends ReplayEngine, const Times exten
   const replayed = yield* replayHistory(
     observing,
     Math.max(inputs.at(-1)?.at ?? 0, ...times),
-    record,
+    savedState,
   );
   return [replayed, seen as Observations<Times>];
 }

@@ -1,4 +1,4 @@
-/** Selects the user's files for a record. A file's name is its path on the laptop, or else `MACHINE:PATH`. */
+/** Selects the user's files for a saved state. A file's name is its path on the laptop, or else `MACHINE:PATH`. */
 import { parentOf } from '../../host/files/file-paths.ts';
 import {
   fileOrigins,
@@ -88,7 +88,7 @@ function byPriority(files: readonly NamedFile[]): NamedFile[] {
     .map(({ file }) => file);
 }
 
-/** Returns what a world has at the names of a record's files, whoever wrote it. */
+/** Returns what a world has at the names of a saved state's files, whoever wrote it. */
 export function filesNamedIn(
   saved: RecordedFiles,
   { definition, machines }: FileSource,
@@ -98,7 +98,7 @@ export function filesNamedIn(
     Object.keys(saved.files).flatMap((name): NamedState[] => {
       const { path, machine = laptop } = parseFileName(name);
       const files = machines.get(machine)?.files;
-      // A record without attributes has the content of a link's target.
+      // A saved state without attributes has the content of a link's target.
       const state = files && readFileState(files, saved.attributes ? path : files.follow(path));
       return state ? [[name, state]] : [];
     }),

@@ -4,9 +4,9 @@ import { minute, type RecordedChoices } from '../../kernel/index.ts';
 import { defaultEpoch, type WorldDefinition, worldByName } from '../../world/definition.ts';
 import type { TimedInput } from '../../world/inputs/input.ts';
 import { HeadlessEngine } from '../headless-engine.ts';
-import type { SessionRecord } from '../session-file.ts';
+import type { SavedState } from '../session-file.ts';
 import { migrateHistory } from './migrate-history.ts';
-import { buildSessionRecord } from './session-record.ts';
+import { buildSavedState } from './saved-state.ts';
 
 const definition = worldByName('one-node') as WorldDefinition;
 const until = definition.openAt + 3 * minute;
@@ -23,13 +23,13 @@ const [create] = inputs as [TimedInput];
 const open = (typed: readonly TimedInput[], book?: RecordedChoices) =>
   new HeadlessEngine({ definition, seed: 1, epoch: defaultEpoch, inputs: typed, book });
 
-function recordOf(typed: readonly TimedInput[], engine = open(typed)): SessionRecord {
+function recordOf(typed: readonly TimedInput[], engine = open(typed)): SavedState {
   engine.advance(until);
-  return buildSessionRecord(engine, typed, { at: until, hash: engine.world.hash });
+  return buildSavedState(engine, typed, { at: until, hash: engine.world.hash });
 }
 
 /** Migrates a history. `played` has the time that each of the engines reached. */
-function migrate(typed: readonly TimedInput[], record: SessionRecord, book?: RecordedChoices) {
+function migrate(typed: readonly TimedInput[], savedState: SavedState, book?: RecordedChoices) {
   const engines: HeadlessEngine[] = [];
   const steps = migrateHistory<HeadlessEngine>(
     {
@@ -38,7 +38,7 @@ function migrate(typed: readonly TimedInput[], record: SessionRecord, book?: Rec
       open: (choices) => engines[engines.push(open(typed, choices)) - 1] as HeadlessEngine,
       advance: (engine, to) => engine.advance(to),
     },
-    record,
+    savedState,
   );
   let step = steps.next();
   while (step.done !== true) step = steps.next();
@@ -46,7 +46,7 @@ function migrate(typed: readonly TimedInput[], record: SessionRecord, book?: Rec
 }
 
 describe('a history with a record', () => {
-  const record = recordOf([create]);
+  const savedState = recordOf([create]);
   const otherMark = { at: until, hash: '0' };
 
   test('is played once by the release that saved it, also with a name that never existed', () => {
@@ -55,15 +55,16 @@ describe('a history with a record', () => {
   });
 
   test('is played once by a release with another hash but the same choices', () => {
-    const migrated = migrate([create], { ...record, mark: otherMark });
+    const migrated = migrate([create], { ...savedState, mark: otherMark });
     expect(migrated).toMatchObject({ played: [until], isUnchanged: false, differences: [] });
   });
 
   test('is played again soon after another choice, and once when it is opened the next time', () => {
-    const key = Object.keys(record.book).find((one) => one.startsWith('name Pod default/')) ?? '';
-    const name = record.book[key]?.replace(/\w+$/, 'bbbbb') ?? '';
+    const key =
+      Object.keys(savedState.book).find((one) => one.startsWith('name Pod default/')) ?? '';
+    const name = savedState.book[key]?.replace(/\w+$/, 'bbbbb') ?? '';
     const { played, engine, book } = migrate([create], {
-      ...record,
+      ...savedState,
       mark: otherMark,
       book: { [key]: name },
     });

@@ -1,11 +1,11 @@
 /**
- * Replays a history exactly as it was saved, to compare it with its record. This one replay is enough
+ * Replays a history exactly as it was saved, to compare it with its saved state. This one replay is enough
  * if it reaches the recorded hash, and also if another release saved it but a migration would change
  * nothing. Otherwise it stops as soon as it is certain to miss the hash.
  */
 import { type Choices, type Ms, type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import type { TimedInput } from '../../world/inputs/input.ts';
-import type { SessionRecord } from '../session-file.ts';
+import type { SavedState } from '../session-file.ts';
 import { inputsOf } from '../timeline-entry.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
 import { InputChecks } from './input-checks.ts';
@@ -16,27 +16,27 @@ import {
   goTo,
 } from './replay-engine.ts';
 import { currentRevision } from '../../lib/corrections.ts';
-import { revisionOfRecord } from '../session-revision.ts';
+import { revisionOfSavedState } from '../session-revision.ts';
 
 /** A failing request releases its choices. After this time, it has ended. */
 const longestRequestMs: Ms = 65_000;
-/** A record that was made in several threads may number the choices of workers differently. */
+/** A saved state that was made in several threads may number the choices of workers differently. */
 const workersChoice = /^(?:id|address Pod) /;
 
 /** Returns undefined if the history needs a migration. Yields the time reached after each slice. */
 export function* replayAsSaved<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   until: Ms,
-  record: SessionRecord,
+  savedState: SavedState,
 ): Generator<Ms, ReplayedHistory<Engine> | undefined> {
   const { inputs, book } = driver;
-  const { mark, book: recorded } = record;
+  const { mark: fingerprint, book: recorded } = savedState;
   const engine = driver.open(book);
   const comparison = new ChoiceComparison(engine.world.shard.choices, book, recorded);
   const checks = new InputChecks(engine, inputs, { ...book, ...recorded });
   const unchecked = inputsOf(inputs).filter(dependsOnHistory).toReversed();
   let doInputsFit = true;
-  let isBeforeMark = true;
+  let isBeforeSave = true;
   let isUnchanged = false;
   const fits = (timed: TimedInput) =>
     checks.check(timed) === timed.input && checks.more === undefined;
@@ -44,24 +44,24 @@ export function* replayAsSaved<Engine extends ReplayEngine>(
   do {
     const next: TimedInput | undefined = doInputsFit ? unchecked.at(-1) : undefined;
     const checkAt = (next?.at ?? Infinity) - timeResolution;
-    const markAt: Ms = isBeforeMark ? mark.at : Infinity;
-    yield* goTo(driver, engine, Math.min(until, markAt, checkAt, comparison.nextAt));
-    if (engine.now >= markAt) {
-      isBeforeMark = false;
-      isUnchanged = engine.world.hash === mark.hash;
+    const savedAt: Ms = isBeforeSave ? fingerprint.at : Infinity;
+    yield* goTo(driver, engine, Math.min(until, savedAt, checkAt, comparison.nextAt));
+    if (engine.now >= savedAt) {
+      isBeforeSave = false;
+      isUnchanged = engine.world.hash === fingerprint.hash;
     }
     if (next !== undefined && engine.now >= checkAt) {
       unchecked.pop();
       doInputsFit = fits(next);
     }
     if (engine.now >= comparison.nextAt) comparison.update(engine.now);
-    const isChanged = !isUnchanged && (!isBeforeMark || comparison.isContradicted);
+    const isChanged = !isUnchanged && (!isBeforeSave || comparison.isContradicted);
     if (isChanged && needsMigration()) return undefined;
-  } while (!isUnchanged && (isBeforeMark || engine.now < until));
-  // The hash covers nothing after the mark, where another revision may draw other names.
-  if (isUnchanged && revisionOfRecord(record) !== currentRevision) {
+  } while (!isUnchanged && (isBeforeSave || engine.now < until));
+  // The hash covers nothing after its own time, where another revision may draw other names.
+  if (isUnchanged && revisionOfSavedState(savedState) !== currentRevision) {
     checks.more = undefined;
-    for (const later of unchecked.filter(({ at }) => at > mark.at).toReversed()) {
+    for (const later of unchecked.filter(({ at }) => at > fingerprint.at).toReversed()) {
       yield* goTo(driver, engine, later.at - timeResolution);
       if (!fits(later)) return undefined;
     }
@@ -71,7 +71,7 @@ export function* replayAsSaved<Engine extends ReplayEngine>(
   return { engine, inputs, book, isUnchanged, unassigned: [] };
 }
 
-/** Compares the choices of a replay with those in a record. */
+/** Compares the choices of a replay with those in a saved state. */
 class ChoiceComparison {
   /** When to compare again. */
   nextAt: Ms = 0;
@@ -87,7 +87,7 @@ class ChoiceComparison {
     this.recorded = Object.entries(recorded).filter(([key, value]) => given?.[key] !== value);
   }
 
-  /** Whether the replay would have gone another way so far, if it had been given the record's book. */
+  /** Whether the replay would have gone another way so far, if it had been given the saved state's book. */
   get wouldBookMatter(): boolean {
     return this.differing.length > 0 || (this.choices.wasBookQueried && this.recorded.length > 0);
   }

@@ -8,12 +8,12 @@ import type { CommandOutcomes } from './command-outcomes.ts';
 import type { TypedWord } from './typed-words.ts';
 import type { UsersFile } from '../../host/files/users-files.ts';
 
-/** The state of a world that a session's record is taken from. */
+/** The state of a world that a session's saved state is taken from. */
 export interface ObservedWorld {
   readonly definition: WorldDefinition;
   readonly epoch: number;
   readonly machines: ReadonlyMap<string, Machine>;
-  /** The user's files on the machines that other threads run, as of the last mark. */
+  /** The user's files on the machines that other threads run, as of the last fingerprint. */
   readonly remoteFiles?: ReadonlyMap<string, readonly UsersFile[]>;
   readonly observer: { readonly cluster: ClusterState };
   readonly outcomes: CommandOutcomes;

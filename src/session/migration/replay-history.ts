@@ -5,7 +5,7 @@
  */
 import { type RecordedChoices, type Ms, timeResolution } from '../../kernel/index.ts';
 import { isMove, type TimelineEntry } from '../timeline-entry.ts';
-import type { SessionRecord } from '../session-file.ts';
+import type { SavedState } from '../session-file.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
 import { InputChecks } from './input-checks.ts';
 import { replayAsSaved } from './replay-as-saved.ts';
@@ -35,17 +35,17 @@ interface Round<Engine> {
 
 /**
  * Replays a history. Each `next` advances by one slice, and yields the time reached.
- * @param until a time at or after the last input and the record's mark.
+ * @param until a time at or after the last input and the saved state's time.
  */
 export function* replayHistory<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   until: Ms,
-  record?: SessionRecord,
+  savedState?: SavedState,
 ): Generator<Ms, ReplayedHistory<Engine>> {
-  const asSaved = record && (yield* replayAsSaved(driver, until, record));
+  const asSaved = savedState && (yield* replayAsSaved(driver, until, savedState));
   if (asSaved !== undefined) return asSaved;
-  let book: RecordedChoices = { ...driver.book, ...record?.book };
-  const isRecorded = record !== undefined || hasChoices(book);
+  let book: RecordedChoices = { ...driver.book, ...savedState?.book };
+  const isRecorded = savedState !== undefined || hasChoices(book);
   // If a typed name exists, all choices up to it match the original history.
   let proven = 0;
   for (let turn = 1; ; turn++) {

@@ -1,7 +1,7 @@
-/** Creates inputs that restore objects and files from a session's record. */
+/** Creates inputs that restore objects and files from a session's saved state. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Input } from '../../world/inputs/input.ts';
-import type { UsersState } from './session-record.ts';
+import type { UsersState } from './saved-state.ts';
 import { manifestPrefix, parseFileName } from './recorded-files.ts';
 
 /** The run number of the restoring script. No other script uses it. */

@@ -1,13 +1,13 @@
-/** Restores what a replay lacks at a record's mark, before any later input runs. */
+/** Restores what a replay lacks at the time of a saved state, before any later input runs. */
 import { type Ms, minute, timeResolution } from '../../kernel/index.ts';
 import type { SessionDifference } from '../../lib/session-difference.ts';
-import type { SessionRecord } from '../session-file.ts';
+import type { SavedState } from '../session-file.ts';
 import { inputsOf, mergeEntries, movesOf, nextInputTime } from '../timeline-entry.ts';
 import { compareStates, nameOf, type StateDifference } from './compare-states.ts';
 import { replayAndObserve } from './observed-replay.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { restoreInputs } from './restore-inputs.ts';
-import type { UsersState } from './session-record.ts';
+import type { UsersState } from './saved-state.ts';
 
 /** The simulated time that restored objects get to appear. */
 const restoreTimeoutMs: Ms = 2 * minute;
@@ -21,7 +21,7 @@ export interface RestoredHistory<Engine> extends ReplayedHistory<Engine> {
 const credential = /-----BEGIN |LS0tLS1CRUdJTi|\beyJ[\w-]{10,200}\.eyJ/;
 
 /**
- * Whether the record's version may replace a replay's. Nothing is deleted, and the replay keeps its
+ * Whether the saved state's version may replace a replay's. Nothing is deleted, and the replay keeps its
  * credentials, because its programs and certificate authorities accept only those.
  */
 export function isRestorable({ what, object }: StateDifference, replayed: UsersState): boolean {
@@ -32,18 +32,18 @@ export function isRestorable({ what, object }: StateDifference, replayed: UsersS
 }
 
 /**
- * Replays a history with inputs at the mark that undo some differences. Returns undefined if they
+ * Replays a history with inputs at the saved state's time that undo some differences. Returns undefined if they
  * undo none, or would still be running at the user's next input.
  */
 export function* restoreState<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
-  record: SessionRecord,
+  savedState: SavedState,
   lost: readonly StateDifference[],
 ): Generator<Ms, RestoredHistory<Engine> | undefined> {
-  const { mark, end } = record;
+  const { mark: fingerprint, end } = savedState;
   const own = inputsOf(driver.inputs);
-  const next = own.find(({ at, input }) => at > mark.at && input.type !== 'resize');
-  const at = nextInputTime(mark.at);
+  const next = own.find(({ at, input }) => at > fingerprint.at && input.type !== 'resize');
+  const at = nextInputTime(fingerprint.at);
   const deadline = Math.min(at + restoreTimeoutMs, (next?.at ?? Infinity) - timeResolution);
   if (end === undefined || lost.length === 0 || deadline < at) return undefined;
 
@@ -57,7 +57,9 @@ export function* restoreState<Engine extends ReplayEngine>(
     [...own, ...added.map((input) => ({ at, input }))],
     movesOf(driver.inputs),
   );
-  const [replayed, [after]] = yield* replayAndObserve({ ...driver, inputs }, record, [deadline]);
+  const [replayed, [after]] = yield* replayAndObserve({ ...driver, inputs }, savedState, [
+    deadline,
+  ]);
   if (after.commands.some(({ input, isRunning }) => isRunning && added.includes(input)))
     return undefined;
 

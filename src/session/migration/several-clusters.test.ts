@@ -1,4 +1,4 @@
-/** Tests that a session's record keeps apart the objects that two clusters have under one name. */
+/** Tests that a session's saved state keeps apart the objects that two clusters have under one name. */
 import '../../world/index.ts';
 import { expect, test } from 'vitest';
 import { Choices } from '../../kernel/index.ts';

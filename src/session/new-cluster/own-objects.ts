@@ -4,7 +4,7 @@ import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { isObject } from '../../lib/json.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { recordOf } from '../../trace/records.ts';
-import { isDerived, manifestOf } from '../migration/session-record.ts';
+import { isDerived, manifestOf } from '../migration/saved-state.ts';
 import type { RecordedObject } from '../session-file.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 

@@ -6,7 +6,7 @@ const clients = /\b(curl|wget|ping|nc|ab|telnet)\b/;
 
 /**
  * Returns when the user's last action since `start` began, or else `start`. A command that only looks,
- * edits a file or is refused is no action, so the marks of the one before it stay.
+ * edits a file or is refused is no action, so the signs of the one before it stay.
  * @param drawsRequests whether sending a request is an action, even if it gets no answer.
  */
 export function lastActionAt({ observer }: ObservedWorld, start: Ms, drawsRequests: boolean): Ms {

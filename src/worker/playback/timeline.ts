@@ -27,7 +27,7 @@ import type {
   Playback,
   SavedExperiment,
   SessionFile,
-  SessionRecord,
+  SavedState,
   UndoneInput,
 } from '../protocol.ts';
 import { isRestore, restoreOf } from '../../session/own-work.ts';
@@ -43,8 +43,8 @@ export interface BranchState {
   readonly inputs: TimelineEntry[];
   /** How far it has been played. */
   until: number;
-  /** The record from when the branch was last saved. */
-  record?: SessionRecord | undefined;
+  /** The saved state from when the branch was last saved. */
+  record?: SavedState | undefined;
   /** The revision and the random choices of the release that created the branch. */
   book?: RecordedChoices | undefined;
   /** Whether it was loaded from a file and this release has not played it yet. */
@@ -401,13 +401,19 @@ const savedExperimentOf = ({ original: _, ...saved }: ShownExperiment): SavedExp
 const isGiveUp = (entry: TimelineEntry): boolean => isMove(entry) && entry.move.do === 'give-up';
 
 /** Returns the fields that are saved with a branch's inputs. */
-const savedFieldsOf = ({ record, book }: BranchState): Pick<SessionFile, 'record' | 'book'> => ({
-  ...(record === undefined ? {} : { record }),
+const savedFieldsOf = ({
+  record: savedState,
+  book,
+}: BranchState): Pick<SessionFile, 'record' | 'book'> => ({
+  ...(savedState === undefined ? {} : { record: savedState }),
   ...(book === undefined ? {} : { book }),
 });
 
-const asSaved = ({ record, book }: Pick<SessionFile, 'record' | 'book'>): Partial<BranchState> => ({
-  record,
+const asSaved = ({
+  record: savedState,
+  book,
+}: Pick<SessionFile, 'record' | 'book'>): Partial<BranchState> => ({
+  record: savedState,
   book,
   needsMigration: true,
 });

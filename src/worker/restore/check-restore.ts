@@ -10,7 +10,7 @@ import { beginMove } from '../../lesson/results/editions.ts';
 import { solvedStepsOf } from '../../lesson/results/result.ts';
 import { goalTimeoutMs } from '../../lesson/solution-limits.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
-import { usersManifests } from '../../session/migration/session-record.ts';
+import { usersManifests } from '../../session/migration/saved-state.ts';
 import { restoreOf } from '../../session/own-work.ts';
 import { homeFilesOf, readFileAt } from '../../views/queries/console-queries.ts';
 import { type Input, worldByName } from '../../world/index.ts';

@@ -67,15 +67,15 @@ export class EarnedSteps {
 
 /** Returns a session's current branch, without its idle end and without attempts of its own. */
 function attemptOf(session: SessionFile, { id, steps }: LessonView): SessionFile {
-  const { branches: _branches, at: _at, record, lesson, ...history } = session;
-  const { end: _end, ...kept } = record ?? {};
+  const { branches: _branches, at: _at, record: savedState, lesson, ...history } = session;
+  const { end: _end, ...kept } = savedState ?? {};
   const moves = (lesson?.moves ?? []).map((timed) =>
     isRestore(timed) ? { at: timed.at, move: { do: 'restore' } as const } : timed,
   );
   return {
     ...history,
     until: Math.max(...steps.map(({ solvedAt = 0 }) => solvedAt)),
-    ...(record && { record: kept as typeof record }),
+    ...(savedState && { record: kept as typeof savedState }),
     lesson: { id, moves },
   };
 }
@@ -88,10 +88,10 @@ export function* replayAttempt(
   if (attempt.lesson?.id !== lesson.id || !isInLessonWorld(attempt, lesson.world)) return [];
   const timeline = Timeline.fromSession(pinRevisions(shiftToCurrentOpening(attempt)));
   timeline.lesson = lesson;
-  const { inputs, record, book, until } = timeline.current;
+  const { inputs, record: savedState, book, until } = timeline.current;
   const driver = inlineDriver(timeline.engineOptions(inputs, descriptions), limits);
   const engine = mayDiffer(timeline.current)
-    ? (yield* replayHistory(driver, endOfHistory(inputs, record), record)).engine
+    ? (yield* replayHistory(driver, endOfHistory(inputs, savedState), savedState)).engine
     : driver.open(book);
   yield* goTo(driver, engine, until);
   return engine.lesson === undefined ? [] : solvedStepsOf(engine.lesson.view);

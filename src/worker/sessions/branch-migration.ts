@@ -32,13 +32,13 @@ export class BranchMigration {
     const { current } = timeline;
     this.useChoices(current.book, checkpoints);
     if (current.needsMigration !== true) return until;
-    const { record, inputs } = current;
+    const { record: savedState, inputs } = current;
     if (!mayDiffer(current)) {
       current.needsMigration = false;
       return until;
     }
     const past = timeline.engineOptions(current.inputs, environment.descriptions);
-    const end = Math.max(until, endOfHistory(inputs, record));
+    const end = Math.max(until, endOfHistory(inputs, savedState));
     const migrated = await migrateBranch(current, past, options, (now) =>
       onProgress({ now: Math.min(now, end), until: end }),
     );

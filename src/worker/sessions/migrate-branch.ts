@@ -4,7 +4,7 @@ import type { InlineEngine, EngineOptions } from '../engine.ts';
 import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
 import type { BranchState } from '../playback/timeline.ts';
 import { type MigratedHistory, migrateHistory } from '../../session/migration/migrate-history.ts';
-import { buildSessionRecord } from '../../session/migration/session-record.ts';
+import { buildSavedState } from '../../session/migration/saved-state.ts';
 import { inlineDriver } from './inline-driver.ts';
 
 /**
@@ -17,9 +17,9 @@ export async function migrateBranch(
   options: AdvanceOptions,
   onProgress: (now: Ms) => void,
 ): Promise<MigratedHistory<InlineEngine> | undefined> {
-  const { record, inputs } = branch;
+  const { record: savedState, inputs } = branch;
   const driver = inlineDriver(past, options.limits);
-  const migration = migrateHistory(driver, record);
+  const migration = migrateHistory(driver, savedState);
   let step = migration.next();
   for (; step.done !== true; step = migration.next()) {
     onProgress(step.value);
@@ -32,7 +32,7 @@ export async function migrateBranch(
   branch.needsMigration = false;
   branch.book = migrated.book;
   // With a record of this release, the next opening is one replay and finds no differences.
-  branch.record = buildSessionRecord(engine, inputs, { at: engine.now, hash: engine.world.hash });
+  branch.record = buildSavedState(engine, inputs, { at: engine.now, hash: engine.world.hash });
   if (migrated.isRestored) branch.until = Math.max(branch.until, engine.now);
   return migrated;
 }

@@ -48,12 +48,14 @@ export function migrateSession<Engine extends SynchronousEngine>(
 ): MigratedSession<Engine> {
   const driver = driverFor(session, mergeEntries(session.inputs, session.lesson?.moves), open);
   if (!needsMigration(session)) return { session, engine: driver.open(undefined) };
-  const { record } = session;
-  const replayed = finish(replayHistory(driver, endOfHistory(session.inputs, record), record));
+  const { record: savedState } = session;
+  const replayed = finish(
+    replayHistory(driver, endOfHistory(session.inputs, savedState), savedState),
+  );
   return {
     session: withHistory(session, replayed),
     engine: replayed.engine,
-    ...(record && { isHistorySame: replayed.isUnchanged }),
+    ...(savedState && { isHistorySame: replayed.isUnchanged }),
   };
 }
 

@@ -4,7 +4,7 @@ import { recordLimits, selectFiles } from '../../session/migration/recorded-file
 import { readSession, sessionHeader } from '../../session/session-file.ts';
 import { worldByName } from '../../world/index.ts';
 import { restoreSession } from './migrate-session.ts';
-import { withRecord } from './with-record.ts';
+import { withSavedState } from './with-saved-state.ts';
 
 const home = '/home/learner';
 const script = (text: string) => ({ type: 'script', run: 1, script: text });
@@ -16,7 +16,7 @@ function play(world: string, ...all) {
   const played = { ...sessionHeader(world), seed: 1, epoch: 1.8e12, inputs, until };
   const engine = new HeadlessEngine({ ...played, definition });
   engine.advance(until);
-  return { engine, session: JSON.parse(JSON.stringify(withRecord(played, engine))) };
+  return { engine, session: JSON.parse(JSON.stringify(withSavedState(played, engine))) };
 }
 
 /** Opens a session in a release in which its script has the effect of another one. */

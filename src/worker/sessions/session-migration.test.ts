@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../kernel/index.ts';
 import { HeadlessEngine } from '../../session/headless-engine.ts';
-import type { SessionFile, SessionRecord } from '../protocol.ts';
+import type { SessionFile, SavedState } from '../protocol.ts';
 import { DirectorHarness } from '../testing.ts';
 import { migrateSession } from './migrate-session.ts';
 
@@ -53,9 +53,9 @@ describe('a session saved by the page', () => {
   test('replays to the same history in the release that saved it', async () => {
     const { session, seen } = await saved(...shop);
     const bench = await opened(session);
-    const { book, record } = await bench.director.export();
+    const { book, record: savedState } = await bench.director.export();
     expect(book).toBeUndefined();
-    expect(record?.mark).toEqual(session.record?.mark);
+    expect(savedState?.mark).toEqual(session.record?.mark);
     expect(await bench.director.differences()).toEqual([]);
     expect(await visibleNames(bench)).toEqual(seen);
   });
@@ -79,8 +79,11 @@ describe('a session saved by the page', () => {
       { what: 'fails', command: 'kubectl get nothing' },
     ]);
     // The session is saved with a record of this release.
-    const { record } = await bench.director.export(true);
-    expect(record).toMatchObject({ mark: session.record?.mark, failed: session.record?.failed });
+    const { record: savedState } = await bench.director.export(true);
+    expect(savedState).toMatchObject({
+      mark: session.record?.mark,
+      failed: session.record?.failed,
+    });
     // The next session starts without differences.
     const { record: _, ...plain } = session;
     await bench.director.open({ session: { ...plain, inputs: [] } });
@@ -100,7 +103,7 @@ describe('a session saved by the page', () => {
         },
       ],
       files: { '/home/learner/notes.txt': 'good morning\n' },
-    } as unknown as NonNullable<SessionRecord['end']>;
+    } as unknown as NonNullable<SavedState['end']>;
     const bench = await opened(fromOtherRelease(session, { end }));
     expect(await bench.director.differences()).toEqual([
       { what: 'restored', object: 'Namespace team' },
@@ -109,8 +112,8 @@ describe('a session saved by the page', () => {
       { what: 'reverted', object: '/home/learner/notes.txt' },
     ]);
     expect(await bench.director.readFile('notes.txt')).toBe('good morning\n');
-    const { record } = await bench.director.export();
-    expect(record?.end?.objects.map(({ metadata }) => metadata.name)).toEqual([
+    const { record: savedState } = await bench.director.export();
+    expect(savedState?.end?.objects.map(({ metadata }) => metadata.name)).toEqual([
       'extra',
       'team',
       'settings',
@@ -176,9 +179,9 @@ describe('a session saved by the page', () => {
     }
 
     test('gets it back before an input that came after the record', async () => {
-      const { differences, record } = await openWithInputAfter(3_000);
+      const { differences, record: savedState } = await openWithInputAfter(3_000);
       expect(differences).toEqual([{ what: 'restored', object: 'Deployment default/web' }]);
-      expect(record.end.objects).toMatchObject([{ spec: { replicas: 5 } }]);
+      expect(savedState.end.objects).toMatchObject([{ spec: { replicas: 5 } }]);
     });
 
     test('only reports it if restoring would overlap that input', async () => {
@@ -250,7 +253,7 @@ const retyped = (session: SessionFile, lines: Record<string, string>): SessionFi
 });
 
 /** Returns a session as if saved by a release with a different history. */
-const fromOtherRelease = (session: SessionFile, record: Partial<SessionRecord>): SessionFile => ({
+const fromOtherRelease = (session: SessionFile, record: Partial<SavedState>): SessionFile => ({
   ...session,
   record: { ...session.record!, mark: { ...session.record!.mark, hash: '0' }, ...record },
 });

@@ -11,7 +11,7 @@ import { mergeEntries } from '../../session/timeline-entry.ts';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
 import { findFirstDifference } from './first-difference.ts';
-import { StepRecorder } from './step-recorder.ts';
+import { StepSummarizer } from './step-summarizer.ts';
 import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
 import { Learner } from '../../lesson/check/learner.ts';
@@ -33,7 +33,7 @@ export function replayResult(
   if (parseIncidentId(lesson.id) && !isIncidentIntact(session, lesson)) return { solved: [] };
   const migrated = migrateSession(session, (history) => {
     const opened = new InlineEngine({ ...history, descriptions, lesson });
-    return Object.assign(opened, { steps: new StepRecorder(opened) });
+    return Object.assign(opened, { steps: new StepSummarizer(opened) });
   });
   const { engine, session: played, isHistorySame } = migrated;
   const last = mergeEntries(session.inputs, session.lesson?.moves).at(-1);
@@ -75,7 +75,7 @@ export function replayResult(
       ? { step, goals: goals.flatMap(({ id, isMet }) => (isMet ? [] : id)) }
       : undefined,
     unmetGoals,
-    records: engine.steps.records(session, lesson),
+    records: engine.steps.summaries(session, lesson),
     isHistorySame,
     firstDifference: findFirstDifference(migrated),
   };

@@ -1,7 +1,7 @@
 /** Holds the engine that is shown, and moves its nodes to shard workers when playback is steady. */
 import type { DirectorEnvironment } from '../director-environment.ts';
 import { type Engine, InlineEngine } from '../engine.ts';
-import type { HistoryMark } from '../protocol.ts';
+import type { HistoryFingerprint } from '../protocol.ts';
 import { Handover } from './handover.ts';
 import { ParallelEngine } from './parallel-engine.ts';
 import { type HandoverContext, type ShardWorkers, shardWorkersFor } from './shard-workers.ts';
@@ -64,11 +64,11 @@ export class EngineHost {
     if (this.isParallel) this.advancing = advancing;
   }
 
-  /** Returns the history's mark. Waits for the shards to stop, and keeps them stopped meanwhile. */
-  async markOf(engine: Engine): Promise<HistoryMark | undefined> {
-    if (engine instanceof InlineEngine) return engine.mark();
+  /** Returns the history's fingerprint. Waits for the shards to stop, and keeps them stopped meanwhile. */
+  async fingerprintOf(engine: Engine): Promise<HistoryFingerprint | undefined> {
+    if (engine instanceof InlineEngine) return engine.fingerprint();
     while (this.advancing !== undefined) await this.advancing;
-    const marked = engine.mark();
+    const marked = engine.fingerprint();
     this.track(marked.then(() => undefined));
     return marked;
   }

@@ -20,7 +20,7 @@ import {
 } from '../../views/queries/machine-query.ts';
 import type { Observer } from '../../views/observer/observer.ts';
 import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
-import type { HistoryMark, TimedMove } from '../protocol.ts';
+import type { HistoryFingerprint, TimedMove } from '../protocol.ts';
 import type { UsersFile } from '../../host/files/users-files.ts';
 import { recordLimits } from '../../session/migration/recorded-files.ts';
 
@@ -165,7 +165,7 @@ export class ParallelEngine implements Engine {
    * Runs all shards to the furthest time reached, and returns the hash. Nothing else may run
    * meanwhile.
    */
-  async mark(): Promise<HistoryMark | undefined> {
+  async fingerprint(): Promise<HistoryFingerprint | undefined> {
     if (this.isClosed) return undefined;
     const at = this.reached;
     await this.coordinator.runUntil(at);

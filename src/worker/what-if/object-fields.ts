@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import { isList, isObject, type Json } from '../../lib/json.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { nameOf } from '../../session/migration/compare-states.ts';
-import { isDerived } from '../../session/migration/session-record.ts';
+import { isDerived } from '../../session/migration/saved-state.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { FieldDifference } from './comparison.ts';
 

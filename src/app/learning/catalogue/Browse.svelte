@@ -136,7 +136,7 @@
     {#if can.leaveCluster}
       <li>
         <button class="own" onclick={() => goToLesson(undefined)}>
-          <span class="mark"><Icon name="play" /></span>
+          <span class="sign"><Icon name="play" /></span>
           <span>
             <b>{messages.current.ownCluster}</b>
             <small>{messages.current.ownClusterAbout}</small>
@@ -178,7 +178,7 @@
   .own:hover {
     background: color-mix(in srgb, var(--ink) 5%, transparent);
   }
-  .mark {
+  .sign {
     display: grid;
     place-items: center;
     height: 28px;

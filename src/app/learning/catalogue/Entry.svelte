@@ -54,7 +54,7 @@
 </script>
 
 <li class={['entry', entry.kind, status.is, { next: isNext }]}>
-  <span class="mark number" aria-hidden="true">
+  <span class="sign number" aria-hidden="true">
     {#if status.is === 'finished'}<Icon name="tick" />
     {:else if number === undefined}<Icon name={ICONS[entry.kind]} />
     {:else}{number}{/if}
@@ -132,7 +132,7 @@
   .entry.next {
     background: color-mix(in srgb, var(--accent) 7%, transparent);
   }
-  .mark {
+  .sign {
     position: relative;
     display: grid;
     place-items: center;
@@ -145,19 +145,19 @@
     font-weight: 620;
     line-height: 1;
   }
-  .entry:not(.lesson) .mark {
+  .entry:not(.lesson) .sign {
     border-radius: 8px;
   }
-  .started .mark,
-  .next .mark {
+  .started .sign,
+  .next .sign {
     border-color: var(--accent);
     color: var(--accent);
   }
-  .next .mark {
+  .next .sign {
     background: var(--accent);
     color: var(--on-accent);
   }
-  .finished .mark {
+  .finished .sign {
     border-color: var(--ready);
     background: var(--ready);
     color: var(--paper);

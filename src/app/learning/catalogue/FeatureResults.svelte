@@ -52,7 +52,7 @@
             target={feature.opensSession ? linkTarget() : undefined}
             onclick={(event) => follow(event, feature)}
           >
-            <span class="mark" aria-hidden="true"><CatalogueIcon name="arrow" /></span>
+            <span class="sign" aria-hidden="true"><CatalogueIcon name="arrow" /></span>
             <span>
               <b><Highlighted text={feature.title} {query} /></b>
               <small><Highlighted text={feature.about} {query} /></small>
@@ -77,7 +77,7 @@
   a:hover {
     background: color-mix(in srgb, var(--ink) 5%, transparent);
   }
-  .mark {
+  .sign {
     display: grid;
     place-items: center;
     height: 28px;

@@ -16,17 +16,19 @@
 
 <h3>{words.earlier}</h3>
 <ul>
-  {#each all.slice(0, limit) as record (record)}
-    {@const name = parseIncidentId(record.id)}
+  {#each all.slice(0, limit) as summary (summary)}
+    {@const name = parseIncidentId(summary.id)}
     {#if name}
       <li>
-        <a href={addressOfLesson(record.id)} target={linkTarget()}>
+        <a href={addressOfLesson(summary.id)} target={linkTarget()}>
           {words.incident(incidentCodeOf(name))}
         </a>
-        {#if record.outcome === 'solved'}
-          <span class="solved">{words.result(formatClock(record.recoveryMs), record.failed)}</span>
-        {:else}<span>{words.outcomes[record.outcome]}</span>{/if}
-        <small>{words.level(name.level)} · {i18n.current.date(record.at)}</small>
+        {#if summary.outcome === 'solved'}
+          <span class="solved">
+            {words.result(formatClock(summary.recoveryMs), summary.failed)}
+          </span>
+        {:else}<span>{words.outcomes[summary.outcome]}</span>{/if}
+        <small>{words.level(name.level)} · {i18n.current.date(summary.at)}</small>
       </li>
     {/if}
   {/each}

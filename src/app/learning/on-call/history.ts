@@ -4,7 +4,7 @@ import { isObject } from '../../../lib/json.ts';
 import { storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
 
-export type IncidentRecord = {
+export type IncidentSummary = {
   /** The lesson id. */
   readonly id: string;
   /** When it was opened or ended, in real ms since 1970. */
@@ -14,7 +14,7 @@ export type IncidentRecord = {
   | { readonly outcome: 'solved'; readonly recoveryMs: number; readonly failed: number }
 );
 
-function isRecord(json: unknown): json is IncidentRecord {
+function isRecord(json: unknown): json is IncidentSummary {
   if (!isObject(json)) return false;
   const { id, at, outcome, recoveryMs, failed } = json;
   const isDate = typeof at === 'number' && !Number.isNaN(new Date(at).getTime());
@@ -24,18 +24,18 @@ function isRecord(json: unknown): json is IncidentRecord {
     : outcome === 'open' || outcome === 'given-up';
 }
 
-const stored = new StoredValue<readonly IncidentRecord[]>({
+const stored = new StoredValue<readonly IncidentSummary[]>({
   key: () => storageKey('kubarium.incidents'),
   empty: [],
   parse: (json) => (Array.isArray(json) ? json.filter(isRecord) : undefined),
 });
 
 /** Adds an incident or its result. A result is never replaced, since the learner then knows the cause. */
-function add(record: IncidentRecord): void {
+function add(summary: IncidentSummary): void {
   stored.update((all) => {
-    const known = all.find(({ id }) => id === record.id);
-    if (known && (known.outcome !== 'open' || record.outcome === 'open')) return all;
-    return [record, ...all.filter((each) => each !== known)].toSorted((a, b) => b.at - a.at);
+    const known = all.find(({ id }) => id === summary.id);
+    if (known && (known.outcome !== 'open' || summary.outcome === 'open')) return all;
+    return [summary, ...all.filter((each) => each !== known)].toSorted((a, b) => b.at - a.at);
   });
 }
 
@@ -43,7 +43,7 @@ export const incidentHistory = {
   add,
 
   /** The newest comes first. */
-  get all(): readonly IncidentRecord[] {
+  get all(): readonly IncidentSummary[] {
     return stored.current;
   },
 

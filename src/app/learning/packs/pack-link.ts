@@ -2,11 +2,11 @@
 import { linkTo } from '../../route/address.ts';
 import { packText, unpackText } from '../../session/share.ts';
 
-const mark = '#pack=';
+const prefix = '#pack=';
 /** Longer links break in many chats and learning platforms. */
 export const maxLinkLength = 8_000;
 
-export const fragmentOfPack = (text: string): string => mark + packText(text);
+export const fragmentOfPack = (text: string): string => prefix + packText(text);
 
 /** Returns undefined if the pack is too large for a link. */
 export function linkToPack(text: string): string | undefined {
@@ -16,6 +16,6 @@ export function linkToPack(text: string): string | undefined {
 
 /** Returns undefined if the link is damaged. */
 export function packInFragment(fragment: string): string | undefined {
-  const text = unpackText(fragment.slice(mark.length));
+  const text = unpackText(fragment.slice(prefix.length));
   return typeof text === 'string' ? text : undefined;
 }

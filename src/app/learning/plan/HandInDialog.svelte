@@ -16,7 +16,7 @@
   import { roundPoints } from './format.ts';
   import { messages } from './messages.ts';
   import { PlanProgress } from './plan-progress.svelte.ts';
-  import { planRecords } from './plan-records.ts';
+  import { planHistory } from './plan-history.ts';
   import { type SavedSubmission, saveSubmission } from './save-submission.ts';
   import { factsOf } from './task-facts.ts';
 
@@ -55,7 +55,7 @@
     problem = name === '' ? 'noName' : undefined;
     if (name === '') return nameField.focus();
     [isSaving, saved] = [true, undefined];
-    saved = await saveSubmission(plan, name, planRecords.learnerId.trim()).catch(() => undefined);
+    saved = await saveSubmission(plan, name, planHistory.learnerId.trim()).catch(() => undefined);
     isSaving = false;
     if (saved === undefined) problem = 'saveFailed';
   }
@@ -85,7 +85,7 @@
       {words.learnerId}
       <input
         maxlength={maxLearnerIdLength}
-        bind:value={planRecords.learnerId}
+        bind:value={planHistory.learnerId}
         onkeydown={saveOnEnter}
       />
     </label>

@@ -16,7 +16,7 @@
   import { messages } from './messages.ts';
   import { openPlanHandIn } from './open-hand-in.ts';
   import { PlanProgress } from './plan-progress.svelte.ts';
-  import { planRecords } from './plan-records.ts';
+  import { planHistory } from './plan-history.ts';
   import PlanChanges from './PlanChanges.svelte';
   import PlanWeeks from './PlanWeeks.svelte';
   import { factsOf } from './task-facts.ts';
@@ -38,7 +38,7 @@
   const others = $derived(library.plans.filter(({ id }) => id !== plan.id));
   const unsent = $derived(progress.unsent.length);
   const handInNote = $derived.by(() => {
-    const last = planRecords.lastHandInOf(plan.id);
+    const last = planHistory.lastHandInOf(plan.id);
     if (last === undefined) return unsent > 0 ? words.neverHandedIn : words.oneFile;
     return words.lastHandIn(formatTime(last.at), unsent);
   });

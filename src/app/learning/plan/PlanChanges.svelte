@@ -6,16 +6,16 @@
   import { formatDay } from './format.ts';
   import { messages } from './messages.ts';
   import { changesBetween, type PlanChange } from './plan-changes.ts';
-  import { planRecords } from './plan-records.ts';
+  import { planHistory } from './plan-history.ts';
   import { factsOf } from './task-facts.ts';
 
   let { plan, onread }: { plan: CoursePlan; onread: () => void } = $props();
 
   const words = $derived(messages.current);
-  const seen = $derived(planRecords.seenRevisionOf(plan.id));
+  const seen = $derived(planHistory.seenRevisionOf(plan.id));
 
   $effect(() => {
-    if (seen === undefined) planRecords.markSeen(plan);
+    if (seen === undefined) planHistory.markSeen(plan);
   });
 
   function describe(change: PlanChange): string {
@@ -32,7 +32,7 @@
   }
 
   function dismiss(): void {
-    planRecords.markSeen(plan);
+    planHistory.markSeen(plan);
     onread();
   }
 </script>

@@ -16,7 +16,7 @@
   const today = $derived(progress?.today ?? localDay());
   const schedule = $derived(progress?.schedule);
   const retired = $derived(plan.retired.filter((task) => progress?.work?.has(task.id)));
-  // A learning platform records a task only if its own menu has opened it.
+  // A learning platform history a task only if its own menu has opened it.
   const isLink = $derived(progress !== undefined && can.navigate);
 
   /** Numbers a week, unless the teacher has done so. */

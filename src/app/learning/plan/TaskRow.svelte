@@ -36,7 +36,7 @@
 </script>
 
 <li class={state}>
-  <span class="mark" style:--share={work?.share ?? 0} aria-hidden="true">
+  <span class="sign" style:--share={work?.share ?? 0} aria-hidden="true">
     {#if state === 'done'}<Icon name="tick" />{/if}
   </span>
   <div class="text">
@@ -64,23 +64,23 @@
   li:has(a):hover {
     background: color-mix(in srgb, var(--accent) 9%, transparent);
   }
-  .mark {
+  .sign {
     display: grid;
     place-items: center;
     height: 22px;
     border: 1.5px solid var(--rim);
     border-radius: 50%;
   }
-  .started .mark {
+  .started .sign {
     border-color: var(--accent);
     background: conic-gradient(var(--accent) calc(var(--share) * 1turn), transparent 0);
   }
-  .done .mark {
+  .done .sign {
     border-color: var(--ready);
     background: var(--ready);
     color: var(--paper);
   }
-  .mark :global(svg) {
+  .sign :global(svg) {
     width: 14px;
     fill: none;
     stroke: currentColor;

@@ -4,7 +4,7 @@ import { saver } from '../../state/sessions/saver.ts';
 import { localDay } from '../daily/days.ts';
 import { learningParts } from '../parts.ts';
 import { watchBestResults } from '../progress/best-results.ts';
-import { planRecords } from './plan-records.ts';
+import { planHistory } from './plan-history.ts';
 import { type Schedule, scheduleOf, type TaskState } from './schedule.ts';
 import { earnedPoints, loadPlanWork, type PlanWork } from './task-work.ts';
 
@@ -40,7 +40,7 @@ export class PlanProgress {
 
   /** The tasks with work that the last saved file lacks. */
   get unsent(): PlanTask[] {
-    const { stamps = {} } = planRecords.lastHandInOf(this.plan.id) ?? {};
+    const { stamps = {} } = planHistory.lastHandInOf(this.plan.id) ?? {};
     return [...tasksOf(this.plan), ...this.plan.retired].filter(({ id }) => {
       const stamp = this.work?.get(id)?.stamp;
       return stamp !== undefined && stamp !== stamps[id];

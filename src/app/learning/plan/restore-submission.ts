@@ -9,7 +9,7 @@ import { usedHelp } from '../help/used-help.ts';
 import { learningParts } from '../parts.ts';
 import { markFinished } from '../progress/finished.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
-import { planRecords } from './plan-records.ts';
+import { planHistory } from './plan-history.ts';
 import { entryOf } from './task-facts.ts';
 
 /** Replaces nothing. Returns the number of results that were added. */
@@ -19,7 +19,7 @@ export async function restoreSubmission({
   work,
 }: ReadSubmission): Promise<number> {
   progress.name ||= name;
-  planRecords.learnerId ||= learnerId;
+  planHistory.learnerId ||= learnerId;
   let added = 0;
   for (const { kind, lesson, text, problem } of work) {
     if (problem !== undefined) continue;

@@ -10,7 +10,7 @@ import { download } from '../../ui/download.ts';
 import type { ExamAttempt } from '../parts.ts';
 import { createResult, fileNameParts } from '../progress/result-file.ts';
 import { fitSubmission } from './fit-submission.ts';
-import { planRecords } from './plan-records.ts';
+import { planHistory } from './plan-history.ts';
 import { earnedPoints, loadPlanWork } from './task-work.ts';
 
 export interface SavedSubmission {
@@ -59,7 +59,7 @@ export async function saveSubmission(
   const tooLarge = new Set(leftOut.map(({ task }) => task));
   const sent = tasks.filter((task) => !tooLarge.has(task) && !unloaded.has(task));
   const stamps = Object.fromEntries(sent.map((task) => [task.id, work.get(task.id)?.stamp]));
-  planRecords.addHandIn(id, { at, stamps });
+  planHistory.addHandIn(id, { at, stamps });
   const points = earnedPoints(work, tasksOf(plan));
   return { fileName, points, tooLarge: [...tooLarge], unloaded: [...unloaded] };
 }

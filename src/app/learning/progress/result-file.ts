@@ -59,14 +59,14 @@ export async function createResult(
   const { session, reached = [], grade, edition, release } = work;
   const { lesson } = module;
   // Other branches are private, so they are left out.
-  const { branches: _branches, at: _at, record, ...history } = session;
-  const { end: _end, ...kept } = record ?? {};
+  const { branches: _branches, at: _at, record: savedState, ...history } = session;
+  const { end: _end, ...kept } = savedState ?? {};
   const assignment = lesson.id.startsWith('assignment-')
     ? (await import('../packs/carried-assignment.ts')).filesToCarry(lesson.id)
     : undefined;
   const file = {
     ...history,
-    ...(record === undefined ? {} : { record: kept as typeof record }),
+    ...(savedState === undefined ? {} : { record: kept as typeof savedState }),
     assignment,
     result: {
       name: name.trim(),

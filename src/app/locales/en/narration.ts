@@ -4,7 +4,7 @@ import { reasonText } from '../reasons.ts';
 import { setupSentences } from './setup-narration.ts';
 import {
   SCRIPTED_FAULT_USER,
-  type Mark,
+  type StyledText,
   type Phrase,
   type Piece,
   type Sentence,
@@ -17,7 +17,7 @@ import {
   labels,
   machine,
   machinesOf,
-  mark,
+  objectName,
   programOf,
   reason,
   say,
@@ -36,7 +36,7 @@ function who(activity: Activity): Phrase {
   if (isYou(activity)) return [{ text: 'You', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: 'A simulated fault', tone: 'who' }];
   if (activity.by === 'provider') return [{ text: 'The provider', tone: 'who' }];
-  const program: Mark = { text: programOf(activity.by), tone: 'who' };
+  const program: StyledText = { text: programOf(activity.by), tone: 'who' };
   if (program.text !== 'kubelet') return [program];
   const machines = machinesOf(activity);
   const [first = ''] = machines;
@@ -68,7 +68,7 @@ function what({ things, count: many }: Activity): Phrase {
   const [first] = things;
   if (first === undefined) return ['an object'];
   if (many > 1) return [{ text: `${many} ${plural(first.kind)}`, tone: 'thing' }];
-  return first.kind === 'Node' ? [mark(first)] : say`the ${first.kind} ${mark(first)}`;
+  return first.kind === 'Node' ? [objectName(first)] : say`the ${first.kind} ${objectName(first)}`;
 }
 
 const machines = (activity: Activity): Phrase =>

@@ -19,7 +19,7 @@ export const messages: Wording<PlacementWords> = {
   image: 'image',
   apiServer: 'API server',
   scheduler: 'scheduler',
-  storesRecord: 'stores a record',
+  storesSavedState: 'stores a record',
   chooses: 'chooses',
   pulls: 'pulls',
   starts: 'starts',

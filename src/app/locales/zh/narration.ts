@@ -16,7 +16,7 @@ import {
   labels,
   machine,
   machinesOf,
-  mark,
+  objectName,
   programOf,
   reason,
   say,
@@ -57,7 +57,7 @@ function what({ things, count: many }: Activity): Phrase {
   const [first] = things;
   if (first === undefined) return ['某个对象'];
   if (many > 1) return [{ text: `${many} 个 ${first.kind}`, tone: 'thing' }];
-  return first.kind === 'Node' ? [mark(first)] : say`${first.kind} ${mark(first)}`;
+  return first.kind === 'Node' ? [objectName(first)] : say`${first.kind} ${objectName(first)}`;
 }
 
 const machines = (activity: Activity): Phrase =>

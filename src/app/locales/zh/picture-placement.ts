@@ -19,7 +19,7 @@ export const messages: Wording<PlacementWords> = {
   image: '镜像',
   apiServer: 'API 服务器',
   scheduler: '调度器',
-  storesRecord: '保存记录',
+  storesSavedState: '保存记录',
   chooses: '选择节点',
   pulls: '拉取',
   starts: '启动',

@@ -11,7 +11,7 @@ import {
   importResult,
   importRunning,
 } from '../../exams/sitting/transfer.ts';
-import { planRecords } from '../../learning/plan/plan-records.ts';
+import { planHistory } from '../../learning/plan/plan-history.ts';
 import { usedHelp } from '../../learning/help/used-help.ts';
 import { incidentHistory } from '../../learning/on-call/history.ts';
 import { readOwnPlan } from '../../../worker/for-plans.ts';
@@ -85,7 +85,7 @@ export const parts = {
   },
   exams: { export: exportResults, import: eachItem(importResult) },
   runningExams: { export: exportRunning, import: eachItem(importRunning) },
-  planRecords: { export: planRecords.export, import: async (json) => planRecords.import(json) },
+  planRecords: { export: planHistory.export, import: async (json) => planHistory.import(json) },
   help: { export: usedHelp.export, import: async (json) => usedHelp.import(json) },
   incidents: {
     export: () => incidentHistory.all,

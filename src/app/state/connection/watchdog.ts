@@ -201,9 +201,9 @@ export class Watchdog {
 
 /** Returns a session that ends just before a time. */
 function sessionBefore(session: SessionFile, end: number): SessionFile {
-  // The saved time and the record belong to the old end. The record's choices still apply.
-  const { at: _at, record, lesson, ...rest } = session;
-  const book = record ? { ...session.book, ...record.book } : session.book;
+  // The saved time and state belong to the old end. The saved state's choices still apply.
+  const { at: _at, record: savedState, lesson, ...rest } = session;
+  const book = savedState ? { ...session.book, ...savedState.book } : session.book;
   const isEarlier = ({ at }: { readonly at: number }) => at < end;
   return {
     ...rest,

@@ -44,8 +44,8 @@ export function sessionAsShown(whole: SessionFile): SessionFile {
   const { at, branches: _branches, lesson: _lesson, ...session } = whole;
   if (at === undefined) return session;
   // The record belongs to the old end, but its choices still apply.
-  const { record, ...rest } = session;
-  const book = record ? { ...session.book, ...record.book } : session.book;
+  const { record: savedState, ...rest } = session;
+  const book = savedState ? { ...session.book, ...savedState.book } : session.book;
   const inputs = session.inputs.filter((input) => input.at <= at);
   return { ...rest, inputs, until: at, ...(book && { book }) };
 }

@@ -79,10 +79,13 @@ export function nodeButtons(model: SceneModel, labels: Labels): FigureButton[] {
 }
 
 /** Returns the newest first. They include commands after the shown time, which an author may have tried out. */
-export function recentButtons({ inputs, record }: SessionFile, model: SceneModel): FigureButton[] {
+export function recentButtons(
+  { inputs, record: savedState }: SessionFile,
+  model: SceneModel,
+): FigureButton[] {
   const commands = inputs
     .flatMap(({ at, input }) =>
-      input.type === 'line' && !record?.failed.includes(at) ? input.text.trim() : [],
+      input.type === 'line' && !savedState?.failed.includes(at) ? input.text.trim() : [],
     )
     .filter((line) => !NEEDS_INPUT.test(line))
     .map((line) => withLookups(line, model))

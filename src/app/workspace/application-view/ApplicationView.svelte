@@ -203,12 +203,12 @@
     return key ?? row;
   }
 
-  /** Returns what the arrow of an assumed call or the mark of a stand-in says, and its image. */
+  /** Returns what the arrow of an assumed call or the sign of a stand-in says, and its image. */
   function assumptionOf(
     key: string | undefined,
   ): { text: string; image: string; field?: 'calls' } | undefined {
-    const mark = layout?.standIns.find((each) => each.key === key);
-    if (mark) return { text: messages.current.standInFor(mark.image), image: mark.image };
+    const sign = layout?.standIns.find((each) => each.key === key);
+    if (sign) return { text: messages.current.standInFor(sign.image), image: sign.image };
     const row = rows.find((each) => each.key === key);
     if (row?.image === undefined) return undefined;
     return { text: `${row.title} · ${row.facts}`, image: row.image, field: 'calls' };

@@ -150,7 +150,7 @@
       {/each}
     </g>
     {#each layout.standIns as { key, x, y, width, height } (key)}
-      <g class="stand-in-mark" data-key={key} transform="translate({x},{y})">
+      <g class="stand-in-sign" data-key={key} transform="translate({x},{y})">
         <rect class="target" {width} {height} />
         <path class="diamond" d="M{width / 2 - 5} {height / 2}l5-5 5 5-5 5z" />
       </g>

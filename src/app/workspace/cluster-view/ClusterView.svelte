@@ -337,8 +337,8 @@
   function keyAt(event: MouseEvent): string | undefined {
     const dot = renderer?.hit(pointOf(event));
     if (dot !== undefined) return dot;
-    const mark = (event.target as Element).closest('[data-key]');
-    return mark?.getAttribute('data-key') ?? undefined;
+    const sign = (event.target as Element).closest('[data-key]');
+    return sign?.getAttribute('data-key') ?? undefined;
   }
 
   const isMark = (key: string | undefined): key is string =>

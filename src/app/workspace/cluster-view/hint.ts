@@ -19,8 +19,8 @@ export function hintFor(key: string | undefined): { text: string; meaning: strin
     };
   }
   const labels = flagsOf(pod.labels).map(({ text }) => text);
-  const mark = hasStandIn(pod) ? `  ${i18n.current.standIn}` : '';
-  const facts = `${pod.ready}  ${pod.status}  ${pod.ip ?? ''}${mark}`;
+  const sign = hasStandIn(pod) ? `  ${i18n.current.standIn}` : '';
+  const facts = `${pod.ready}  ${pod.status}  ${pod.ip ?? ''}${sign}`;
   return {
     text: [pod.name, facts, cpuSigns().get(key), labels.join('  ')].filter(Boolean).join('\n'),
     meaning: '',

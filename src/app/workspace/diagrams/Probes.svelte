@@ -26,8 +26,8 @@
   );
 </script>
 
-{#snippet mark(result: ProbeAttempt['result'])}
-  <svg class="mark {result}" viewBox="-6 -6 12 12">
+{#snippet sign(result: ProbeAttempt['result'])}
+  <svg class="sign {result}" viewBox="-6 -6 12 12">
     {#if result === 'failure'}<path d="M-4-4 4 4M4-4-4 4" />{:else}<circle r="3.6" />{/if}
   </svg>
 {/snippet}
@@ -58,7 +58,7 @@
                 <span class="start" style:left={left(at)}></span>
               {/each}
               {#each track.attempts as { at, result } (at)}
-                <span class="attempt" style:left={left(at)}>{@render mark(result)}</span>
+                <span class="attempt" style:left={left(at)}>{@render sign(result)}</span>
               {/each}
             </div>
             <div class="counter" class:toned={failures > 0} class:quiet={failures === 0}>
@@ -91,9 +91,9 @@
     <span>{messages.current.ago((now - data.from) / 1000)}</span><span>{messages.current.now}</span>
   </div>
   <div class="legend quiet small">
-    <span>{@render mark('success')}{words.results.success}</span>
-    <span>{@render mark('failure')}{words.results.failure}</span>
-    {#if hasErrors}<span>{@render mark('error')}{words.results.error}</span>{/if}
+    <span>{@render sign('success')}{words.results.success}</span>
+    <span>{@render sign('failure')}{words.results.failure}</span>
+    {#if hasErrors}<span>{@render sign('error')}{words.results.error}</span>{/if}
     {#if containers.some(({ starts }) => starts.length > 0)}
       <span><span class="start"></span>{words.start}</span>
     {/if}
@@ -146,7 +146,7 @@
     width: clamp(0.45em, 110% / var(--slots), 1.1em);
     transform: translate(-50%, -50%);
   }
-  .mark {
+  .sign {
     width: 100%;
     stroke-width: 2.2;
     stroke-linecap: round;
@@ -203,7 +203,7 @@
   .legend > span {
     gap: 0.3em;
   }
-  .legend .mark {
+  .legend .sign {
     width: 1em;
   }
   .legend .start {

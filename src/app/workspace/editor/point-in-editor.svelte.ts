@@ -28,12 +28,12 @@ export function pointInEditor({ code }: ManifestEditor, host: HTMLElement): () =
   const linesOf = (pointed: Referent): number[] =>
     [...referents()].flatMap(([line, referent]) => (matches(pointed, referent) ? line : []));
 
-  const marks = code.createDecorationsCollection();
+  const decorations = code.createDecorationsCollection();
   $effect(() => {
     const { pointed } = selection;
     // The cursor shows its own line.
     const lines = pointed && !selection.isPointedFrom(code) ? linesOf(pointed) : [];
-    marks.set(
+    decorations.set(
       lines.map((line) => ({
         range: { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: 1 },
         options: {
@@ -77,7 +77,7 @@ export function pointInEditor({ code }: ManifestEditor, host: HTMLElement): () =
   return () => {
     for (const listener of listeners) listener.dispose();
     for (const stop of stops) stop();
-    marks.clear();
+    decorations.clear();
     point();
   };
 }

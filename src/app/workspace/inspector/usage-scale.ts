@@ -13,7 +13,7 @@ export function amountText(resource: Resource, amount: number): string {
   return amount >= 1024 ? `${Math.round(amount / 1024)}Ki` : `${amount} B`;
 }
 
-/** Returns the amount at a bar's end. Without a limit it doubles, so that the request's mark rarely moves. */
+/** Returns the amount at a bar's end. Without a limit it doubles, so that the request's sign rarely moves. */
 export function scaleOf(
   resource: Resource,
   { used = 0, request = 0, limit }: ResourceUsage,

@@ -144,9 +144,9 @@
       <p>{messages.closeUpLegend}</p>
       <h3>{messages.legend}</h3>
       <ul>
-        {#each LEGEND as [word, mark] (word)}
+        {#each LEGEND as [word, sign] (word)}
           <li>
-            <svg viewBox="0 0 40 24" aria-hidden="true">{@render mark()}</svg>
+            <svg viewBox="0 0 40 24" aria-hidden="true">{@render sign()}</svg>
             {messages[word]}
           </li>
         {/each}

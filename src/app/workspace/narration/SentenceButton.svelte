@@ -10,8 +10,8 @@
 
   /** Returns the key of the object under the pointer, or else of the sentence's first object. */
   function keyAt(event: Event): string | undefined {
-    const mark = (event.target as Element).closest('[data-thing]');
-    return mark?.getAttribute('data-thing') ?? activity.things[0]?.key;
+    const sign = (event.target as Element).closest('[data-thing]');
+    return sign?.getAttribute('data-thing') ?? activity.things[0]?.key;
   }
 </script>
 

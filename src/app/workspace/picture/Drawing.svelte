@@ -5,7 +5,12 @@
   import type { Picture } from '../../../lib/picture/picture.ts';
   import type { PictureLayout } from '../../../lib/picture/shapes.ts';
   import { textFormOf } from '../../../lib/picture/text-form.ts';
-  import { drawPicture, type Marks, markShapes, originOf } from '../../../scene/picture/draw.ts';
+  import {
+    drawPicture,
+    type Highlights,
+    highlightShapes,
+    originOf,
+  } from '../../../scene/picture/draw.ts';
   import { tracePaths } from '../../../scene/picture/motion.ts';
   import '../../../scene/picture/picture.css';
   import { selection } from '../../state/selection.svelte.ts';
@@ -65,7 +70,7 @@
   const focusedShape = $derived(
     line && (layout?.shapes.find(({ id }) => id === line.id) ?? shapeOfKey(line.key, layout))?.id,
   );
-  const marks = $derived<Marks>({
+  const highlights = $derived<Highlights>({
     later: new Set(
       picture.moments
         .filter(({ number }) => number > (shownPicture.playing ?? Infinity))
@@ -84,7 +89,7 @@
     drawnScene = layout && scene;
     if (layout === undefined) return undefined;
     drawPicture(svg, layout, room, {
-      ...untrack(() => marks),
+      ...untrack(() => highlights),
       isAnimated,
       versions: chartVersions(),
     });
@@ -94,7 +99,7 @@
     shownPicture.layout = layout;
     return () => (shownPicture.picture = shownPicture.layout = undefined);
   });
-  $effect(() => markShapes(svg, marks));
+  $effect(() => highlightShapes(svg, highlights));
 
   let needed = { scene: '', height: 0 };
   $effect(() => {

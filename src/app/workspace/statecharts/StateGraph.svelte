@@ -152,7 +152,7 @@
         </span>
         {#if hasIds}<code>{id}</code>{/if}
         {#if count > 0}<span class="count number">{shorten(count)}</span>{/if}
-        {#if armed.includes(id)}<span class="mark"></span>{/if}
+        {#if armed.includes(id)}<span class="sign"></span>{/if}
       </button>
     {/each}
   </div>
@@ -259,7 +259,7 @@
     color: var(--quiet);
   }
   .count,
-  .mark {
+  .sign {
     position: absolute;
     top: -11px;
     height: 15px;
@@ -278,7 +278,7 @@
     text-align: center;
   }
   /* A pause sign. */
-  .mark {
+  .sign {
     top: -9px;
     left: -7px;
     background:

@@ -110,7 +110,7 @@
   const buckets = $derived(bucketsOf(ticks, scale));
   const shapes = $derived(shapesOf(buckets, RAIL));
   const strands = $derived(layOutBranches(others, scale, room, widthOf));
-  const marks = $derived(
+  const signs = $derived(
     marksOf(scale, end, room).filter((at) =>
       strands.every((strand) => Math.abs(scale.toX(at) - strand.from - BEND / 2) > 26),
     ),
@@ -190,7 +190,7 @@
   onfocusout={() => (hasKeyboardFocus = false)}
 >
   <div class="ruler number" class:branched={lanes > 0} aria-hidden="true">
-    {#each isHovered || isDragging || hasKeyboardFocus ? marks : [] as at (at)}
+    {#each isHovered || isDragging || hasKeyboardFocus ? signs : [] as at (at)}
       <span style:left="{Math.max(18, PAD + Math.round(scale.toX(at)))}px">{formatClock(at)}</span>
     {/each}
   </div>

@@ -1,4 +1,4 @@
-/** Merges ticks that would overlap into buckets, one per mark on the timeline. */
+/** Merges ticks that would overlap into buckets, one per sign on the timeline. */
 import type { Tick } from '../../../worker/protocol.ts';
 import type { TimeScale } from './scale.ts';
 
@@ -20,7 +20,7 @@ const RANK: readonly Tick['kind'][] = [
   'created',
 ];
 
-/** Returns a kind's rank. It also sets the mark's height, so kinds differ in more than colour. */
+/** Returns a kind's rank. It also sets the sign's height, so kinds differ in more than colour. */
 export const rankOf = (kind: Tick['kind']): number => RANK.indexOf(kind);
 
 export const BUCKET_WIDTH = 5;

@@ -57,7 +57,7 @@ const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600].map((each) =>
 
 /** Returns the times to label under the track, at least `apart` pixels apart. */
 export function marksOf(scale: TimeScale, until: number, width: number, apart = 84): number[] {
-  const marks: number[] = [];
+  const signs: number[] = [];
   let last = -apart;
   for (let x = 0; x < width - 30; x += 6) {
     if (x - last < apart) continue;
@@ -65,10 +65,10 @@ export function marksOf(scale: TimeScale, until: number, width: number, apart = 
     if (at === undefined || at > until) continue;
     const place = scale.toX(at);
     if (place - last < apart) continue;
-    marks.push(at);
+    signs.push(at);
     last = place;
   }
-  return marks;
+  return signs;
 }
 
 /** Returns the roundest time in a range. */

@@ -4,7 +4,7 @@
   import { formatClock } from '../../ui/format-time.ts';
   import {
     failureMarks,
-    placeMarks,
+    placeSigns,
     rateIn,
     stackedPaths,
     versionColour,
@@ -47,8 +47,8 @@
   );
   /** An incident cannot be rewound to the failures before its start. */
   const earliest = $derived(period?.scope === 'incident' ? period.since : 0);
-  const marks = $derived(
-    placeMarks(
+  const signs = $derived(
+    placeSigns(
       failureMarks(buckets, scale, 4.5 * em).filter(({ since }) => since >= earliest),
       width,
       em,
@@ -76,7 +76,7 @@
       {versionLabel(version)}
     </text>{/each}
 </svg>
-{#each marks as { left, right, x, count, since, first }, index (index)}
+{#each signs as { left, right, x, count, since, first }, index (index)}
   <button
     class="failure"
     class:uncounted={first.sentAt > now || (period && since !== period.since)}

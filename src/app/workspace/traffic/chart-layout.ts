@@ -20,7 +20,7 @@ export interface ChartColumn extends Extent {
 }
 
 /** Failed requests that are close together. */
-export interface FailureMark extends Extent {
+export interface FailureSign extends Extent {
   readonly count: number;
   /** The start of the period that counts them. */
   readonly since: number;
@@ -143,44 +143,44 @@ export function latencyPath(
   return parts.join('');
 }
 
-/** Returns the marks from left to right. Failures of one period share a mark if less than `gap` pixels apart. */
+/** Returns the signs from left to right. Failures of one period share a sign if less than `gap` pixels apart. */
 export function failureMarks(
   buckets: readonly TrafficBucket[],
   scale: ChartScale,
   gap: number,
-): FailureMark[] {
-  const marks: FailureMark[] = [];
+): FailureSign[] {
+  const signs: FailureSign[] = [];
   for (const { failure: first, failedSince = {}, until } of buckets) {
     if (first === undefined) continue;
     for (const [key, count] of Object.entries(failedSince)) {
       const since = Number(key);
       const left = Math.round(scale.toX(first.endedAt));
       const right = count === 1 ? left : Math.round(scale.toX(until));
-      const index = marks.findLastIndex((mark) => mark.since === since);
-      const last = marks[index];
+      const index = signs.findLastIndex((sign) => sign.since === since);
+      const last = signs[index];
       if (last === undefined || left - last.right >= gap)
-        marks.push({ left, right, count, since, first });
-      else marks[index] = { ...last, right, count: last.count + count };
+        signs.push({ left, right, count, since, first });
+      else signs[index] = { ...last, right, count: last.count + count };
     }
   }
-  return marks;
+  return signs;
 }
 
-/** Centres each mark's label over it, or as near as the later labels allow. Drops those without room. */
-export function placeMarks(
-  marks: readonly FailureMark[],
+/** Centres each sign's label over it, or as near as the later labels allow. Drops those without room. */
+export function placeSigns(
+  signs: readonly FailureSign[],
   width: number,
   em: number,
-): (FailureMark & { readonly x: number })[] {
+): (FailureSign & { readonly x: number })[] {
   let free = width;
-  return marks
+  return signs
     .toReversed()
-    .flatMap((mark) => {
-      const half = (1.2 + 0.35 * String(mark.count).length) * em;
-      const x = Math.min(free - half, Math.max(half, (mark.left + mark.right) / 2));
-      if (x < half || x < mark.left - 2 * half) return [];
+    .flatMap((sign) => {
+      const half = (1.2 + 0.35 * String(sign.count).length) * em;
+      const x = Math.min(free - half, Math.max(half, (sign.left + sign.right) / 2));
+      if (x < half || x < sign.left - 2 * half) return [];
       free = x - half;
-      return { ...mark, x };
+      return { ...sign, x };
     })
     .reverse();
 }

@@ -2,10 +2,10 @@
 import type { Process } from '../../processes/process.ts';
 import {
   cgroupPathOf,
-  type ContainerRecord,
+  type ContainerInfo,
   commandOf,
   firstHostIdOf,
-  type RuntimeRecords,
+  type RuntimeIndex,
 } from '../namespaces.ts';
 
 /** The memory that has run out: a container's or a Pod's limit, or the whole machine's. */
@@ -13,7 +13,7 @@ export interface MemoryShortage {
   readonly scope: 'container' | 'pod' | 'machine';
   readonly limitBytes: number;
   /** The container whose allocation found no memory. */
-  readonly cause: ContainerRecord;
+  readonly cause: ContainerInfo;
 }
 
 /** The adjustments that these programs of a machine give themselves. */
@@ -24,18 +24,18 @@ const ownAdjustments: ReadonlyMap<string, number> = new Map([
 ]);
 const pauseAdjustment = -998;
 
-const containerOf = (process: Process, runtime?: RuntimeRecords): ContainerRecord | undefined =>
+const containerOf = (process: Process, runtime?: RuntimeIndex): ContainerInfo | undefined =>
   runtime?.containers.get(process.container ?? '');
 
 /** Returns the value of /proc/PID/oom_score_adj. */
-export function oomAdjustmentOf(process: Process, runtime: RuntimeRecords | undefined): number {
+export function oomAdjustmentOf(process: Process, runtime: RuntimeIndex | undefined): number {
   if (process.container === undefined) return ownAdjustments.get(process.program.name) ?? 0;
   if (runtime?.sandboxes.has(process.container)) return pauseAdjustment;
   return containerOf(process, runtime)?.config.oomScoreAdjust ?? 0;
 }
 
 /** Returns the value of /proc/PID/oom_score: 666 without memory and adjustment, and at most 2,000. */
-export function oomScoreOf(process: Process, runtime: RuntimeRecords | undefined): number {
+export function oomScoreOf(process: Process, runtime: RuntimeIndex | undefined): number {
   const adjustment = oomAdjustmentOf(process, runtime);
   if (adjustment === -1_000) return 0;
   const bytes = containerOf(process, runtime)?.memory.bytesOf(process) ?? 0;
@@ -44,7 +44,7 @@ export function oomScoreOf(process: Process, runtime: RuntimeRecords | undefined
 }
 
 /** Returns a container's processes, the largest first. */
-function processesOf({ id, process, memory }: ContainerRecord): Process[] {
+function processesOf({ id, process, memory }: ContainerInfo): Process[] {
   return [...(process?.machine.processes.values() ?? [])]
     .filter(({ container }) => container === id)
     .toSorted((a, b) => memory.bytesOf(b) - memory.bytesOf(a));
@@ -54,9 +54,9 @@ const kB = (bytes: number): string => `${Math.floor(bytes / 4096) * 4}kB`;
 
 /** Logs that the kernel kills a container. Call it while the container still runs. */
 export function logOomKill(
-  container: ContainerRecord,
+  container: ContainerInfo,
   { scope, limitBytes, cause }: MemoryShortage,
-  runtime: RuntimeRecords,
+  runtime: RuntimeIndex,
 ): void {
   const processes = processesOf(container);
   const [victim] = processes;

@@ -18,7 +18,7 @@ export interface PlacementWords {
   image: [];
   apiServer: [];
   scheduler: [];
-  storesRecord: [];
+  storesSavedState: [];
   chooses: [];
   pulls: [];
   starts: [];

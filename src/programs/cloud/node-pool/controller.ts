@@ -34,8 +34,8 @@ const slowPeriodMs = 5_000;
 
 const excludedLabel = 'node.kubernetes.io/exclude-from-external-load-balancers';
 
-/** The provider's record of a machine. */
-interface MachineRecord extends MachineSlot {
+/** The state of a machine, as the provider knows it. */
+interface PoolMachineState extends MachineSlot {
   readonly revision: number;
   phase: PoolMachinePhase;
   sinceMs: number;
@@ -54,7 +54,7 @@ export class PoolController {
   private readonly nodes: Informer<Node>;
   private readonly pool: PoolObject;
   private readonly nodeEvents: EventRecorder;
-  private machines: MachineRecord[];
+  private machines: PoolMachineState[];
   private unused: readonly MachineSlot[];
 
   constructor(loop: ControlLoop, running: readonly MachineSlot[], unused: readonly MachineSlot[]) {
@@ -120,7 +120,7 @@ export class PoolController {
     }
   }
 
-  private newRecord({ name, zone }: MachineSlot): MachineRecord {
+  private newRecord({ name, zone }: MachineSlot): PoolMachineState {
     const { revision } = this.pool.spec;
     return { name, zone, revision, phase: 'Creating', sinceMs: this.now, exists: false };
   }
@@ -134,7 +134,7 @@ export class PoolController {
       this.record(slot, 'CreatingMachine', `Creating ${slot.name} in ${slot.zone}${purpose}`);
       return;
     }
-    const machine = this.machines.find(({ name }) => name === change.name) as MachineRecord;
+    const machine = this.machines.find(({ name }) => name === change.name) as PoolMachineState;
     if (change.type === 'run') {
       this.enter(machine, 'Running');
       this.record(machine, 'NodeReady', `Node ${machine.name} is Ready`);
@@ -150,11 +150,11 @@ export class PoolController {
     this.pool.record({ type, reason, message, topic: name });
   }
 
-  private enter(machine: MachineRecord, phase: PoolMachinePhase): void {
+  private enter(machine: PoolMachineState, phase: PoolMachinePhase): void {
     Object.assign(machine, { phase, sinceMs: this.now, replaces: undefined, waitsFor: undefined });
   }
 
-  private *checkPower(machine: MachineRecord): Coroutine {
+  private *checkPower(machine: PoolMachineState): Coroutine {
     const { name, exists } = machine;
     const isOff =
       exists && !this.isReady(name) && (yield* this.client.command(name, 'status'))?.isOn === false;
@@ -181,12 +181,12 @@ export class PoolController {
     for (const write of writes) yield* this.client.write(write);
   }
 
-  private *create(machine: MachineRecord): Coroutine {
+  private *create(machine: PoolMachineState): Coroutine {
     if (machine.exists || this.now < machine.sinceMs + provisioningMs) return;
     machine.exists = (yield* this.client.command(machine.name, 'create')) !== undefined;
   }
 
-  private *drain(machine: MachineRecord): Coroutine {
+  private *drain(machine: PoolMachineState): Coroutine {
     const { name } = machine;
     if (this.now < (machine.nextEvictionMs ?? 0)) return;
     const node = this.nodes.store.get(name);
@@ -206,7 +206,7 @@ export class PoolController {
     if (wait.isRefused) machine.nextEvictionMs = this.now + slowPeriodMs;
   }
 
-  private *delete(machine: MachineRecord): Coroutine {
+  private *delete(machine: PoolMachineState): Coroutine {
     const { name, zone } = machine;
     const node = this.nodes.store.get(name);
     if (machine.exists) {
@@ -224,7 +224,7 @@ export class PoolController {
       yield* this.client.write(deleteNode(name));
   }
 
-  private statusOf(machine: MachineRecord): PoolMachine {
+  private statusOf(machine: PoolMachineState): PoolMachine {
     const { name, zone, revision, phase, sinceMs, stoppedMs, replaces } = machine;
     const message = machine.waitsFor ?? this.problemOf(machine);
     const since = formatTime(sinceMs);
@@ -240,7 +240,7 @@ export class PoolController {
     };
   }
 
-  private problemOf({ name, phase, stoppedMs }: MachineRecord): string | undefined {
+  private problemOf({ name, phase, stoppedMs }: PoolMachineState): string | undefined {
     if (this.isReady(name) || phase === 'Draining' || phase === 'Deleting') return undefined;
     if (stoppedMs !== undefined) return 'the machine is powered off';
     const hasNode = this.nodes.store.get(name) !== undefined;

@@ -34,7 +34,7 @@ export interface TileContext {
 const PADDING = 7;
 const GAP = 4;
 const DOT = 12;
-/** The room beside the name for the mark of a stand-in. */
+/** The room beside the name for the sign of a stand-in. */
 const MARK_ROOM = 13;
 const HEIGHTS = { worded: 33, ports: 33, line: 20 };
 /** The least room for the count and the Pods. */

@@ -50,7 +50,7 @@ function objectBox(object: ApiObject, items: Items, sheet: Sheet): Group {
     {
       ...partOf(object, context),
       names: [object.metadata.name, object.kind],
-      ...moments.marks('created', isNew ? first : undefined, object),
+      ...moments.signs('created', isNew ? first : undefined, object),
       removedIn: isDeleted(object, context) ? moments.at(last ?? 0) : undefined,
       padding: [10, 5],
       gap: 5,

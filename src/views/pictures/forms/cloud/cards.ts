@@ -62,14 +62,14 @@ export function balancerCard(facts: BalancerFacts, { moments }: Sheet): Group {
       text('title', say('loadBalancer')),
       text('name', address ?? '<pending>', { tone: address ? 'network' : 'waiting' }),
       releasedAt !== undefined &&
-        text('caption', common('deleted'), moments.marks('released', releasedAt, facts)),
+        text('caption', common('deleted'), moments.signs('released', releasedAt, facts)),
     ],
     {
       id: balancerId(facts),
       frame: address ? 'card' : 'outline',
       names: ['load-balancer', 'LoadBalancer', 'EXTERNAL-IP', ...(address ? [address] : [])],
       tone: 'network',
-      ...moments.marks('address', addressAt, facts),
+      ...moments.signs('address', addressAt, facts),
       removedIn: moments.badge('released', facts) ?? moments.at(releasedAt),
     },
   );
@@ -80,14 +80,14 @@ function hpaCard(facts: HpaFacts, sheet: Sheet): Group {
   const { spec, status } = hpa;
   const count = String(status?.desiredReplicas || (status?.currentReplicas ?? '?'));
   const [metric] = spec?.metrics ?? [];
-  const marks = sheet.moments.marks('scaled', facts.scaledAt, facts);
+  const signs = sheet.moments.signs('scaled', facts.scaledAt, facts);
   return card(
     [
       row([
         text('title', 'HPA'),
         metric && text('caption', metricText(metric, status?.currentMetrics?.[0])),
       ]),
-      row([text('caption', say('wantedPods')), changedText(count, countBefore?.toString(), marks)]),
+      row([text('caption', say('wantedPods')), changedText(count, countBefore?.toString(), signs)]),
       !isBrief(sheet) &&
         text('caption', say('limits', spec?.minReplicas ?? 1, spec?.maxReplicas ?? 1)),
     ],

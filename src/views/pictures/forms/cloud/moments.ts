@@ -71,8 +71,8 @@ export class Moments {
     return this.all.findLast(({ at }) => at <= time)?.id ?? beforeReplay;
   }
 
-  /** Returns the marks of a part that shows what happened to its owners at a time. */
-  marks(
+  /** Returns the signs of a part that shows what happened to its owners at a time. */
+  signs(
     id: string,
     time: Ms | undefined,
     ...owners: readonly object[]
@@ -86,9 +86,9 @@ export class Moments {
 export function changedText(
   now: string,
   before: string | undefined,
-  marks: Pick<Part, 'badge' | 'addedIn'>,
+  signs: Pick<Part, 'badge' | 'addedIn'>,
 ): Item {
-  const { badge, addedIn = beforeReplay } = marks;
+  const { badge, addedIn = beforeReplay } = signs;
   if (before === undefined || before === now) return text('name', now);
   return row([
     text('name', before, { removedIn: addedIn }),

@@ -19,7 +19,7 @@ export function stateTexts(node: PoolNode, sheet: Sheet): Text[] {
   const { phase, state, requestedAt, readyAt, offSince } = node;
   const hasTimes = context.fields.has('times') && !isBrief(sheet);
   const line = (phrase: Text['text'], tone: Tone, id: string, at: number | undefined): Text =>
-    text('caption', phrase, { tone, ...moments.marks(id, at, node) });
+    text('caption', phrase, { tone, ...moments.signs(id, at, node) });
   // Of several new or deleted nodes, only the one with the number tells its whole story.
   const tells = (id: string): boolean => moments.badge(id, node) !== undefined;
   const isGone = phase === 'Gone';
@@ -116,7 +116,7 @@ function verdictItem(node: PoolNode, sheet: Sheet): Item | false {
   const { context, moments } = sheet;
   const { report, unneededAt, phase } = node;
   if (!context.fields.has('verdicts')) return false;
-  const marks = { tone: 'accent', ...moments.marks('unneeded', unneededAt, node) } as const;
+  const signs = { tone: 'accent', ...moments.signs('unneeded', unneededAt, node) } as const;
   if (report === undefined || phase !== 'Running') return false;
   const { verdict, until, pod = '' } = report;
   if (verdict === 'Unneeded' || verdict === 'Removing') {
@@ -125,7 +125,7 @@ function verdictItem(node: PoolNode, sheet: Sheet): Item | false {
     const phrase = due
       ? say('removedIn', secondsBetween(now, due - epoch))
       : say('nodeVerdict', verdict);
-    return text('caption', phrase, marks);
+    return text('caption', phrase, signs);
   }
   const isUsual = verdict === 'HighUtilization' || verdict === 'AtMinimum';
   // The pool's card says what holds for all nodes.
@@ -151,7 +151,7 @@ export function nodeFrame(node: PoolNode, items: Items, { moments }: Sheet): Gro
     key: state && nodeId(name),
     names: [name, 'node'],
     tone: phase === 'Running' || phase === 'Gone' ? state?.fault && 'failed' : tone[phase],
-    ...moments.marks('node-requested', requestedAt, node),
+    ...moments.signs('node-requested', requestedAt, node),
     removedIn: moments.badge('node-removed', node) ?? moments.at(removedAt),
     padding: [10, 4],
     verticalAlign: 'start',

@@ -120,12 +120,12 @@ export function podBox(pods: PodGroup, node: PoolNode | undefined, sheet: Sheet)
     refused !== undefined &&
       text('caption', placement(refused.deletedAt ? 'evictionWaited' : 'evictionRefused'), {
         tone: 'failed',
-        ...moments.marks('refused', refusals.get(refused.pod.metadata.name), ...pods),
+        ...moments.signs('refused', refusals.get(refused.pod.metadata.name), ...pods),
       }),
   ].filter((line) => line !== undefined && line !== false);
   const left = ['evicted', 'evicted-next', 'deleted'].find((id) => moments.badge(id, ...pods));
   const arrivalId = isSuccessor ? 'successor' : 'scheduled';
-  const arrival = moments.marks(arrivalId, first.scheduledAt, ...pods);
+  const arrival = moments.signs(arrivalId, first.scheduledAt, ...pods);
   const isStacked = density.detail === 'narrow' || density.isAcross || lines.length > 1;
   return box('pod', [grid(isStacked ? 1 : 2, [nameText(pods, sheet), ...lines], { gap: [7, 0] })], {
     ...partOf(first.pod, context),
@@ -198,7 +198,7 @@ export function waitingBox(sheet: Sheet, isFlat: boolean): Group | undefined {
       names: ['Pending', ...pods.map(({ pod }) => pod.metadata.name)],
       tone: 'waiting',
       padding: [13, 4],
-      ...moments.marks('pending', first.createdAt, ...pods),
+      ...moments.signs('pending', first.createdAt, ...pods),
     });
   });
   const placed = groupBy(

@@ -27,12 +27,12 @@ function attachmentText(disk: DiskFacts, sheet: Sheet): Text | false {
   const { state, machine = '', attachedAt, detached, deletedAt } = disk;
   const { moments } = sheet;
   if (state === 'deleted')
-    return text('caption', common('deleted'), moments.marks('disk-deleted', deletedAt, disk));
+    return text('caption', common('deleted'), moments.signs('disk-deleted', deletedAt, disk));
   if (state === 'detached') return !detached && text('caption', say('notAttached'));
   if (state !== 'attached') return text('caption', say(state, machine), { tone: 'waiting' });
   return text('caption', say('attachedTo', machine), {
     tone: 'ready',
-    ...moments.marks('attached', attachedAt, disk),
+    ...moments.signs('attached', attachedAt, disk),
   });
 }
 
@@ -42,7 +42,7 @@ export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
   const size = changedText(
     diskSizeText(bytes),
     resized && diskSizeText(resized.from),
-    moments.marks('resized', resized?.at, disk),
+    moments.signs('resized', resized?.at, disk),
   );
   const [waiting] = podsWaitingFor(disk);
   const zone = hasZone && text('caption', disk.zone);
@@ -60,7 +60,7 @@ export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
         text(
           'caption',
           say('detachedFrom', detached.from),
-          moments.marks('detached', detached.at, disk),
+          moments.signs('detached', detached.at, disk),
         ),
       (disk.state === 'deleted' || tells('attached')) && attachmentText(disk, sheet),
       waiting &&
@@ -72,7 +72,7 @@ export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
       key: volume && !isDeleted(volume, context) ? volume.metadata.uid : undefined,
       names: ['disk', 'PersistentVolume', ...(volume ? [volume.metadata.name] : [])],
       tone: 'node',
-      ...moments.marks('provisioned', disk.provisionedAt, disk),
+      ...moments.signs('provisioned', disk.provisionedAt, disk),
       removedIn: moments.badge('disk-deleted', disk) ?? moments.at(disk.deletedAt),
       padding: [10, 4],
       gap: 0,
@@ -87,11 +87,11 @@ export function diskLinks(disk: DiskFacts, axis: 'x' | 'y', { moments }: Sheet):
   const to = (name: string) => ({ from: diskId(disk), to: nodeId(name), axis });
   const links: Link[] = [];
   if (detached && detached.from !== machine && state !== 'deleted') {
-    const { addedIn } = moments.marks('detached', detached.at, disk);
+    const { addedIn } = moments.signs('detached', detached.at, disk);
     links.push({ ...to(detached.from), style: 'dashed', isBroken: true, addedIn });
   }
   if (machine === undefined) return links;
-  const { addedIn } = moments.marks('attached', attachedAt, disk);
+  const { addedIn } = moments.signs('attached', attachedAt, disk);
   return [
     ...links,
     state === 'attached'

@@ -90,7 +90,7 @@ function machineTitle(sheet: Sheet, { machine, system }: FileHost): Group {
     !isOn && text('title', say('poweredOff'), { tone: 'failed' }),
     hasRebooted &&
       text('title', say('rebooted'), {
-        ...sheet.mark('rebooted', bootedAt, say('hasRebooted', machine)),
+        ...sheet.sign('rebooted', bootedAt, say('hasRebooted', machine)),
         tone: 'accent',
       }),
   ]);

@@ -65,7 +65,7 @@ function fileCard(sheet: Sheet, place: FileHost, file: NamedFile, isNamed: boole
       },
     );
   const change = changeOf(reading);
-  const mark: Part = change ? sheet.mark(change, modifiedAt, say(`${change}File`, path)) : {};
+  const sign: Part = change ? sheet.sign(change, modifiedAt, say(`${change}File`, path)) : {};
   const isReadable = sheet.has('lines') && !isSecretVolume(place, path);
   const lines = isReadable ? chooseLines(reading, keys, isNamed) : [];
   const content = contentOf(now?.text ?? '');
@@ -87,7 +87,7 @@ function fileCard(sheet: Sheet, place: FileHost, file: NamedFile, isNamed: boole
     {
       ...part,
       tone: change && (now ? 'accent' : 'quiet'),
-      badge: mark.badge,
+      badge: sign.badge,
       addedIn: change === 'created' ? change : undefined,
     },
   );

@@ -27,9 +27,9 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
     .filter(({ record }) => record.machine === machine && record.command === command);
   const last = events.findLast(({ record }) => record.event !== 'end')?.record;
   const wait = outcome !== 'done' && last?.event === 'wait' ? last.for : undefined;
-  const mark =
+  const sign =
     events.length > 0
-      ? sheet.mark('kubeadm', events.at(-1)?.at ?? 0, say('kubeadmRan', command))
+      ? sheet.sign('kubeadm', events.at(-1)?.at ?? 0, say('kubeadmRan', command))
       : {};
   // A phase with one part, such as `etcd local`, is traced only under that part's name.
   const finished = done.flatMap((phase) =>
@@ -47,7 +47,7 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
         [
           text('name', `kubeadm ${command}`),
           text('title', say(isPartial ? 'phasesDone' : (outcome ?? 'running')), {
-            ...mark,
+            ...sign,
             tone: isPartial ? 'quiet' : outcome && tones[outcome],
           }),
         ],

@@ -45,17 +45,17 @@ export function staticPodBox(sheet: Sheet, machine: Machine, pod: StaticPod): Gr
   const name = pod.name.replace(`-${machine.system.nodeName}`, '');
   const isRecent = startedAt >= sheet.context.changes.start;
   const moment = isRemoved ? state === 'stopped' && 'stopped' : state === 'running' && 'started';
-  const mark =
-    isRecent && moment ? sheet.mark(moment, startedAt + 1, say(`${moment}Pod`, name)) : {};
+  const sign =
+    isRecent && moment ? sheet.sign(moment, startedAt + 1, say(`${moment}Pod`, name)) : {};
   const { isNarrow, isLeast } = sheet.density;
   return card(
     [
       line(
         [
           !isNarrow && text('caption', say('staticPod')),
-          text('name', shorten(name, isLeast ? 14 : 24), { removedIn: isRemoved && mark.addedIn }),
+          text('name', shorten(name, isLeast ? 14 : 24), { removedIn: isRemoved && sign.addedIn }),
           text('caption', isLeast && state === 'running' ? '✓' : say(state), {
-            ...mark,
+            ...sign,
             tone: stateTones[state],
           }),
         ],
@@ -94,10 +94,10 @@ function nodeStatus(sheet: Sheet, node: Node): Item {
   const at = changes
     .writesOf(node)
     .findLast(({ previous }) => !previous || statusOf(previous as Node) !== now)?.at;
-  const mark =
-    before === now ? {} : sheet.mark('node', at ?? 0, say('nodeIs', node.metadata.name, now));
+  const sign =
+    before === now ? {} : sheet.sign('node', at ?? 0, say('nodeIs', node.metadata.name, now));
   return sheet.value(now, before === now ? undefined : before, {
-    ...mark,
+    ...sign,
     names: [now],
     tone: now === 'Ready' ? 'ready' : 'failed',
   });

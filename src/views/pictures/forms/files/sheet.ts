@@ -35,7 +35,7 @@ export class Sheet {
   }
 
   /** Returns the properties of a part that a moment changed. The first such part gets its number. */
-  mark(id: string, at: Ms, sentence: Phrase): Part {
+  sign(id: string, at: Ms, sentence: Phrase): Part {
     const isFirst = !this.moments.some((each) => each.id === id);
     if (isFirst) this.moments.push({ id, at: Math.max(at, this.context.changes.start), sentence });
     return { addedIn: id, badge: isFirst ? id : undefined };

@@ -49,15 +49,15 @@ export function serviceCard(
     );
   const { state = 'stopped', before = state, changedAt = 0, isEnabled, error } = service ?? {};
   const isNew = isInstalled && !(name in system.packages.before);
-  const mark =
-    isNew || before !== state ? sheet.mark('service', changedAt, say('serviceChanged', name)) : {};
+  const sign =
+    isNew || before !== state ? sheet.sign('service', changedAt, say('serviceChanged', name)) : {};
   const old = isNew ? say('notInstalled') : before === state ? undefined : say(before);
   return card(
     [
       line(
         [
           line([!isNarrow && role, text('name', name)]),
-          sheet.value(say(state), isNarrow ? undefined : old, { ...mark, tone: stateTones[state] }),
+          sheet.value(say(state), isNarrow ? undefined : old, { ...sign, tone: stateTones[state] }),
         ],
         { gap: isNarrow ? 7 : 12 },
       ),
@@ -93,8 +93,8 @@ export function settingCard(sheet: Sheet, { id, system }: Machine, name: Setting
   const verdict = (value = ''): Item | undefined =>
     needed && text('name', value === needed ? '✓' : '✗', { tone: toneOf(value) });
   const isChanged = now !== before;
-  const mark = isChanged
-    ? sheet.mark('setting', sheet.context.world.now, say('settingChanged'))
+  const sign = isChanged
+    ? sheet.sign('setting', sheet.context.world.now, say('settingChanged'))
     : {};
   const showsBoot = sheet.has('at-boot') && atBoot !== undefined;
   const minWidth = isNarrow ? 0 : 110;
@@ -105,7 +105,7 @@ export function settingCard(sheet: Sheet, { id, system }: Machine, name: Setting
         [
           showsBoot && text('caption', say('now')),
           sheet.value(wordOf(now), isChanged ? wordOf(before) : undefined, {
-            ...mark,
+            ...sign,
             tone: toneOf(now) ?? (isChanged ? 'accent' : undefined),
           }),
           verdict(now),
@@ -133,12 +133,12 @@ export function packagesCard(sheet: Sheet, { id, system: { packages } }: Machine
   const rows = ['kubeadm', 'kubelet', 'kubectl'].flatMap((name) => {
     const [now, before] = [packages.now[name], packages.before[name]];
     const isChanged = now?.version !== before?.version;
-    const mark = isChanged ? sheet.mark('installed', 0, say('installed', name)) : {};
+    const sign = isChanged ? sheet.sign('installed', 0, say('installed', name)) : {};
     const value = sheet.value(
       now?.version ?? say('notInstalled'),
       isChanged ? before?.version : undefined,
       {
-        ...mark,
+        ...sign,
         tone: isChanged ? 'accent' : now ? undefined : 'quiet',
       },
     );

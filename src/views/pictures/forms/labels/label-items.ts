@@ -13,7 +13,7 @@ export const isLabelChanged = ({ object, first = object }: History<Pod>, key: st
   valueIn(first, key) !== valueIn(object, key);
 
 /** Returns the label or its absence, below the value that it had before the moment `relabelled`. */
-export function labelItem(pod: History<Pod>, key: string, mark?: Text): Group {
+export function labelItem(pod: History<Pod>, key: string, sign?: Text): Group {
   const [now, before] = [valueIn(pod.object, key), valueIn(pod.first ?? pod.object, key)];
   const part = {
     field: { path: `metadata.labels.${key}` },
@@ -26,7 +26,7 @@ export function labelItem(pod: History<Pod>, key: string, mark?: Text): Group {
   return column(
     [
       before !== undefined && before !== now && labelPair(key, before, { removedIn: 'relabelled' }),
-      row([label, mark], { gap: 4, minHeight: 22 }),
+      row([label, sign], { gap: 4, minHeight: 22 }),
     ],
     { gap: 0 },
   );

@@ -112,8 +112,14 @@ export function strategyItems({ owner }: PlacedPod, { context }: FitFacts): Grou
 export function checksOn(node: NodeFacts, facts: FitFacts, density: Density): Check[] {
   const { context, focus } = facts;
   if (node.node === undefined) return [];
-  const marks = context.fields.has('verdicts') && !context.hidesCauses;
-  const drawing = new NodeChecks(node, node.node, marks ? focus?.pod : undefined, facts, density);
+  const showsVerdicts = context.fields.has('verdicts') && !context.hidesCauses;
+  const drawing = new NodeChecks(
+    node,
+    node.node,
+    showsVerdicts ? focus?.pod : undefined,
+    facts,
+    density,
+  );
   const has = (field: string): boolean => context.fields.has(field);
   const checks = [
     ...drawing.cordon(),
@@ -127,10 +133,10 @@ export function checksOn(node: NodeFacts, facts: FitFacts, density: Density): Ch
 }
 
 function check(items: Items, passes?: boolean): Check {
-  const mark =
+  const sign =
     passes !== undefined &&
     text('focus', passes ? '✓' : '✗', { tone: passes ? 'ready' : 'failed' });
-  return { item: row([...items, mark], { gap: 6, keepsSize: true }), passes };
+  return { item: row([...items, sign], { gap: 6, keepsSize: true }), passes };
 }
 
 class NodeChecks {

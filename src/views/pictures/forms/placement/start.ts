@@ -101,7 +101,7 @@ function record({ pod, machine }: PlacedPod): Group {
   return box(
     'card',
     [
-      text('caption', say('storesRecord'), { tone: 'accent' }),
+      text('caption', say('storesSavedState'), { tone: 'accent' }),
       heading(pod),
       row([text('caption', say('node')), node]),
     ],

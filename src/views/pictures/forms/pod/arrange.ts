@@ -49,8 +49,8 @@ export function arrange(
   options: InsideOptions,
 ): Arrangement {
   const { isTight, lineLength } = options;
-  const hasRecord = context.fields.has('record');
-  const hasNeighbours = hasRecord || sources.length > 0;
+  const hasSavedState = context.fields.has('record');
+  const hasNeighbours = hasSavedState || sources.length > 0;
   const hasKubelet =
     context.fields.has('kubelet') &&
     facts.view.node !== undefined &&
@@ -62,7 +62,7 @@ export function arrange(
   });
   const podId = partOf(facts.pod, context).id;
   const [only, second] = inside.containers;
-  const target = only && !second && !hasRecord ? only.id : podId;
+  const target = only && !second && !hasSavedState ? only.id : podId;
   const kubelet = hasKubelet && kubeletCard(facts, context);
   const links = [...inside.links, ...(kubelet ? kubeletLinks(facts, target, context) : [])];
   const isLost =
@@ -77,14 +77,14 @@ export function arrange(
   if (!hasNeighbours) return { root: row([kubelet, pod], { gap: 100 }), links };
 
   const isApiDown = isApiServerDown(context) && !context.hidesCauses;
-  if (hasRecord) {
+  if (hasSavedState) {
     const to = kubelet ? 'kubelet' : podId;
     links.push({ from: 'api-server', to, style: 'dashed', isBroken: isApiDown });
   }
   const actors = grid(
     isTight ? 1 : 2,
     [
-      hasRecord && recordCard(facts, isApiDown),
+      hasSavedState && recordCard(facts, isApiDown),
       kubelet && { ...kubelet, grows: true, minHeight: 90 },
     ],
     {

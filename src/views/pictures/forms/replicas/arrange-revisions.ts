@@ -231,12 +231,12 @@ function podPill(
   const deletion = deletionOf(pod);
   const removedIn = deletion && deletionCause(deletion);
   const name = isDense ? text('name', shortName(pod.object, 16)) : heading(pod.object);
-  const mark = text('caption', tone === 'ready' ? '✓' : '…', { tone });
+  const sign = text('caption', tone === 'ready' ? '✓' : '…', { tone });
   const isUsual = tone === 'ready' || tone === 'waiting';
   return box(
     'pod',
     [
-      row([name, isUsual && mark], { gap: 4 }),
+      row([name, isUsual && sign], { gap: 4 }),
       !isUsual && (removedIn ? { ...word, addedIn: removedIn, badge: removedIn } : word),
     ],
     {

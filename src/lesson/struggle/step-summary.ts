@@ -1,7 +1,7 @@
 /** The guesses and mistakes in each step of a handed-in session, as plain JSON. A replay finds them. */
 import type { CommandError } from './command-errors.ts';
 
-export interface StepRecord {
+export interface StepSummary {
   readonly step: string;
   /** Simulated ms, as are all times here. Absent if the step was done before a working cluster replaced it. */
   readonly begunAt?: number;

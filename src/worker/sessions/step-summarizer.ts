@@ -6,7 +6,7 @@ import type { Progress } from '../../lesson/progress/progress.ts';
 import { QuizProgress } from '../../lesson/progress/quiz-progress.ts';
 import type { StepProgress } from '../../lesson/progress/step-progress.ts';
 import { commandErrorOf } from '../../lesson/struggle/command-errors.ts';
-import type { StepMistake, StepRecord } from '../../lesson/struggle/step-record.ts';
+import type { StepMistake, StepSummary } from '../../lesson/struggle/step-summary.ts';
 import type { ScreenRecord } from '../../host/terminals/screen-report.ts';
 import { withoutSimplifications } from '../../lib/notes/format.ts';
 import { ownMoves, restoreOf } from '../../session/own-work.ts';
@@ -37,7 +37,7 @@ interface Failure {
   isIntended: boolean;
 }
 
-export class StepRecorder {
+export class StepSummarizer {
   private readonly progress: Progress | undefined;
   /** The line that is running, by terminal. */
   private readonly running = new Map<string, Line>();
@@ -111,15 +111,15 @@ export class StepRecorder {
     }
   }
 
-  /** Returns a record for each step that the learner began. The replay must have ended. */
-  records(session: SessionFile, lesson: Lesson): StepRecord[] {
+  /** Returns a summary for each step that the learner began. The replay must have ended. */
+  summaries(session: SessionFile, lesson: Lesson): StepSummary[] {
     const moves = session.lesson?.moves ?? [];
     const ownFrom = restoreOf(moves)?.at ?? 0;
     const times = new Map(moves.map(({ at, move }) => [move, at]));
     const own = ownMoves(session).map((move) => ({ move, at: times.get(move) }));
     const begun = new Set(own.flatMap(({ move }) => (move.do === 'begin' ? move.step : [])));
     const played = this.progress?.begunSteps ?? [];
-    return allStepsOf(lesson).flatMap(({ id, predict, quiz, questions = [] }): StepRecord[] => {
+    return allStepsOf(lesson).flatMap(({ id, predict, quiz, questions = [] }): StepSummary[] => {
       const step = played.find((each) => each.step.id === id);
       if (!begun.has(id)) return [];
       const isOwn = step !== undefined && step.begunAt >= ownFrom && !step.isShown;

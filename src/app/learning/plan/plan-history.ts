@@ -11,7 +11,7 @@ export interface HandIn {
   readonly stamps: Readonly<Record<string, unknown>>;
 }
 
-interface PlanRecords {
+interface PlanHistory {
   /** A student number or an email address. */
   readonly learnerId: string;
   /** By the plan's id. */
@@ -22,7 +22,7 @@ interface PlanRecords {
 const isHandIn = (json: unknown): json is HandIn =>
   isObject(json) && isObject(json['stamps']) && !Number.isNaN(Date.parse(String(json['at'])));
 
-function parseRecords(json: unknown): PlanRecords | undefined {
+function parsePlanHistory(json: unknown): PlanHistory | undefined {
   if (!isObject(json)) return undefined;
   const { learnerId, seen, handIns } = json;
   if (typeof learnerId !== 'string' || !isObject(seen) || !isObject(handIns)) return undefined;
@@ -38,13 +38,13 @@ function parseRecords(json: unknown): PlanRecords | undefined {
   };
 }
 
-const stored = new StoredValue<PlanRecords>({
-  key: () => storageKey('kubarium.plan-records'),
+const stored = new StoredValue<PlanHistory>({
+  key: () => storageKey('kubarium.plan-history'),
   empty: { learnerId: '', seen: {}, handIns: {} },
-  parse: parseRecords,
+  parse: parsePlanHistory,
 });
 
-export const planRecords = {
+export const planHistory = {
   get learnerId(): string {
     return stored.current.learnerId;
   },
@@ -69,18 +69,18 @@ export const planRecords = {
     );
   },
 
-  export: (): PlanRecords => stored.read(),
+  export: (): PlanHistory => stored.read(),
 
-  /** Merges a progress file's records. Returns false if they are damaged. */
+  /** Merges a progress file's history. Returns false if they are damaged. */
   import(json: unknown): boolean {
-    const records = parseRecords(json);
-    if (records === undefined) return false;
+    const history = parsePlanHistory(json);
+    if (history === undefined) return false;
     stored.update((own) => ({
       ...own,
-      learnerId: own.learnerId || records.learnerId,
-      seen: { ...records.seen, ...own.seen },
+      learnerId: own.learnerId || history.learnerId,
+      seen: { ...history.seen, ...own.seen },
     }));
-    for (const [id, handIn] of Object.entries(records.handIns)) planRecords.addHandIn(id, handIn);
+    for (const [id, handIn] of Object.entries(history.handIns)) planHistory.addHandIn(id, handIn);
     return true;
   },
 };

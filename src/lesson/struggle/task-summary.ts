@@ -1,10 +1,10 @@
-/** The missed goals in each task of a handed-in exam. A seed chooses a task's texts, so the record has them. */
+/** The missed goals in each task of a handed-in exam. A seed chooses a task's texts, so the summary has them. */
 import type { Bilingual } from '../course.ts';
 import { type Task, taskInEdition, taskStep } from '../exam/exam.ts';
 import type { TaskScore } from '../exam/score.ts';
 import type { Span, StepWords } from '../words.ts';
 
-export interface TaskRecord {
+export interface TaskSummary {
   readonly task: string;
   readonly title: Bilingual;
   readonly isOpened: boolean;
@@ -17,7 +17,7 @@ export interface TaskRecord {
 }
 
 /** @param score is undefined if the learner did not open the task. */
-export function taskRecordOf(task: Task, score: TaskScore | undefined): TaskRecord {
+export function taskSummaryOf(task: Task, score: TaskScore | undefined): TaskSummary {
   const { en, zh } = taskInEdition(task, score?.edition).module.words;
   return {
     task: task.id,
@@ -37,12 +37,12 @@ export function taskRecordOf(task: Task, score: TaskScore | undefined): TaskReco
   };
 }
 
-/** Returns the texts of a task as those of a step, from the records of all learners. */
-export function wordsOfTask(records: readonly TaskRecord[]): Bilingual<StepWords> {
+/** Returns the texts of a task as those of a step, from the summaries of all learners. */
+export function wordsOfTask(summaries: readonly TaskSummary[]): Bilingual<StepWords> {
   const inLanguage = (language: keyof Bilingual): StepWords => ({
-    task: [{ text: [records[0]?.title[language] ?? ''] }],
+    task: [{ text: [summaries[0]?.title[language] ?? ''] }],
     goals: Object.fromEntries(
-      records.flatMap(({ missed }) => missed.map(({ goal, text }) => [goal, text[language]])),
+      summaries.flatMap(({ missed }) => missed.map(({ goal, text }) => [goal, text[language]])),
     ),
     ...{ fails: {}, hints: {}, cues: {}, notes: {}, done: [] },
   });

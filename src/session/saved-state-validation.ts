@@ -1,4 +1,4 @@
-/** Validates the record in an untrusted session. */
+/** Validates the saved state in an untrusted session. */
 import { isObject } from '../lib/json.ts';
 import { revisionOf } from '../lib/corrections.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
@@ -29,7 +29,7 @@ const hasFiles = ({ files, attributes = {}, leftOut }: Record<string, unknown>):
       typeof leftOut['largest'] === 'string'));
 
 /** Returns an error message if the `record` or `book` of a session or branch is invalid. */
-export function recordProblem({ record, book }: Record<string, unknown>): string | undefined {
+export function savedStateProblem({ record, book }: Record<string, unknown>): string | undefined {
   if (book !== undefined && !isBook(book)) return '"book" is invalid';
   if (record === undefined) return undefined;
   if (!isObject(record)) return '"record" is invalid';

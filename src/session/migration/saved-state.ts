@@ -1,7 +1,7 @@
-/** Builds the record that a session keeps of its history. */
+/** Builds the saved state that a session keeps of its history. */
 import type { ApiObject } from '../../api/object.ts';
 import type { RecordedChoices } from '../../kernel/index.ts';
-import type { HistoryMark, RecordedObject, SessionRecord } from '../session-file.ts';
+import type { HistoryFingerprint, RecordedObject, SavedState } from '../session-file.ts';
 import { currentRevision } from '../../lib/corrections.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { typedWords } from './typed-words.ts';
@@ -13,16 +13,16 @@ const maxChoices = 400;
 /** The maximum number of recorded seeds of one JavaScript program. */
 const maxStarts = 20;
 
-/** Returns the record of an engine's current state. */
-export function buildSessionRecord(
+/** Returns an engine's current state, for saving. */
+export function buildSavedState(
   engine: ObservedWorld,
   inputs: readonly TimelineEntry[],
-  mark: HistoryMark,
-): SessionRecord {
-  const commands = engine.outcomes.of(inputs, mark.at);
+  fingerprint: HistoryFingerprint,
+): SavedState {
+  const commands = engine.outcomes.of(inputs, fingerprint.at);
   const running = commands.flatMap(({ at, isRunning }) => (isRunning ? at : []));
   return {
-    mark,
+    mark: fingerprint,
     revision: currentRevision,
     book: bookOf(engine, inputs),
     failed: commands.flatMap(({ at, hasFailed }) => (hasFailed ? at : [])),
@@ -94,7 +94,7 @@ export const isDerived = ({ apiVersion, kind, metadata }: ApiObject): boolean =>
   metadata.labels?.['karmada.io/managed'] === 'true' ||
   ownNames.has(`${kind}/${metadata.name}`);
 
-export type UsersState = NonNullable<SessionRecord['end']>;
+export type UsersState = NonNullable<SavedState['end']>;
 
 export const usersState = (engine: ObservedWorld): UsersState => ({
   objects: usersManifests(engine),
