@@ -38,18 +38,13 @@ const percent = whole(percentFormat);
 const header = whole(headerFormat);
 const wildcard = whole(wildcardFormat);
 
-export const maxLengthMessage = (length: number): string =>
-  `must be no more than ${length} characters`;
+const maxLengthMessage = (length: number): string => `must be no more than ${length} characters`;
 
 export const rangeMessage = (low: number, high: number): string =>
   `must be between ${low} and ${high}, inclusive`;
 
 /** Joins a message, its examples and the regular expression, like upstream's RegexError. */
-export function formatMessage(
-  message: string,
-  format: string,
-  ...examples: readonly string[]
-): string {
+function formatMessage(message: string, format: string, ...examples: readonly string[]): string {
   const used = `regex used for validation is '${format}')`;
   if (examples.length === 0) return `${message} (${used}`;
   return `${message} (e.g. ${examples.map((one) => `'${one}', `).join(' or ')}${used}`;
@@ -265,7 +260,7 @@ export const isPortName: Rule = (port) => {
 
 export const isPortNumber = (port: number): readonly string[] => isInRange(port, 1, 65535);
 
-export const isInRange = (value: number, low: number, high: number): readonly string[] =>
+const isInRange = (value: number, low: number, high: number): readonly string[] =>
   value >= low && value <= high ? none : [rangeMessage(low, high)];
 
 /** The rule for user and group IDs. */

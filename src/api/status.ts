@@ -145,7 +145,7 @@ export const generateNameConflict = (resource: ResourceName, name: string): Stat
   );
 
 /** The reason of a `conflict` for an update with a stale resourceVersion. */
-export const optimisticLockMessage =
+const optimisticLockMessage =
   'the object has been modified; ' +
   'please apply your changes to the latest version and try again';
 

@@ -6,7 +6,7 @@ import { errorDetails } from '../lib/error-details.ts';
 import type { SessionFile } from '../session/session-file.ts';
 
 /** The exit code after a crash (EX_SOFTWARE of sysexits.h). */
-export const crashCode = 70;
+const crashCode = 70;
 
 /** Prints the error, saves the session that reproduces it, and returns the exit code. */
 export async function reportCrash(problem: unknown, session: SessionFile): Promise<number> {

@@ -12,7 +12,7 @@ export interface PlannedExperiment extends Disturbance {
 /** More nodes than this would take long, and show the same weaknesses again. */
 const maxNodes = 6;
 
-export const zoneOf = ({ metadata }: Node): string | undefined => metadata.labels?.[zoneLabel];
+const zoneOf = ({ metadata }: Node): string | undefined => metadata.labels?.[zoneLabel];
 
 export const zonesOf = ({ nodes }: Application): string[] => [
   ...new Set(nodes.flatMap((node) => zoneOf(node) ?? [])),

@@ -43,10 +43,4 @@ export type {
   UdpSocket,
 } from './net/socket.ts';
 export { processGroupOf, interrupt, Terminal, type Tty } from './terminals/terminal.ts';
-export {
-  type Identity,
-  isAllowed,
-  isCapable,
-  readBit,
-  rootIdentity,
-} from './permissions/identity.ts';
+export { type Identity, isAllowed, isCapable, readBit } from './permissions/identity.ts';

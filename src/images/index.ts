@@ -73,7 +73,7 @@ import { courseImages } from './courses/index.ts';
 import { definitionOf } from './described/definition.ts';
 import { sampleDefinitions } from './samples/index.ts';
 
-export { type Component, componentImage } from './component-image.ts';
+export { type Component } from './component-image.ts';
 export { defineImage, type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
 
 /** The images that have programs of their own, except those of Kubernetes itself. */

@@ -2,11 +2,11 @@
  * The simulation kernel: time, random numbers, events, statecharts, coroutines, the trace and
  * shards. It does not depend on Kubernetes.
  */
-export { assert, AssertionError } from './assert.ts';
+export { assert } from './assert.ts';
 export { type Ms, timeResolution, minute, second, roundTime } from './time.ts';
 export { SeededRandom } from './random.ts';
 export { type RecordedChoices, Choices } from './choices.ts';
-export { RunningHash, wordOf } from './hash.ts';
+export { wordOf } from './hash.ts';
 export type { ScheduledEvent } from './queue.ts';
 export { type EventReceiver, Site, type TimerHandle } from './site.ts';
 export { type ShardMessage, Shard, type ShardPlan } from './shard.ts';

@@ -8,11 +8,11 @@ import { placeGrid } from './pod-grid.ts';
 import { severityOf, summarizeProblems } from './text.ts';
 
 /** More siblings than this on one machine are drawn as a group. */
-export const SIBLINGS_MAX = 15;
+const SIBLINGS_MAX = 15;
 /** From this camera scale on, a group in view shows its Pods as capsules. */
 export const OPEN_SCALE = 2.2;
 /** The maximum number of capsules in a zoomed group. The rest stay dots. */
-export const OPEN_MAX = 120;
+const OPEN_MAX = 120;
 
 /** The size of a capsule that shows only the end of its name. */
 const SMALL = { least: 48, most: 66, height: 20, gapX: 6, gapY: 4 };

@@ -65,7 +65,6 @@ export {
 } from '../lesson/exam/exam-mark.ts';
 export type * from '../lesson/goals/finding/finding.ts';
 export { granteeOf } from '../lesson/goals/finding/grantee.ts';
-export { valuesOf } from '../lesson/goals/finding/finding-values.ts';
 export { habitKinds } from '../lesson/exam/habits/habit.ts';
 export { isPaper, type Paper, paperOf, rulesOf, type StoredPaper } from '../lesson/exam/paper.ts';
 export type { SourceFiles } from '../lesson/exam/read/read-exam.ts';
@@ -83,7 +82,7 @@ export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';
 export { isReadOnlyLine } from '../lesson/goals/read-only-commands.ts';
-export { gradedItemsOf, pointsOf } from '../lesson/results/points.ts';
+export { gradedItemsOf } from '../lesson/results/points.ts';
 export { resultOf, resultVersions, solvedStepsOf } from '../lesson/results/result.ts';
 export {
   copyNote,

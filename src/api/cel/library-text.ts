@@ -28,7 +28,7 @@ function replace(text: string, from: string, to: string, limit: bigint): string 
 }
 
 /** Formats a value as `%s` does. */
-export function formatValue(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value === 'string') return value;
   if (value === null || typeof value !== 'object') return String(value);
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;

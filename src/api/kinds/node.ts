@@ -86,7 +86,7 @@ function statusText({ spec, status }: Node): string {
 const rolePrefix = 'node-role.kubernetes.io/';
 
 /** From `node-role.kubernetes.io/<role>` and `kubernetes.io/role` labels, sorted. */
-export function nodeRoles({ metadata }: Node): readonly string[] {
+function nodeRoles({ metadata }: Node): readonly string[] {
   const roles = new Set<string>();
   for (const [key, value] of Object.entries(metadata.labels ?? {})) {
     if (key.startsWith(rolePrefix)) roles.add(key.slice(rolePrefix.length));

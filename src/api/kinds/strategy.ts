@@ -45,11 +45,7 @@ export function prepareSpecAndStatus<T extends ObjectWithSpec>(rules: Rules<T>):
 }
 
 /** Prepares a spec update: keeps the status, and bumps the generation if `isChanged` is true. */
-export const prepareUpdate = <T extends ObjectWithSpec>(
-  next: T,
-  previous: T,
-  rules: Rules<T>,
-): T => {
+const prepareUpdate = <T extends ObjectWithSpec>(next: T, previous: T, rules: Rules<T>): T => {
   const kept =
     previous.status === undefined || next.status === previous.status
       ? next
@@ -59,10 +55,7 @@ export const prepareUpdate = <T extends ObjectWithSpec>(
   return withGeneration(kept, rules.isChanged(kept, previous) ? generation + 1 : generation);
 };
 
-export function prepareNew<T extends ObjectWithSpec>(
-  next: T,
-  { freshStatus, isChanged }: Rules<T>,
-): T {
+function prepareNew<T extends ObjectWithSpec>(next: T, { freshStatus, isChanged }: Rules<T>): T {
   const fresh = freshStatus === undefined ? next : { ...next, status: freshStatus(next) };
   return isChanged === undefined ? fresh : withGeneration(fresh, 1);
 }

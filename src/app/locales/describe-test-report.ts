@@ -101,7 +101,7 @@ function describeDuration(ms: number, words: ReportWords): string {
 }
 
 /** Returns an object's kind and name, and its namespace if the application has several. */
-export function describeObject(
+function describeObject(
   { kind, namespace, name }: ObjectName,
   { workloads }: Pick<TestReport, 'workloads'>,
   words: ReportWords,

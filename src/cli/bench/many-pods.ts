@@ -80,7 +80,7 @@ async function measureRun(browser: Browser, url: string): Promise<PodStartFigure
 }
 
 /** Creates the Pods at ten times normal speed, and waits until all are Ready. */
-export async function startPods(page: Page): Promise<PodStartFigures> {
+async function startPods(page: Page): Promise<PodStartFigures> {
   await page.getByLabel('Speed').selectOption('10');
   await page.locator('#pane-console textarea').focus();
   await page.keyboard.insertText(`kubectl create deployment web --image=nginx --replicas=${pods}`);

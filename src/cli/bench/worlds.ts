@@ -65,7 +65,7 @@ export function measureIdle(bareMs: number, name: string, aim: number): Measurem
   };
 }
 
-export function requestInput(
+function requestInput(
   at: number,
   id: number,
   method: 'POST' | 'PATCH' | 'DELETE',

@@ -10,7 +10,7 @@ import { decodeProtobuf, ProtobufError } from './protobuf.ts';
 import { failureResponse, RequestError } from './status.ts';
 
 /** apiserver pkg/server/config.go MaxRequestBodyBytes. */
-export const maxBodyBytes = 3 * 1024 * 1024;
+const maxBodyBytes = 3 * 1024 * 1024;
 
 /** The headers that the API server reads. Others would only bloat the history. */
 const forwardedHeaders = /^(accept|content-type|user-agent|impersonate-.*|if-none-match)$/;
@@ -57,7 +57,7 @@ export function readHead(message: IncomingMessage, credential: Credential | unde
 const lowerCase = (text: string): string => text.toLowerCase();
 
 /** Repeated keys become lists. */
-export function readQuery(text: string): Record<string, string | string[]> {
+function readQuery(text: string): Record<string, string | string[]> {
   const query: Record<string, string | string[]> = {};
   for (const [key, value] of new URLSearchParams(text)) {
     const known = query[key];

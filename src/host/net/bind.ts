@@ -43,7 +43,7 @@ export function bindTcp(
 }
 
 /** Returns the error if the namespace lacks the address, or the process may not use the port. */
-export function bindRefusal(process: Process, { ip, port }: Endpoint): BindError | undefined {
+function bindRefusal(process: Process, { ip, port }: Endpoint): BindError | undefined {
   if (ip !== anyAddress && ip !== '::1' && !process.net.isLocal(ip)) return 'EADDRNOTAVAIL';
   const { identity, program } = process;
   const hasFileCapability = program.fileCapabilities?.includes('NET_BIND_SERVICE') === true;

@@ -84,12 +84,12 @@ export function textOfPayload(payload: unknown): string | undefined {
 }
 
 /** Serializes a response. */
-export function responseText({ status, reason, headers, body }: HttpResponse): string {
+function responseText({ status, reason, headers, body }: HttpResponse): string {
   return `HTTP/1.1 ${status} ${reason}\r\n${headerLines(headers)}\r\n${body}`;
 }
 
 /** Serializes a request. */
-export function requestText({ method, path, headers, body }: HttpRequest): string {
+function requestText({ method, path, headers, body }: HttpRequest): string {
   const length =
     body === '' || headers['content-length'] !== undefined
       ? {}

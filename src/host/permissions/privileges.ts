@@ -6,7 +6,7 @@ import type { Process } from '../processes/process.ts';
 export const isRestricted = ({ identity }: Process): boolean => identity.checks === 'strict';
 
 /** Reports that an audited process does what an ordinary user may not. */
-export function reportRootUse(process: Process, path?: string): void {
+function reportRootUse(process: Process, path?: string): void {
   if (process.identity.checks === 'audited') process.machine.rootUseListener?.(process, path);
 }
 

@@ -86,7 +86,7 @@ export function refuseNotSimulated(process: Process, what: string, status = 1): 
 }
 
 /** Prints the error for an option, and returns the exit code. */
-export function reportOptionProblem(
+function reportOptionProblem(
   process: Process,
   options: OptionSpec,
   { problem, written }: OptionProblem,

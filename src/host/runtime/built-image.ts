@@ -21,7 +21,7 @@ export type {
   LayerChanges,
   LayerEntry,
 } from './image-data.ts';
-export { configOf, historyOf, layersOf, unpackedBytesOf } from './image-history.ts';
+export { configOf, historyOf } from './image-history.ts';
 export { createLayer } from './layer.ts';
 
 /** Returns the data from which a build starts after `FROM image`. Undefined stands for `scratch`. */

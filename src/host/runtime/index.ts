@@ -1,5 +1,4 @@
 /** The container runtime of a machine: sandboxes, containers, images, logs. */
-export { builtImageOf, runnableImage } from './built-image.ts';
 export type {
   ContainerConfig,
   ContainerMount,
@@ -9,7 +8,6 @@ export type {
 } from './config.ts';
 export { Container, type ContainerExit, type ContainerState } from './container.ts';
 export { containerd } from './containerd/program.ts';
-export { containerChart, containerMachine } from './container-chart.ts';
 export { type Executable, findExecutable, type Programs } from './executables.ts';
 export type { ExecOptions } from './exec.ts';
 export { type Image, imageIdOf, referenceOf } from './image.ts';
@@ -18,7 +16,6 @@ export { LogTail } from './log-tail.ts';
 export { ContainerLog, type LogLine, type LogStream, nanoTime } from './logs.ts';
 export { type MountInfo, mountsOf } from './mounts.ts';
 export { type ImageReference, normalizeReference, parseReference } from './reference.ts';
-export { pullChart, pullMachine } from './pull-chart.ts';
 export type { PullResult } from './pull.ts';
 export { ImageRegistry } from './registry.ts';
 export {
@@ -28,15 +25,8 @@ export {
   runtimeOf,
   unavailable,
 } from './runtime.ts';
-export {
-  type RuntimeResult,
-  type RuntimeError,
-  failure,
-  rpcText,
-  success,
-} from './runtime-error.ts';
+export { type RuntimeResult, type RuntimeError, rpcText } from './runtime-error.ts';
 export { Sandbox } from './sandbox.ts';
-export { sandboxChart, sandboxMachine } from './sandbox-chart.ts';
 export { diskCapacityOf, diskUsageOf } from './disk-usage.ts';
 export {
   loadOf,

@@ -9,7 +9,7 @@ export interface MysqlFlavor {
 }
 
 /** Returns a version as MySQL numbers it: 80042 for 8.0.42. */
-export function versionId(version: string): number {
+function versionId(version: string): number {
   const [major = 0, minor = 0, patch = 0] = version
     .split('.')
     .map((part) => Number.parseInt(part, 10));

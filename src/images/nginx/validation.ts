@@ -5,7 +5,7 @@ import { cachedByDirectives, type Directive } from './syntax.ts';
 import { compilePattern, parameterOf, parseSize, parseTime } from './values.ts';
 
 /** Matches the directives of the modules that the image can load with `load_module`. */
-export const dynamicModuleDirective = /^(js_|geoip_|image_filter|xslt_|xml_entities|otel_)/;
+const dynamicModuleDirective = /^(js_|geoip_|image_filter|xslt_|xml_entities|otel_)/;
 
 /** Returns all directives at any depth, except the rows of `map`, `types` and the like. */
 export const allDirectives = cachedByDirectives((directives): readonly Directive[] =>

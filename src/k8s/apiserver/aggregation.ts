@@ -34,11 +34,7 @@ const cached = <T>({ registry }: Server, plural: string, key: (resource: Resourc
 };
 
 /** Returns the APIService of a group and version, if another server serves it. */
-export function aggregatedService(
-  server: Server,
-  group: string,
-  version: string,
-): APIService | undefined {
+function aggregatedService(server: Server, group: string, version: string): APIService | undefined {
   const found = cached<APIService>(server, 'apiservices.apiregistration.k8s.io', (kind) =>
     kind.key('', `${version}.${group}`),
   );

@@ -113,7 +113,7 @@ export function isRenewal(previous: ApiObject | undefined, next: ApiObject): boo
 }
 
 /** Returns the object with these managedFields. An empty list is omitted. */
-export function withManagedFields(object: ApiObject, entries: ManagedFieldsEntries): ApiObject {
+function withManagedFields(object: ApiObject, entries: ManagedFieldsEntries): ApiObject {
   const { managedFields: _, ...metadata } = object.metadata;
   return {
     ...object,

@@ -29,7 +29,7 @@ interface ServiceName {
 }
 
 /** Returns the IPAddress object for a Service's address. */
-export const addressObject = ({ namespace = '', name }: ServiceName, ip: string): JsonObject => ({
+const addressObject = ({ namespace = '', name }: ServiceName, ip: string): JsonObject => ({
   apiVersion: 'networking.k8s.io/v1',
   kind: 'IPAddress',
   metadata: {

@@ -151,7 +151,7 @@ export function versionsOf(context: RequestContext, isWatch: boolean): ResourceV
 }
 
 /** Throws if a resourceVersion is not a number. */
-export function checkVersion(text: string): void {
+function checkVersion(text: string): void {
   if (text === '' || /^\d+$/.test(text)) return;
   const detail = strconvError('ParseUint', text);
   throw new StatusError(

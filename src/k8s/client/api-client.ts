@@ -222,10 +222,3 @@ export function* callApi(
     client.close();
   }
 }
-
-/** Opens one stream with a temporary client. Cancel the stream to end it. */
-export const openStream = (
-  process: Process,
-  options: ClientOptions,
-  request: ApiRequest,
-): OpenStream => new ApiClient(process, options).open(request);

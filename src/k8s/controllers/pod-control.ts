@@ -7,7 +7,7 @@ import type { Pod, PodTemplateSpec } from '../../api/types.gen.ts';
 import { type ApiWrite, type WriteFailure, type Reason, objectEvent } from '../client/index.ts';
 import { controllerReference } from './owner.ts';
 
-export const podEvents = {
+const podEvents = {
   created: (owner: ApiObject, name: string) =>
     objectEvent(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${name}`),
   notCreated: (owner: ApiObject, { message }: WriteFailure) =>

@@ -30,9 +30,6 @@ import { ServiceHealth } from './service-health.ts';
 import { warnOfMode } from './mode-warning.ts';
 import { loadModule } from '../../host/kernel-facts/index.ts';
 
-export { proxiedPorts } from './service-ports.ts';
-export { buildProxyRules } from './rules.ts';
-
 export const kubeProxy: Program = {
   name: 'kube-proxy',
   start(process) {

@@ -15,10 +15,6 @@ import { type KubeletStart, readKubeletConfig, type StartError } from './start-u
 
 export { type KubeletConfig, kubeletConfig, type NodeTaint } from './config.ts';
 export { runtimeEndpointProblem } from './host-checks.ts';
-export { Kubelet } from './kubelet.ts';
-export { leaseChart, leaseMachine } from './lease-chart.ts';
-export { podWorkerChart, podWorkerMachine } from './pod-worker-chart.ts';
-export { probeChart, probeMachine } from './probe-chart.ts';
 
 /**
  * The kubelet's program.

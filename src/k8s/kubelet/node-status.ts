@@ -227,5 +227,5 @@ function conditionsOf(
 }
 
 /** Returns the boot ID, which changes with every boot. */
-export const bootIdOf = ({ name, bootedAt }: Machine): string =>
+const bootIdOf = ({ name, bootedAt }: Machine): string =>
   uuidFrom(hexIdFrom(`${name}@${bootedAt}`));

@@ -35,7 +35,7 @@ export function renameInGoal(goal: Goal, rename: Rename): Goal {
   return renamed;
 }
 
-export function variablesIn(expression: Expression): string[] {
+function variablesIn(expression: Expression): string[] {
   const found: string[] = [];
   renameInExpression(expression, (name) => {
     found.push(name);

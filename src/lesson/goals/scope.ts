@@ -50,7 +50,7 @@ export const fileUse =
   /\bfiles\[\??["']([^"']+)["']\]|["']([^"']+)["']\s+in\s+(?:[\w.]|\[[^\]]*\])*\bfiles\b/g;
 
 /** Returns the kinds in `custom["Site"]`. */
-export const customKindsIn = (expression: Expression): string[] =>
+const customKindsIn = (expression: Expression): string[] =>
   [...expression.matchAll(customUse)].map(([, kind = '']) => kind);
 export const customUse = /\bcustom\[["'](\w+)["']\]/g;
 

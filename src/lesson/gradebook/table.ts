@@ -90,10 +90,10 @@ export interface TableInput<File extends GradedFile> {
   readonly today: string;
 }
 
-export const roundPoints = (points: number): number => Math.round(100 * points) / 100;
+const roundPoints = (points: number): number => Math.round(100 * points) / 100;
 
 /** Returns a file's points as they are shown in its column. */
-export function pointsIn(column: Column, score: Score | undefined): number | undefined {
+function pointsIn(column: Column, score: Score | undefined): number | undefined {
   return score && roundPoints((column.points * score.points) / (score.maxPoints || 1));
 }
 

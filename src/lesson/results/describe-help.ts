@@ -18,7 +18,7 @@ export const englishHelpWords = {
 
 export type HelpWords = typeof englishHelpWords;
 
-export const describeStepHelp = (help: StepHelp, words: HelpWords = englishHelpWords): string =>
+const describeStepHelp = (help: StepHelp, words: HelpWords = englishHelpWords): string =>
   kindsIn(help)
     .map((kind) => words.kinds[kind](help[kind] ?? 1))
     .join(words.comma);

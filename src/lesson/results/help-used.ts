@@ -28,7 +28,7 @@ export function parseHelpUsed(json: unknown): HelpUsed | undefined {
   return Object.fromEntries(steps.slice(0, maxSteps));
 }
 
-export const helpOfStep = (help: HelpUsed | undefined, step: string): StepHelp | undefined =>
+const helpOfStep = (help: HelpUsed | undefined, step: string): StepHelp | undefined =>
   help && Object.hasOwn(help, step) ? help[step] : undefined;
 
 export const kindsIn = (help: StepHelp | undefined): HelpKind[] =>

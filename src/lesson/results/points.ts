@@ -12,8 +12,7 @@ export interface GradedItem {
   readonly points: number;
 }
 
-export const pointsOf = ({ points = 1 }: { readonly points?: number | undefined }): number =>
-  points;
+const pointsOf = ({ points = 1 }: { readonly points?: number | undefined }): number => points;
 
 export const sumOfPoints = (items: readonly { readonly points?: number | undefined }[]): number =>
   items.reduce((sum, item) => sum + pointsOf(item), 0);

@@ -58,7 +58,7 @@ export const englishProblemWords = {
 export type ProblemWords = typeof englishProblemWords;
 
 /** Returns a sentence as plain text. The name of a learner's object, such as `{stray}`, becomes an ellipsis. */
-export const sentenceOf = (spans: readonly Span[] | undefined): string =>
+const sentenceOf = (spans: readonly Span[] | undefined): string =>
   plainText(spans ?? []).replaceAll(/\{[A-Za-z][\w-]*\}/g, '…');
 
 /** Returns the sentence of a goal, also of one that only an earlier edition has, or of a graded question. */

@@ -77,7 +77,7 @@ function parseValue({ type }: Flag, text: string, earlier: unknown): unknown {
 }
 
 /** Splits comma-separated values. A comma inside double quotes does not split. */
-export function splitList(text: string): readonly string[] {
+function splitList(text: string): readonly string[] {
   if (text === '') return [];
   if (!text.includes('"')) return text.split(',');
   const items: string[] = [];

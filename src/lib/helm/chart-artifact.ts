@@ -2,7 +2,7 @@
 import { bytesOf } from '../../kernel/bytes.ts';
 import { hexDigest } from '../hashes/sha256.ts';
 
-export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
+const manifestType = 'application/vnd.oci.image.manifest.v1+json';
 export const chartConfigType = 'application/vnd.cncf.helm.config.v1+json';
 export const chartLayerType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
 

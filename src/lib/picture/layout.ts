@@ -7,7 +7,7 @@ import type { PictureLayout, Shape } from './shapes.ts';
 import { fonts, type Size } from './text-size.ts';
 
 /** No text is drawn smaller than this many pixels. */
-export const readableSize = 12;
+const readableSize = 12;
 const smallestScale = readableSize / fonts.caption.size;
 /** Leaves room for the numbers on the corners of boxes. */
 const margin = 10;

@@ -25,7 +25,7 @@ export const isSelfSigned = (certificate: Certificate): boolean =>
   issuerSubjectOf(certificate) === writtenSubject(certificate);
 
 /** Whether a CA signed a certificate. That of a real certificate is known by name, and is real too. */
-export function isSignedBy(certificate: Certificate, authority: Certificate): boolean {
+function isSignedBy(certificate: Certificate, authority: Certificate): boolean {
   const { key, issuerKey } = certificate;
   const authorityKey = publicKeyOf(authority);
   if (issuerKey !== undefined) return issuerKey === authorityKey;

@@ -165,7 +165,7 @@ const timestamp =
   /^\d{4}-\d\d?-\d\d?(?:(?:[Tt]|\s+)\d\d?:\d\d?:\d\d?(?:\.\d+)?(?:[Zz]|\s*[-+]\d\d?(?::\d\d)?)?)?$/;
 
 /** Whether YAML would parse the unquoted string as null, a boolean, a number or a timestamp. */
-export function resolvesToNonString(value: string): boolean {
+function resolvesToNonString(value: string): boolean {
   if (reservedWords.has(value)) return true;
   if (!/^[-+.0-9]/.test(value)) return false;
   const digits = value.replaceAll('_', '');

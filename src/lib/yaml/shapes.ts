@@ -30,7 +30,7 @@ export function fail({ line }: LocatedNode, message: string): never {
   throw new ShapeError(message, line);
 }
 
-export const quote = (text: string): string =>
+const quote = (text: string): string =>
   JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}...` : text);
 
 /** Returns the items of a list, or the values of a map with their keys as names. */

@@ -12,7 +12,7 @@ import { formatOutput } from './output.ts';
 const short = (id: string): string => id.slice(0, 13);
 
 /** Formats an age as Docker does: `5 minutes ago`. */
-export function formatAge(ms: number): string {
+function formatAge(ms: number): string {
   const seconds = Math.floor(ms / 1000);
   if (seconds < 1) return 'Less than a second ago';
   if (seconds === 1) return '1 second ago';
@@ -74,7 +74,7 @@ const podLabels = ({ config }: Sandbox): Readonly<Record<string, string>> => ({
   'io.kubernetes.pod.uid': config.uid,
 });
 
-export const sandboxLabels = (sandbox: Sandbox): Readonly<Record<string, string>> => ({
+const sandboxLabels = (sandbox: Sandbox): Readonly<Record<string, string>> => ({
   ...sandbox.config.labels,
   ...podLabels(sandbox),
 });

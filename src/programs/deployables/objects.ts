@@ -63,7 +63,7 @@ export const kindDefinedBy = (crd: JsonObject): string =>
 export const gatewayGroup = 'gateway.networking.k8s.io';
 
 /** Whether Kubernetes or the Gateway API has an object's kind in this version. */
-export const isStandardKind = (object: JsonObject): boolean =>
+const isStandardKind = (object: JsonObject): boolean =>
   apiGroupOf(object) === gatewayGroup ||
   kindByGvk(textAt(object, 'apiVersion') ?? '', kindOf(object)) !== undefined;
 

@@ -60,7 +60,7 @@ export interface DockerCommand {
 }
 
 /** Returns the exit code with which a program reports its own errors. */
-export const failureCode = (flavor: Flavor): number => (flavor === 'docker' ? 1 : 125);
+const failureCode = (flavor: Flavor): number => (flavor === 'docker' ? 1 : 125);
 
 /** Returns an error that the client finds by itself. Docker prints it without a prefix. */
 export const clientError = (flavor: Flavor, docker: string, podman = docker): CommandError =>

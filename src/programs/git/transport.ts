@@ -8,7 +8,7 @@ import { type Commit, parseJson } from './objects.ts';
 import { reportChange } from '../../host/processes/command-tracer.ts';
 
 export const gitServerHost = 'git.example.com';
-export const sampleRepositoryUrl = 'https://git.example.com/team/shop.git';
+const sampleRepositoryUrl = 'https://git.example.com/team/shop.git';
 
 /** A repository's branches and their commits. The first is the default branch. */
 export type Branches = readonly (readonly [name: string, id: string])[];

@@ -39,7 +39,7 @@ export class ConnectionError extends CommandError {
 }
 
 /** Several failures, printed one per line. */
-export class AggregateCommandError extends CommandError {
+class AggregateCommandError extends CommandError {
   readonly errors: readonly CommandError[];
   constructor(errors: readonly CommandError[]) {
     super(errors.map(messageOf).join('\n'));
@@ -63,7 +63,7 @@ const messageOf = ({ message, keepsPrefix }: CommandError): string =>
   (keepsPrefix ? message : message.replace(/^error: /, '')).replace(/\n$/, '');
 
 /** Formats a Status as kubectl's `StandardErrorMessage` does. */
-export function standardMessage(status: Status): string {
+function standardMessage(status: Status): string {
   if (status.reason === 'Invalid' && status.details !== undefined) return invalidMessage(status);
   const message = status.message ?? '';
   if (status.reason === 'Unauthorized') {

@@ -74,7 +74,7 @@ const execFields: Readonly<Record<string, Field>> = {
 };
 
 /** Returns an entry with only its known, non-empty fields, in Go's order. */
-export function typedEntry(list: ListName, value: JsonObject): JsonObject {
+function typedEntry(list: ListName, value: JsonObject): JsonObject {
   const typed = typedFields(entryFields[list], value);
   const { exec } = typed;
   if (typeof exec !== 'object' || exec === null) return typed;

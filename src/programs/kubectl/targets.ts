@@ -197,7 +197,7 @@ function splitTypes(types: string): readonly string[] {
 }
 
 /** Resolves `po,svc` or `all` into distinct resources. */
-export function* typesOf(context: Context, words: string): Coroutine<readonly Resource[]> {
+function* typesOf(context: Context, words: string): Coroutine<readonly Resource[]> {
   const resources: Resource[] = [];
   for (const word of splitTypes(words)) {
     for (const name of yield* context.expand(word)) {

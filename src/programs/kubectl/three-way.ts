@@ -26,7 +26,7 @@ import { attempt, retryOnConflict, tryRequest } from './attempts.ts';
 export { lastAppliedKey, withLastApplied };
 
 /** Returns the last applied configuration, or an empty object if there is none. */
-export function lastApplied(object: JsonObject): JsonObject {
+function lastApplied(object: JsonObject): JsonObject {
   const text = metadataOf(object).annotations?.[lastAppliedKey];
   return text === undefined ? {} : (checkDepth(JSON.parse(text)) as JsonObject);
 }

@@ -9,7 +9,7 @@ export interface Slot {
 }
 
 /** Above this number, a group's Pods are only counted. */
-export const MAX_SLOTS = 100;
+const MAX_SLOTS = 100;
 
 const sideOf = ({ look }: PodView): keyof Slot => (look === 'terminating' ? 'leaving' : 'current');
 

@@ -8,7 +8,7 @@ import { fitText, rect, text, widthOf } from './shapes.ts';
 import type { OverlayMessages } from './messages.ts';
 
 /** Returns why a Node is NotReady, and the settings that a node still needs for Pod networking. */
-export function machineProblems(
+function machineProblems(
   { notReady, inventory, nodeStatus }: MachineView,
   messages: OverlayMessages,
 ): string[] {

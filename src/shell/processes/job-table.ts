@@ -16,7 +16,7 @@ export const isRunning = ({ processes }: Job) => processes.some((process) => pro
 export const lastProcess = ({ processes }: Job) => processes.at(-1) as Process;
 
 /** bash's descriptions of the signals that end processes. */
-export const signalDescriptions: Readonly<Record<Signal, string>> = {
+const signalDescriptions: Readonly<Record<Signal, string>> = {
   SIGHUP: 'Hangup',
   SIGINT: 'Interrupt',
   SIGQUIT: 'Quit',

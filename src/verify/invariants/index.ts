@@ -11,13 +11,7 @@ export {
   type SafetyInvariant,
 } from './invariant.ts';
 export { InvariantView, type WatchedWorld } from './view.ts';
-export {
-  type Violation,
-  formatViolation,
-  traceLine,
-  Watchdog,
-  type WatchdogOptions,
-} from './watchdog.ts';
+export { type Violation, formatViolation, Watchdog, type WatchdogOptions } from './watchdog.ts';
 export { type WatchedCluster, WorldWatchdog } from './world-watchdog.ts';
 export { invariants };
 

@@ -126,7 +126,7 @@ export class Watchdog {
 }
 
 /** Formats a trace entry as one line. */
-export function traceLine({ at, site, record }: TraceEntry): string {
+function traceLine({ at, site, record }: TraceEntry): string {
   const { type, object, ...fields } = record;
   const pairs = Object.entries(fields)
     .filter(([, value]) => typeof value !== 'object')

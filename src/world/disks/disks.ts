@@ -45,7 +45,7 @@ import { desktopHostsLines, desktopNode } from '../../programs/docker-desktop/ad
 import { nfsClientFiles } from '../../internet/repositories/nfs.ts';
 
 /** Returns the API server's URL in kubeconfigs. */
-export function serverUrl(world: WorldDefinition): string {
+function serverUrl(world: WorldDefinition): string {
   const { cluster, first } = finishedClusterOf(world);
   return serverUrlOf(cluster, first);
 }

@@ -3,7 +3,7 @@ import type { FileTable } from '../../host/index.ts';
 import { writeKubeconfig } from '../../k8s/client/index.ts';
 
 /** The token that upstream's API tests use (their `auth-tokens.csv`), and its user. */
-export const rigToken = 'admin-token';
+const rigToken = 'admin-token';
 const owner = { name: 'admin', group: 'system:masters' };
 
 export const rigPaths = {

@@ -34,7 +34,7 @@ const absentValues: Partial<PodSpec> = {
 };
 
 /** Defaults that Pods and templates share. */
-export function podSpecDefaults(spec: PodSpec): PodSpec {
+function podSpecDefaults(spec: PodSpec): PodSpec {
   let next = fillAbsent(fill(spec, specValues), absentValues);
   next = serviceAccountAlias(next);
   next = withField(next, 'containers', mapItems(next.containers ?? [], containerDefaults));

@@ -19,7 +19,7 @@ export interface Schedule {
 export const placedTasksOf = ({ weeks }: CoursePlan): PlacedTask[] =>
   weeks.flatMap((week) => week.tasks.map((task) => ({ task, week })));
 
-export const isPast = ({ due }: PlanWeek, today: Day): boolean => due !== undefined && due < today;
+const isPast = ({ due }: PlanWeek, today: Day): boolean => due !== undefined && due < today;
 
 /**
  * The next task is the first open one that can still be on time. A task that is optional or partly

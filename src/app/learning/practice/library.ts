@@ -82,7 +82,7 @@ async function taskFilesOf(set: string): Promise<SourceFiles> {
 const drills = new Map<string, Task>();
 
 /** Loads several drills in one worker. */
-export async function loadDrills(names: readonly TaskName[]): Promise<readonly Task[]> {
+async function loadDrills(names: readonly TaskName[]): Promise<readonly Task[]> {
   const keyOf = ({ id, seed }: TaskName): string => `${id} ${seed}`;
   const missing = names.filter((name) => !drills.has(keyOf(name)));
   if (missing.length > 0) {

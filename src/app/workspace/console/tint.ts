@@ -7,7 +7,7 @@ const PAIR = /[A-Za-z0-9][\w./-]*=[\w.-]+/g;
 /**
  * The first palette index of the label hues. Using the palette lets old output follow the theme.
  */
-export const HUES_FROM = 16;
+const HUES_FROM = 16;
 
 /** Colours the `key=value` pairs that are Pod labels. The text itself is unchanged. */
 export function tintLabels(text: string, pods: Iterable<PodView>): string {

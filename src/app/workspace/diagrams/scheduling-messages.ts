@@ -69,7 +69,7 @@ export function filterCounts({ nodes }: SchedulingData) {
   return [...counts].map(([reason, count]) => ({ reason, count }));
 }
 
-export const amountsText = ({ cpu, memory }: CpuAndMemory): string =>
+const amountsText = ({ cpu, memory }: CpuAndMemory): string =>
   `CPU ${formatAmount('cpu', cpu)}${schedulingMessages.current.comma}${schedulingMessages.current.memory} ${formatAmount('memory', memory)}`;
 
 export function requestsText({ requests }: SchedulingData): string {

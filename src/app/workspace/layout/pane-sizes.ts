@@ -56,8 +56,8 @@ export interface PaneSizes extends Readonly<Record<SizedPane, Extent>> {
   readonly chart: number;
 }
 
-export const TOP_BAR_HEIGHT = 40;
-export const PLAYBACK_BAR_HEIGHT = 46;
+const TOP_BAR_HEIGHT = 40;
+const PLAYBACK_BAR_HEIGHT = 46;
 /** The rows below a close-up's drawing. */
 export const PICTURE_BAR_HEIGHT = 28;
 export const EXPLANATION_HEIGHT = 40;

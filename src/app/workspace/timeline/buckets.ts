@@ -21,9 +21,9 @@ const RANK: readonly Tick['kind'][] = [
 ];
 
 /** Returns a kind's rank. It also sets the sign's height, so kinds differ in more than colour. */
-export const rankOf = (kind: Tick['kind']): number => RANK.indexOf(kind);
+const rankOf = (kind: Tick['kind']): number => RANK.indexOf(kind);
 
-export const BUCKET_WIDTH = 5;
+const BUCKET_WIDTH = 5;
 
 export function bucketsOf(ticks: readonly Tick[], scale: TimeScale): Bucket[] {
   const buckets = new Map<number, Tick[]>();

@@ -38,7 +38,7 @@ export function sessionAt(folder: string, path: string): SessionFile {
 }
 
 /** Returns the fragment of a session's share link, in version 1 of the page's encoding. */
-export function fragmentOf(session: SessionFile): string {
+function fragmentOf(session: SessionFile): string {
   const packed = deflateRawSync(JSON.stringify(session));
   const checksum = (fnv1aOfBytes(packed) >>> 0).toString(36).padStart(7, '0').slice(-4);
   return `#s=1${packed.toString('base64url')}${checksum}`;

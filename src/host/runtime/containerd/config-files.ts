@@ -29,7 +29,7 @@ export function mergeTables(base: JsonObject, over: JsonObject): JsonObject {
 }
 
 /** Formats a parse error. containerd 1 uses an older TOML library with its own wording. */
-export function tomlErrorText(error: TomlError, isEarlier: boolean): string {
+function tomlErrorText(error: TomlError, isEarlier: boolean): string {
   const { position, repeated, message } = error;
   if (!isEarlier) return message;
   const at = `(${position.row}, ${position.column})`;

@@ -34,7 +34,7 @@ export interface RegistryRequest {
 /** The key that a `registry` program publishes when it starts. Until then, no pull sends packets. */
 export const registryStartedKey = 'registry/started';
 
-export const plainHttpProblem = 'http: server gave HTTP response to HTTPS client';
+const plainHttpProblem = 'http: server gave HTTP response to HTTPS client';
 const responseTimeoutMs = 60_000;
 
 /** Whether a registry's host is this machine or another one in a private network. */

@@ -24,7 +24,7 @@ export interface RemoteImage {
 }
 
 export const localBandwidth = 100_000_000;
-export const internetBandwidth = 25_000_000;
+const internetBandwidth = 25_000_000;
 
 /**
  * Returns an image whose data this machine can read without a request.

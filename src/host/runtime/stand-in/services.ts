@@ -17,7 +17,7 @@ export interface KnownService {
 export const serviceKey = (namespace: string, name: string): string => `${namespace}/${name}`;
 
 /** The list outlives the kubelet, as the containers do. */
-export class KnownServices {
+class KnownServices {
   readonly byKey = new Map<string, KnownService>();
   private readonly listeners = new Set<() => void>();
 

@@ -106,7 +106,7 @@ export function* deleteCollection(context: RequestContext): Coroutine<ApiRespons
 const policies = ['Foreground', 'Background', 'Orphan'];
 
 /** Reads the DeleteOptions from the body, or else from the query. */
-export function readOptions(context: RequestContext): DeleteOptions {
+function readOptions(context: RequestContext): DeleteOptions {
   const data =
     context.request.body === undefined || context.request.body === null
       ? undefined

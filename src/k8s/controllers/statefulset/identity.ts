@@ -12,10 +12,10 @@ import type {
 } from '../../../api/types.gen.ts';
 import { podFromTemplate } from '../pod-control.ts';
 
-export const podNameLabel = 'statefulset.kubernetes.io/pod-name';
-export const indexLabel = 'apps.kubernetes.io/pod-index';
+const podNameLabel = 'statefulset.kubernetes.io/pod-name';
+const indexLabel = 'apps.kubernetes.io/pod-index';
 /** The Pod label that holds the name of its ControllerRevision. */
-export const revisionLabel = 'controller-revision-hash';
+const revisionLabel = 'controller-revision-hash';
 
 const numbered = /^(.*)-([0-9]+)$/;
 

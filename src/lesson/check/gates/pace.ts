@@ -32,10 +32,7 @@ export function checkPace(source: LessonSource, plays: PlayResults, findings: Fi
 }
 
 /** Estimates the minutes that a learner needs with the first solution. */
-export function estimateMinutes(
-  { lesson, words, proofs }: LessonSource,
-  results: StepResults,
-): number {
+function estimateMinutes({ lesson, words, proofs }: LessonSource, results: StepResults): number {
   const [solution = {}] = Object.values(proofs.solutions);
   const actions = lesson.steps.flatMap(({ id }) => solution[id] ?? []).length;
   const waits = lesson.steps.map(({ id, predict }) => {

@@ -8,7 +8,7 @@ import { isNodeReady } from '../node-pool/node-lifecycle.ts';
 export const minuteMs = 60_000;
 
 /** A machine that is not Ready after this time is given up. */
-export const provisionTimeMs = 15 * minuteMs;
+const provisionTimeMs = 15 * minuteMs;
 
 /** A machine of the pool that has been Ready, and that the pool's controller is not removing. */
 export interface Member {

@@ -29,7 +29,7 @@ export interface Hook {
   readonly output_log_policies: readonly string[];
 }
 
-export const installOrder: readonly string[] = `PriorityClass Namespace NetworkPolicy ResourceQuota
+const installOrder: readonly string[] = `PriorityClass Namespace NetworkPolicy ResourceQuota
   LimitRange PodSecurityPolicy PodDisruptionBudget ServiceAccount Secret SecretList ConfigMap
   StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole
   ClusterRoleList ClusterRoleBinding ClusterRoleBindingList Role RoleList RoleBinding RoleBindingList
@@ -38,7 +38,7 @@ export const installOrder: readonly string[] = `PriorityClass Namespace NetworkP
   ValidatingWebhookConfiguration`.split(/\s+/);
 
 /** Sorts stably by `order`. Other kinds come last, by name. */
-export function sortByKind<Item extends { readonly kind: string }>(
+function sortByKind<Item extends { readonly kind: string }>(
   items: readonly Item[],
   order = installOrder,
 ): Item[] {
@@ -75,7 +75,7 @@ interface Head {
 }
 
 /** Returns the documents of one file. Throws a ChartError if one is not YAML. */
-export const parseManifests = (path: string, text: string): Manifest[] =>
+const parseManifests = (path: string, text: string): Manifest[] =>
   splitManifests(text).map((content) => {
     const head = withPrefix(`YAML parse error on ${path}`, () => unmarshalYaml(content, headShape));
     const { apiVersion = '', kind = '', metadata = {} } = (head ?? {}) as Head;

@@ -69,7 +69,7 @@ const urlIn = ({ url }: Repository, reference: string): string =>
   resolveUrl(reference, `${url.replace(/\/+$/, '')}/`);
 
 /** Downloads a repository's index. It is cached if the repository has a name. */
-export function* downloadIndex(
+function* downloadIndex(
   helm: HelmContext,
   repository: Repository,
   timeoutMs?: number,

@@ -18,7 +18,7 @@ export const dnsAddress = ({ networking }: ClusterConfiguration): string =>
   addressIn(networking.serviceSubnet, dnsOffset);
 
 /** CoreDNS' configuration. */
-export const corefile = (domain: string): string => `.:53 {
+const corefile = (domain: string): string => `.:53 {
     errors
     health {
        lameduck 5s

@@ -18,7 +18,7 @@ import { canonicalQuantity, quantityProblem } from '../../../api/quantity.ts';
 
 type AutoscaleFlags = FlagsOf<(typeof autoscaleHelp)['flags']>;
 
-export const autoscalers = builtInResource(
+const autoscalers = builtInResource(
   'autoscaling/v2',
   'HorizontalPodAutoscaler',
   'horizontalpodautoscalers',

@@ -160,7 +160,7 @@ function* printTables(context: Context, found: Sources, flags: GetFlags): Corout
   throwIfErrors(errors);
 }
 
-export const resourceOf = (source: Source): Resource =>
+const resourceOf = (source: Source): Resource =>
   source.type === 'file' ? source.info.resource : source.resource;
 
 function noResourcesMessage(

@@ -41,7 +41,7 @@ import { options } from './options.ts';
 import { alpha, kuberc } from './kuberc.ts';
 
 /** The remaining kubectl commands. */
-export const otherCommands: readonly Command[] = [
+const otherCommands: readonly Command[] = [
   certificate,
   explain,
   auth,

@@ -11,7 +11,7 @@ export const allNamespaces = {
   default: false,
   usage: 'Look in every namespace. This overrides -n.',
 } as const;
-export const allowMissingTemplateKeys = {
+const allowMissingTemplateKeys = {
   type: 'boolean',
   default: true,
   usage: 'With false, a JSONPath or Go template fails when it reads a field that the object lacks.',
@@ -143,7 +143,7 @@ export const imagePullPolicy = {
   usage:
     "When the kubelet pulls the image: Always, IfNotPresent or Never. The default depends on the image's tag.",
 } as const;
-export const kustomize = {
+const kustomize = {
   short: 'k',
   type: 'string',
   default: '',
@@ -277,7 +277,7 @@ export const tcp = {
   default: [],
   usage: "The Service's port and the Pods' port, as PORT:TARGET_PORT. Repeat it for more ports.",
 } as const;
-export const template = {
+const template = {
   type: 'string',
   default: '',
   usage: 'The Go template for -o go-template, or its file for -o go-template-file.',

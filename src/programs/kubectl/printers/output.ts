@@ -33,7 +33,7 @@ export interface OutputFlags {
   readonly isTyped?: boolean;
 }
 
-export const outputFlags = (flags: object): OutputFlags => {
+const outputFlags = (flags: object): OutputFlags => {
   const known = flags as AnyFlags;
   return {
     output: String(known['output'] ?? ''),
@@ -166,7 +166,7 @@ const namePrinter: Printer = (object) => {
 };
 
 /** Formats an object's name like `deployment.apps/web`. */
-export function qualifiedName(object: JsonObject): string {
+function qualifiedName(object: JsonObject): string {
   const [version = '', group = ''] = String(object['apiVersion'] ?? '')
     .split('/')
     .reverse();

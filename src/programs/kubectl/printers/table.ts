@@ -130,7 +130,7 @@ function cellText(cell: Json | undefined): string {
 }
 
 /** Formats labels like `a=1,b=2`, sorted by key, or `<none>`. */
-export const labelText = (labels: Readonly<Record<string, string>> | undefined): string =>
+const labelText = (labels: Readonly<Record<string, string>> | undefined): string =>
   labels === undefined || Object.keys(labels).length === 0
     ? '<none>'
     : Object.keys(labels)

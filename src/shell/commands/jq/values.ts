@@ -77,7 +77,7 @@ function compareAt(a: Json, b: Json, depth: number, budget: StepBudget): number 
   return rankOf(a) - rankOf(b);
 }
 
-export function add(a: Json, b: Json): Json {
+function add(a: Json, b: Json): Json {
   if (a === null) return b;
   if (b === null) return a;
   if (typeof a === 'number' && typeof b === 'number') return a + b;

@@ -78,7 +78,7 @@ export const mirrorOf = (pod: StaticPod, { observer }: FormContext): Pod | undef
     (each) => each.metadata.name === pod.name && runtimeUidOf(each) !== each.metadata.uid,
   );
 
-export const nodeOf = ({ system }: Machine, { observer }: FormContext): Node | undefined =>
+const nodeOf = ({ system }: Machine, { observer }: FormContext): Node | undefined =>
   [...observer.cluster.of<Node>('Node').values()].find(
     ({ metadata }) => system.hasCluster && metadata.name === system.nodeName,
   );

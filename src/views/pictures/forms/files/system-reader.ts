@@ -22,7 +22,7 @@ export interface SystemQuery {
   readonly since: Ms;
 }
 
-export const serviceNames = ['containerd', 'kubelet', 'firewalld', 'haproxy'] as const;
+const serviceNames = ['containerd', 'kubelet', 'firewalld', 'haproxy'] as const;
 export const settingNames = [
   'swap',
   'forwarding',

@@ -55,7 +55,7 @@ export const formatAmount = (amount: number, resource: Resource): string =>
   resource === 'cpu' ? `${Math.round(amount)}m` : `${Math.round(amount / 2 ** 20)}Mi`;
 
 /** Returns the Pods that count on a node, including the system's. */
-export const podsOnNode = ({ metadata }: Node, { observer }: FormContext): Pod[] =>
+const podsOnNode = ({ metadata }: Node, { observer }: FormContext): Pod[] =>
   [...observer.cluster.of<Pod>('Pod').values()].filter(
     ({ spec, status }) =>
       spec.nodeName === metadata.name && !/^(Succeeded|Failed)$/.test(status?.phase ?? ''),

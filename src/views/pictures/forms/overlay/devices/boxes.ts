@@ -23,7 +23,7 @@ export interface Scene {
   readonly isNarrow?: boolean;
 }
 
-export const addressOf = ({ machine }: Station, { context }: Scene): string =>
+const addressOf = ({ machine }: Station, { context }: Scene): string =>
   context.observer.definition.machines.find(({ name }) => name === machine)?.ip ?? '';
 
 export function toneOf(station: Station, { way, drop }: Scene): Tone | undefined {
