@@ -1,5 +1,7 @@
 /** The ways to start, and the actions. An action works in any state: it first makes what it needs. */
 import { advance } from '../page.ts';
+import { showMap } from './application-map.ts';
+import { playDemo, workOnAssignment } from './class-work.ts';
 import { useCloseUp } from './close-up.ts';
 import { testApplication } from './experiments.ts';
 import { addChapter, deployFiles } from './files.ts';
@@ -105,6 +107,9 @@ export const actions: Readonly<Record<string, Action>> = {
   catalogue: { weight: 1, run: navigation.openCatalogue },
   path: { weight: 1, variants: ['run', 'exam', 'teach'], run: navigation.visitPath },
   teach: { weight: 2, variants: teachingVariants, run: teach },
+  assignment: { weight: 2, variants: ['work', 'skip', 'hand-in'], run: workOnAssignment },
+  demo: { weight: 1, run: playDemo },
+  map: { weight: 1, variants: ['stay', 'details'], run: showMap },
   dialog: { weight: 2, variants: ['help', 'stored-work'], run: navigation.visitDialog },
   lesson: {
     weight: 1,

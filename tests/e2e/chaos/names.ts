@@ -1,4 +1,6 @@
 /** Accessible names that match in both languages. */
+import { messages as enApplication } from '../../../src/app/locales/en/application.ts';
+import { messages as enLesson } from '../../../src/app/locales/en/lesson.ts';
 import { messages as enCatalogue } from '../../../src/app/locales/en/catalogue.ts';
 import { messages as enCloseUp } from '../../../src/app/locales/en/close-up.ts';
 import { messages as enConsole } from '../../../src/app/locales/en/console.ts';
@@ -14,6 +16,8 @@ import { messages as enPage } from '../../../src/app/locales/en/page.ts';
 import { messages as enStarts } from '../../../src/app/locales/en/starting-points.ts';
 import { messages as enTraffic } from '../../../src/app/locales/en/traffic.ts';
 import { messages as enWhatIf } from '../../../src/app/locales/en/what-if.ts';
+import { messages as zhApplication } from '../../../src/app/locales/zh/application.ts';
+import { messages as zhLesson } from '../../../src/app/locales/zh/lesson.ts';
 import { messages as zhCatalogue } from '../../../src/app/locales/zh/catalogue.ts';
 import { messages as zhCloseUp } from '../../../src/app/locales/zh/close-up.ts';
 import { messages as zhConsole } from '../../../src/app/locales/zh/console.ts';
@@ -41,6 +45,7 @@ function namesIn<Messages>(...languages: Messages[]): NameOf<Messages> {
 }
 
 export const names = {
+  application: namesIn(enApplication, zhApplication),
   catalogue: namesIn(enCatalogue, zhCatalogue),
   closeUp: namesIn(enCloseUp, zhCloseUp),
   console: namesIn(enConsole, zhConsole),
@@ -49,6 +54,7 @@ export const names = {
   deploy: namesIn(enDeploy, zhDeploy),
   files: namesIn(enFiles, zhFiles),
   imageCard: namesIn(enImageCard, zhImageCard),
+  lesson: namesIn(enLesson, zhLesson),
   marks: namesIn(enMarks, zhMarks),
   newCluster: namesIn(enNewCluster, zhNewCluster),
   page: namesIn(enPage, zhPage),
