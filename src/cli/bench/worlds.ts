@@ -32,18 +32,20 @@ function open(definition: WorldDefinition, options: TraceOptions = {}): World {
 /** Measures the real ms from an empty world until the time at which the page opens. */
 export function measureBoot(bareMs: number): Measurement[] {
   const [usual, cloud] = [definitionOf('three-nodes'), definitionOf('cloud')];
+  // First and alone, as every release measures it.
+  const ms = medianMs(5, () => void open(usual));
   // In turns, so that neither world runs only on code that the other has warmed up.
   const rounds = Array.from({ length: 5 }, () => ({
     usual: timed(() => void open(usual)),
     cloud: timed(() => void open(cloud)),
   }));
-  const ms = median(rounds.map((round) => round.usual));
+  const usualMs = median(rounds.map((round) => round.usual));
   const cloudMs = median(rounds.map((round) => round.cloud));
   return [
     { name: 'world boots', value: ms, unit: 'ms', aim: '<= 1000', bareSteps: ms / bareMs },
     {
       name: 'cloud boots, against three-nodes',
-      value: cloudMs / ms,
+      value: cloudMs / usualMs,
       unit: 'times',
       aim: '<= 2',
       bareSteps: cloudMs / bareMs,
