@@ -4,7 +4,7 @@
 declare const RELEASE_COMMIT: string | undefined;
 
 /** The version in package.json. */
-const version = '1.1.0';
+const version = '1.2.0';
 const commit = typeof RELEASE_COMMIT === 'undefined' ? '' : RELEASE_COMMIT;
 
 /** `1.0.0+abc1234`, or only the version if the build does not know its commit. */
