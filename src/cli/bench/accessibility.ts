@@ -79,6 +79,15 @@ async function* statesOf(page: Page): AsyncGenerator<string> {
   await part('.prediction .option').click();
   await solve('kubectl run web --image=nginx; kubectl get pods');
   await goOn();
+  await part('.task .visit').click();
+  await goOn();
+  await part('.prediction .option').click();
+  await part('.task .fault').click();
+  await part('.goals .met').waitFor();
+  await part('.task .visit').click();
+  await part('.outcome').waitFor();
+  yield 'website';
+  await goOn();
   await part('.ask').waitFor();
   yield 'question';
   for (const option of await page.locator('.reader .option').all()) {
