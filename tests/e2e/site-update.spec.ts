@@ -1,4 +1,4 @@
-/** A site with a real build of 1.0.0 is updated to this build, while a learner is in a lesson. */
+/** A site with a real build of an earlier release is updated to this build, while a learner is in a lesson. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { answerQuestions, atStep, finishStep, guess, inPanel } from './lesson-panel.ts';
 import {
@@ -15,19 +15,29 @@ import {
 import { buildCommit, hasCommit } from './released-build.ts';
 import { fileIn, installWorker, scriptIn, test } from './static-host.ts';
 
-const commit = 'b20d641b749683e9f4397b7cc8a83117ecbce48d';
-let released: string;
+/** `notice` is what this build says when it opens that release's session. */
+const releases = {
+  '1.0.0': {
+    commit: 'b20d641b749683e9f4397b7cc8a83117ecbce48d',
+    notice: 'keeps the earlier model of CPU and memory',
+  },
+  '1.1.0': { commit: '681b9d90ef862cc3731b93ac0350352924db7a66', notice: undefined },
+};
+type Release = keyof typeof releases;
 
-// One worker runs these tests, so 1.0.0 is built once.
+// One worker runs these tests, so each release is built once.
 test.describe.configure({ mode: 'default' });
-test.beforeAll(() => {
-  const reason = `The update from 1.0.0 is not tested: this copy lacks commit ${commit}. Use a full clone.`;
+
+/** Returns the folder with the release's page. Skips the test if this copy lacks its commit. */
+function buildRelease(release: Release): string {
+  const { commit } = releases[release];
+  const reason = `The update from ${release} is not tested: this copy lacks commit ${commit}. Use a full clone.`;
   const isMissing = !hasCommit(commit);
   if (isMissing) console.warn(reason);
   test.skip(isMissing, reason);
   test.setTimeout(900_000);
-  released = buildCommit(commit);
-});
+  return buildCommit(commit);
+}
 
 const output = (page: Page, terminal: number, hasText: string | RegExp): Locator =>
   page.locator(`#terminal-${terminal} .xterm-rows`, { hasText });
@@ -36,7 +46,7 @@ const expectBuild = (page: Page, folder: string): Promise<void> =>
   expect(page.locator('script[type=module]')).toHaveAttribute('src', `./${scriptIn(folder)}`);
 
 /** Solves two steps. The second is done in an open ssh, beside a watch, after the session got its record. */
-async function startLesson(page: Page): Promise<void> {
+async function startLesson(page: Page, released: string): Promise<void> {
   await openLesson(page, 'what-is-kubernetes');
   await expectBuild(page, released);
   await atStep(page, 0);
@@ -74,15 +84,18 @@ const podNames = async (page: Page): Promise<string[]> =>
     .toSorted();
 
 /** Checks that the steps, Pods, file and both terminals are as they were left, and finishes the lesson. */
-async function finishLesson(page: Page, pods: readonly string[]): Promise<void> {
+async function finishLesson(page: Page, release: Release, pods: readonly string[]): Promise<void> {
   await expectBuild(page, 'dist');
   await atStep(page, 2);
   await advance(page, 5_000);
   await showNodes(page);
   expect(pods).toHaveLength(4);
   await expect.poll(() => podNames(page)).toEqual(pods);
-  await expect(page.locator('.notice')).toContainText('keeps the earlier model of CPU and memory');
-  await page.locator('.notice').getByRole('button').last().click();
+  const { notice } = releases[release];
+  if (notice !== undefined) {
+    await expect(page.locator('.notice')).toContainText(notice);
+    await page.locator('.notice').getByRole('button').last().click();
+  }
   await expect(page.locator('.notice')).toHaveCount(0);
   await enter(page, 'echo $(hostname) $(cat note)', 'control-plane kept-42');
   await answerQuestions(page);
@@ -117,39 +130,43 @@ async function changeRecordHashes(): Promise<number> {
   return count;
 }
 
-test('a lesson with two busy terminals survives an update with stale and missing files', async ({
-  page,
-  host,
-}) => {
-  host.folder = released;
-  await startLesson(page);
-  const pods = await podNames(page);
-  expect(await installWorker(page)).toBe(true);
+for (const release of ['1.0.0', '1.1.0'] as const) {
+  test(`a lesson with two busy terminals survives an update from ${release} with stale and missing files`, async ({
+    page,
+    host,
+  }) => {
+    const released = buildRelease(release);
+    host.folder = released;
+    await startLesson(page, released);
+    const pods = await podNames(page);
+    expect(await installWorker(page)).toBe(true);
 
-  host.folder = 'dist';
-  for (const file of ['index.html', 'browser-check.js', scriptIn('dist')]) {
+    host.folder = 'dist';
+    for (const file of ['index.html', 'browser-check.js', scriptIn('dist')]) {
+      host.answers.clear();
+      host.answers.set(file, fileIn(released, file));
+      expect(await installWorker(page), `the install without the new ${file}`).toBe(false);
+    }
+    await reloadHeld(page);
+    await expectBuild(page, released);
+    await atStep(page, 2);
+
     host.answers.clear();
-    host.answers.set(file, fileIn(released, file));
-    expect(await installWorker(page), `the install without the new ${file}`).toBe(false);
-  }
-  await reloadHeld(page);
-  await expectBuild(page, released);
-  await atStep(page, 2);
-
-  host.answers.clear();
-  await expect.poll(() => installWorker(page), { timeout: 200_000 }).toBe(true);
-  host.isUnreachable = true;
-  // The open page of 1.0.0 still loads its own chunks.
-  await page.getByRole('button', { name: 'Help and shortcuts' }).click();
-  await expect(page.getByRole('link', { name: 'Licences and credits' })).toBeVisible();
-  await reloadHeld(page);
-  await finishLesson(page, pods);
-});
+    await expect.poll(() => installWorker(page), { timeout: 200_000 }).toBe(true);
+    host.isUnreachable = true;
+    // The open page of the earlier release still loads its own chunks.
+    await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+    await expect(page.getByRole('link', { name: 'Licences and credits' })).toBeVisible();
+    await reloadHeld(page);
+    await finishLesson(page, release, pods);
+  });
+}
 
 test('a white page of 1.0.0 recovers, and its lesson survives a changed simulation', async ({
   page,
   host,
 }) => {
+  const released = buildRelease('1.0.0');
   host.folder = released;
   // The worker of 1.0.0 caches an earlier page, whose script is gone.
   const stale = String(fileIn(released, 'index.html').body).replace(
@@ -157,7 +174,7 @@ test('a white page of 1.0.0 recovers, and its lesson survives a changed simulati
     'assets/gone.js',
   );
   page.once('domcontentloaded', () => host.answers.set('index.html', { body: stale }));
-  await startLesson(page);
+  await startLesson(page, released);
   const pods = await podNames(page);
   expect(await installWorker(page)).toBe(true);
 
@@ -177,5 +194,5 @@ test('a white page of 1.0.0 recovers, and its lesson survives a changed simulati
   await page.reload();
   await expect(page).toHaveTitle('updated', { timeout: 200_000 });
   await reloadHeld(page);
-  await finishLesson(page, pods);
+  await finishLesson(page, '1.0.0', pods);
 });
