@@ -101,8 +101,7 @@ export const messages = {
   tryIt: 'Try it as a learner',
   download: 'Download',
   copyLink: 'Copy a link',
-  downloaded:
-    'Learners drop this file on the page. Keep it: you need it to mark their results elsewhere.',
+  downloaded: 'Give this file to your learners. They drop it on the page.',
   copied: (length: number) =>
     `The link is copied. It has ${length} characters, and contains the assignment.`,
   copyByHand: 'Copy this link:',

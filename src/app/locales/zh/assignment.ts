@@ -92,7 +92,7 @@ export const messages: typeof english = {
   tryIt: '以学生身份试做',
   download: '下载',
   copyLink: '复制链接',
-  downloaded: '学生把这个文件拖到页面上即可。请保留它：在别处批改时需要用到。',
+  downloaded: '把这个文件发给学生，他们把它拖到页面上即可。',
   copied: (length) => `链接已复制。它有 ${length} 个字符，包含整份作业。`,
   copyByHand: '请复制这个链接：',
   tooLong: (max) => `链接最多 ${max} 个字符，放不下这份作业。请改为下载。`,

@@ -251,12 +251,14 @@ export const messages: typeof english = {
     githubPage: '这是该文件在 GitHub 上的网页地址。要获取文件本身，请把 /blob/ 换成 /raw/。',
     ownDownload: '请保存真实的文件，再把它添加到沙箱，或传给 kubarium run --url URL=FILE。',
 
-    useCluster: '请使用世界 three-nodes 中的集群，或在世界 minikube 中运行 minikube start。',
-    useDesktop: '世界 desktop 中有一个集群，可以通过 localhost 访问它的 Service。',
-    useKubeadm: '要在普通服务器上搭建集群，请在世界 bare 中使用 kubeadm。',
+    useCluster:
+      '请使用集群环境 three-nodes 中的集群，或在集群环境 minikube 中运行 minikube start。',
+    useDesktop: '集群环境 desktop 中有一个集群，可以通过 localhost 访问它的 Service。',
+    useKubeadm: '要在普通服务器上搭建集群，请在集群环境 bare 中使用 kubeadm。',
     noCloud:
-      '这里不模拟任何真实的云厂商。世界 cloud 中有一个托管集群，可以用 nodepool 命令管理它的节点。',
-    useManifests: '请用清单描述对象，再使用 kubectl apply 或 helm。世界 cloud 中有一个托管集群。',
+      '这里不模拟任何真实的云厂商。集群环境 cloud 中有一个托管集群，可以用 nodepool 命令管理它的节点。',
+    useManifests:
+      '请用清单描述对象，再使用 kubectl apply 或 helm。集群环境 cloud 中有一个托管集群。',
     useSsh: '请在 for 循环中用 ssh 到每台机器上运行命令。',
     useDockerBuild:
       '请使用 docker build 和 docker push，然后使用 kubectl apply 或 kubectl set image。',

@@ -254,7 +254,7 @@ export const messages: typeof english = {
     'requests-fail':
       '实验还没开始，请求就已经失败，做实验也说明不了问题。请先排除故障，或者纠正假设的调用，再测试。',
     'too-large': `一次测试最多支持 ${testLimits.workloads} 个工作负载和 ${testLimits.pods} 个 Pod。请在新集群中测试应用的一部分。`,
-    'several-clusters': '这个世界有多个集群。请在只有一个集群的世界里测试应用。',
+    'several-clusters': '这个集群环境有多个集群。请在只有一个集群的环境里测试应用。',
   },
   subject: (object, message) => `${object}：${message}`,
   leftOut: '以下对象在实验之前就出现了错误，因此没有得到完整的测试：',
