@@ -5,6 +5,7 @@ import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
 import { mistakesOf } from '../../src/lesson/check/mistakes.ts';
 import { playUpTo } from '../../src/lesson/check/play-attempts.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { mainTerminal } from '../../src/world/index.ts';
 import { after, learnerAt, read } from './helped-learners.ts';
 
 const first = 'what-is-kubernetes';
@@ -226,6 +227,22 @@ test('a note offers a restart once a goal is lost', async () => {
   const { lines } = await checkMessages(source, { seed: 1, mistakes: 0, step: 'last' });
   expect(lines.join('\n')).toMatch(/note\/nowhere-to-go: .* \[restart\]/);
 });
+
+test.each([[[]], [['kubctl get nodes']]])(
+  'nothing is said while the right command runs, after %j',
+  async (before) => {
+    const learner = learnerAt(first, 1);
+    await after(learner, ...before);
+    learner.enter({ type: 'line', terminal: mainTerminal, text: 'kubectl get nodes' }, 0);
+    const said = new Set();
+    for (let ms = 0; ms < 1_000 && !learner.isSolved; ms += 1) {
+      said.add(learner.format(await learner.read()));
+      learner.wait(1);
+    }
+    expect([...said]).toEqual(['(no message)']);
+    expect(learner.isSolved).toBe(true);
+  },
+);
 
 test('the advice for the first lesson’s rejects and for new mistakes works', async () => {
   const { lines, problems } = await checkMessages(readLesson(read, first).value, {

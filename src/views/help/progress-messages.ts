@@ -69,10 +69,13 @@ function hasReacted({ actions, now }: Situation): boolean {
 
 /** An attempt has not met the next goal, and no cause is certain. */
 export function unmetGoal(situation: Situation): HelpMessage | undefined {
-  const { actions, advancedAt } = situation;
+  const { actions, advancedAt, now } = situation;
   const attempt = actions.findLast(isAttempt);
   const goal = aimedGoal(situation);
   if (goal?.why === undefined || goal.asks) return undefined;
+  // A command that only looks is no attempt, but it can meet a goal.
+  const last = actions.at(-1);
+  if (last?.state === 'running' && now - last.at < reactionMs) return undefined;
   const message = { ...goalMessage(goal, situation), isNeutral: true };
   if (goal.finding?.is === 'command') return message;
   if (attempt === undefined || attempt.state === 'running' || !hasReacted(situation))
