@@ -1,0 +1,6 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'desktop@1.37.4', seed: 1, accepts: [v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+editions:
+  your-turn/2:
+  - {id: keeps-listening, eventually: 'pods.exists(p, selects(deploy["hello"].spec.selector, p) && has(p.metadata.deletionTimestamp) && !has(containerOf(p).lifecycle) && p.status.containerStatuses.exists(c, c.ready))', holdFor: '4s', en: 'The program accepts requests for 5 seconds after `SIGTERM`', zh: '收到 `SIGTERM` 后，程序继续接收请求 5 秒', enFail: 'This shows only when a Pod with your new code stops. Its port must stay open for 5 seconds, without a hook.', zhFail: '要等运行新代码的 Pod 停止时才能看出。它的端口必须再开放 5 秒，且不靠回调。'}
+  - {id: clean-rollout, eventually: 'isReady(deploy["hello"]) && visitors.sinceRollout.failed == 0 && !pods.exists(p, selects(deploy["hello"].spec.selector, p) && (p.metadata.name in start.po || has(p.metadata.deletionTimestamp))) && changes(start.deploy["hello"], ["**.image", "metadata", "spec.replicas"]) == [] && visitors.sinceRollout.total <= 100', holdFor: '3s', en: 'A rollout ends quickly, and no request fails', zh: '更新很快完成，且没有请求失败', enFail: 'All old Pods must exit by themselves within 20 seconds, with the grace period left at 30. No request may fail during that rollout.', zhFail: '宽限期保持 30 秒，所有旧 Pod 要在 20 秒内自行退出，期间不能有请求失败。'}

@@ -1,0 +1,11 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+names:
+  account: '"system:serviceaccount:default:my-scheduler"'
+  placed: 'podsOf(deploy["web"]).filter(p, writes.exists(w, w.name == p.metadata.name && w.user == account && !w.reason.startsWith("kubectl"))) .map(p, p.spec.nodeName).join(" ")'
+  followsNodes: 'writes.map(w, w.user == account ? "B" : w.kind == "Node" ? "N" : w.kind == "ConfigMap" && w.name == "my-scheduler" ? "C" : "") .join("").matches("BN+B[BN]*$")'
+editions:
+  your-turn/2:
+  - {id: avoids-closed, eventually: 'no["worker-1"].spec.unschedulable && placed.matches("^(worker-2 ?){2,}$") && nodes.all(n, n.metadata.labels["price"] == start.no[n.metadata.name].metadata.labels["price"])', en: 'While `worker-1` is closed, your code puts new `web` Pods on `worker-2`', zh: '`worker-1` 封锁期间，你的代码把新的 `web` Pod 放到 `worker-2` 上', enFail: 'Replace the Pods while your new code runs and `worker-1` is closed. Each `price` must be unchanged.', zhFail: '请在新代码已运行、且 `worker-1` 被封锁时替换 Pod。各节点的 `price` 不能改变。'}
+  - {id: returns, cel: '!no["worker-1"].spec.unschedulable && placed.matches("^(worker-1 ?){2,}$") && followsNodes', en: 'When `worker-1` is open again, the same code puts them there', zh: '`worker-1` 解除封锁后，同一份代码把它们放到该节点上', enFail: 'The same code must place Pods before and after you open the node. If you edited it in between, close the node, and repeat both tests.', zhFail: '解除封锁前后必须由同一份代码放置 Pod。如果中途改过代码，请重新封锁节点，重做两次测试。'}
+  - {id: any-taint, trial: ['kubectl label node worker-1 price=0 --overwrite && kubectl taint node worker-1 repair=disk:NoSchedule', 'kubectl taint node control-plane node-role.kubernetes.io/control-plane- spot=true:PreferNoSchedule', 'kubectl -n default delete pods -l app=web'], cel: 'size(podsOf(deploy["web"])) > 0 && podsOf(deploy["web"]).all(p, p.spec.nodeName == "control-plane")', en: 'The rule holds for other nodes and taints too', zh: '这条规则对别的节点和污点同样成立', enFail: 'On a copy of your cluster, Kubarium made `worker-1` the cheapest node, with a `NoSchedule` taint, and left `control-plane` only a `PreferNoSchedule` taint. Then it replaced the Pods.', zhFail: 'Kubarium 在集群的副本上把 `worker-1` 改成最便宜的节点并加上 `NoSchedule` 污点，让 `control-plane` 只剩一个 `PreferNoSchedule` 污点，然后替换了 Pod。'}
