@@ -1,5 +1,5 @@
 /**
- * Plays the first two lessons of the built page with Orca and real key events, and prints the keys
+ * Plays the first three lessons of the built page with Orca and real key events, and prints the keys
  * and the speech. The exit code is 1 if something that a learner needs was not spoken.
  */
 import { spawnSync } from 'node:child_process';

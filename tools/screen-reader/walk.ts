@@ -1,4 +1,4 @@
-/** The keys for the first two lessons, and what must be heard. Playwright only observes the page. */
+/** The keys for the first three lessons, and what must be heard. Playwright only observes the page. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -102,7 +102,7 @@ async function playFirstLesson(): Promise<void> {
   await hear('.goals', /A busy website/, /You have listed the nodes/);
   await goTo('panel');
   await orca.press('Down');
-  await hear('body', /busy website|your programs/);
+  await hear('body', /busy website|joins them/);
   await run('kubctl get nodes');
   await hear('.help-message', /command not found/, /kubectl get nodes/);
   await orca.press('Up');
@@ -124,6 +124,9 @@ async function playFirstLesson(): Promise<void> {
   await choose('Kill');
   await hear('.goals .met', /nginx has crashed/);
   await choose(':30080');
+  // Until kube-proxy knows that the Pod is ready again, the node refuses the connection.
+  await hear('.outcome, .help-message', /You fixed nothing|too early/);
+  if ((await page.locator('.outcome').count()) === 0) await choose(':30080');
   await hear('.outcome', /You fixed nothing/);
   await next('tell the new terms apart', /a second time/);
   await choose('Two images');

@@ -83,9 +83,11 @@ async function* statesOf(page: Page): AsyncGenerator<string> {
   await goOn();
   await part('.prediction .option').click();
   await part('.task .fault').click();
-  await part('.goals .met').waitFor();
-  await part('.task .visit').click();
-  await part('.outcome').waitFor();
+  // The node refuses the connection until kube-proxy knows that the Pod is ready again.
+  for (let tries = 0; tries < 60 && !(await part('.outcome').isVisible()); tries += 1) {
+    await part('.task .visit').dispatchEvent('click');
+    await page.waitForTimeout(2_000);
+  }
   yield 'website';
   await goOn();
   await part('.ask').waitFor();
