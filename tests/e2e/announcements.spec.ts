@@ -1,7 +1,7 @@
 /** The texts that screen readers get. tools/screen-reader-walk.mjs tries them with a real one. */
 import { expect, type Page, test } from '@playwright/test';
 import { atStep, editorShows, guess, pressNext } from './lesson-panel.ts';
-import { advanceUntil, openLesson, run } from './page.ts';
+import { advanceUntil, openHeld, openLesson, run } from './page.ts';
 
 /** Records the announcements. Returns a function that gives all of them so far. */
 async function listen(page: Page): Promise<() => string> {
@@ -43,6 +43,18 @@ test('a step, a mistake, the output, a goal and a prediction are each announced 
   const { nodes } = await session.send('Accessibility.getFullAXTree');
   const buttons = nodes.filter(({ role }) => role?.value === 'button');
   expect(buttons.map(({ name }) => name?.value).join()).toContain('kubectl run web --image');
+});
+
+test('a page that fails is announced with its cause, and without an alert', async ({ page }) => {
+  const heard = await listen(page);
+  await openHeld(page);
+  await page.getByRole('tab', { name: 'Browser' }).click();
+  await page.getByRole('combobox', { name: 'Address' }).fill('worker-1:30081');
+  await page.keyboard.press('Enter');
+  await advanceUntil(page, page.locator('.browser .problem'));
+  await expect.poll(heard).toMatch(/worker-1 refused to connect.*Port 30081 of worker-1 is closed/);
+  // Orca drops the waiting announcements when an alert appears.
+  await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
 test("the editor's field has the text of the file", async ({ page }) => {

@@ -49,18 +49,20 @@ test("the browser shows a Service's website, and a reload reaches another Pod", 
   await run(page, 'clear; echo http://192.168.56.11:80/');
   await expect.poll(() => consoleText(page)).toMatch(/^http/);
   await page.locator('div.screen').click({ position: { x: 60, y: 9 } });
-  await expect(page.getByRole('alert')).toContainText('192.168.56.11 refused to connect.');
+  await expect(page.locator('.browser .problem')).toContainText(
+    '192.168.56.11 refused to connect.',
+  );
   await expectShownWhole(page.locator('.browser .viewport'));
   await page.getByRole('button', { name: 'Open 192.168.56.11:30080' }).click();
   await expect(heading).toContainText('Hello from web-');
   // The explanation follows the cluster while the error page stays.
   await page.getByRole('combobox', { name: 'Address' }).fill('worker-1:30081');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('alert')).toContainText('Port 30081 of worker-1 is closed');
+  await expect(page.locator('.browser .problem')).toContainText('Port 30081 of worker-1 is closed');
   await run(
     page,
     `kubectl patch service web -p '{"spec":{"ports":[{"port":80,"nodePort":30081}]}}'`,
   );
-  await expect(page.getByRole('alert')).toContainText('The cause is gone.');
+  await expect(page.locator('.browser .problem')).toContainText('The cause is gone.');
   expect(errors).toEqual([]);
 });

@@ -2,6 +2,7 @@
   /** The browser's error page, with a diagnosis of the address. */
   import type { Snippet } from 'svelte';
   import Lazy from '../../ui/Lazy.svelte';
+  import { readChanges } from '../../ui/read-aloud.ts';
   import Scroller from '../diagrams/Scroller.svelte';
   import type { ErrorPageText } from '../../locales/en/browser.ts';
   import { workspaceParts } from '../parts.ts';
@@ -29,7 +30,7 @@
 </script>
 
 <Scroller label={told[0]}>
-  <div class="problem" role="alert">
+  <div class="problem" {@attach readChanges}>
     <div class="told">
       <h2>{told[0]}</h2>
       <p>
