@@ -437,6 +437,50 @@ test.describe('stored by 1.1.0', () => {
   });
 });
 
+test.describe('stored by 1.2.0', () => {
+  const formats = '1792bfcb/formats';
+
+  async function importProgress(page: Page, file: string): Promise<void> {
+    await page.goto('./#lessons');
+    await holdClock(page);
+    await page.getByLabel('Import progress').setInputFiles(join(all, formats, file));
+    await expect(page.locator('.notice')).toContainText('was added to yours.');
+  }
+
+  const sources = {
+    'progress file': (page: Page, who: string) => importProgress(page, `${who}-progress.json`),
+    'browser storage': (page: Page, who: string) =>
+      restoreStorage(page, JSON.parse(read(formats, `${who}-stores.json`))),
+  };
+
+  for (const [source, restore] of Object.entries(sources)) {
+    test(`a learner's ${source} has the plan, its points and the hand-in`, async ({ page }) => {
+      await restore(page, 'learner');
+      await page.goto('./#plan=azgjtj3c95wy');
+      await expect(page.locator('.hero')).toContainText('1 of 67 tasks done · 4.17 of 206 points');
+      await expect(page.locator('#hand-in-note')).toContainText('has all your work');
+    });
+
+    test(`a teacher's ${source} has the gradebook, the plan and its assignment`, async ({
+      page,
+    }) => {
+      await restore(page, 'teacher');
+      await page.goto('./#marks');
+      await expect(page.locator('.marks .status [role=status]')).toHaveText('2 marked');
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Download CSV' }).first().click();
+      const learnerIn = (csv: string): string | undefined => csv.split('\r\n')[1];
+      expect(learnerIn(readFileSync(await (await download).path(), 'utf8'))).toBe(
+        learnerIn(read(formats, 'gradebook.csv')),
+      );
+
+      await page.goto('./#plans=azgjtj3c95wy');
+      await page.getByRole('button', { name: 'Edit the assignment' }).click();
+      await expect(page.locator('dialog.assignment').getByLabel('Title')).toHaveValue('Colours');
+    });
+  }
+});
+
 test('a session that now replays differently shows a notice and can be downloaded unchanged', async ({
   page,
 }) => {

@@ -98,6 +98,10 @@ describe('`lesson results --verify` gives the same mark', () => {
       ['681b9d90/formats/assignment.result.json', '681b9d90/formats/assignment.pack.json'],
       / assignment-eaa907b1595b +1 of 1 /,
     ],
+    [
+      ['1792bfcb/formats/submission.json', '1792bfcb/formats/plan.pack.json'],
+      / what-is-kubernetes +1 of 6 .*1 hint.* assignment-bdc34ff1e80a +4 of 6 points /s,
+    ],
   ])('%j', async (files, row) => {
     expect(await verifiedResults(...files)).toMatch(row);
   });
