@@ -60,7 +60,10 @@ test.each(ids)('%s', async (id) => {
       const unasked = await learner.read();
       expect.soft(unasked?.diagnosis ?? unasked?.finding?.subject, 'unasked').toBeUndefined();
       expect.soft(unasked?.is, 'a challenge does not heal by waiting').not.toBe('progress');
-      const asked = await learner.read({ askedAt: 'now' });
+      let asked = await learner.findCause();
+      // A cause that may be intended comes after the comparison with a solution.
+      if (asked?.is === 'unlike-solution' && (await faultsIn(world))[0]?.mayBeIntended)
+        asked = await learner.findCause([asked.id]);
       expect
         .soft(asked?.diagnosis?.cause.is ?? 'unknown', 'on request')
         .toBe(expected[0]?.is ?? 'unknown');
