@@ -12,14 +12,14 @@ class Tab {
   readonly list: StoredValue<readonly string[]>;
   isFull = false;
   readonly #all: Tab[];
-  #listener: ((event: { key: string }) => void) | undefined;
+  readonly #listeners: Record<string, (event?: { key: string }) => void> = {};
 
   constructor(all: Tab[] = []) {
     this.#all = all;
     all.push(this);
     vi.stubGlobal(
       'addEventListener',
-      (_: string, listener: () => void) => (this.#listener ??= listener),
+      (type: string, listener: () => void) => (this.#listeners[type] ??= listener),
     );
     this.list = new StoredValue({ key: () => 'list', empty: [], parse: parseStrings });
   }
@@ -38,12 +38,24 @@ class Tab {
   }
 
   receive(): void {
+    this.#takeWrites();
+    vi.runAllTimers();
+  }
+
+  /** Closes the page before its timers have run. */
+  close(): void {
+    this.#takeWrites();
+    this.#listeners['pagehide']?.();
+    vi.clearAllTimers();
+    this.#all.splice(this.#all.indexOf(this), 1);
+  }
+
+  #takeWrites(): void {
     this.enter();
     for (const { key, text, from } of this.inbox.splice(0)) {
       this.items.set(key, text);
-      if (from !== this) this.#listener?.({ key });
+      if (from !== this) this.#listeners['storage']?.({ key });
     }
-    vi.runAllTimers();
   }
 
   add(item: string): boolean {
@@ -147,4 +159,14 @@ test('unknown fields are kept', () => {
   const parse = (json: unknown) => (isObject(json) ? { known: json['known'] } : undefined);
   new StoredValue({ key: () => 'map', empty: { known: 0 }, parse }).update(() => ({ known: 3 }));
   expect(tab.getItem('map')).toBe('{"known":3,"later":2}');
+});
+
+test('a tab that closes just after a race writes its lost change first', () => {
+  const tabs: Tab[] = [];
+  const [first, second] = [new Tab(tabs), new Tab(tabs)];
+  first.add('a');
+  second.add('b');
+  first.close();
+  settle(tabs);
+  expect(second.stored.toSorted()).toEqual(['a', 'b']);
 });

@@ -75,11 +75,12 @@ export class StoredValue<Value> {
     globalThis.addEventListener?.('storage', ({ key }) => {
       if (key !== null && !key.endsWith(this.#key)) return;
       setTimeout(() => {
-        this.read();
-        if (this.#isUnsaved) this.#write();
+        this.#repair();
         this.#notify();
       }, SETTLE_MS);
     });
+    // That timer does not outlive the page.
+    globalThis.addEventListener?.('pagehide', () => this.#changes.length > 0 && this.#repair());
   }
 
   /** The value. An effect that reads it runs again when any tab changes it. */
@@ -133,6 +134,12 @@ export class StoredValue<Value> {
     } catch {
       return '';
     }
+  }
+
+  /** Writes this tab's changes again, if the stored value lacks them. */
+  #repair(): void {
+    this.read();
+    if (this.#isUnsaved) this.#write();
   }
 
   #notify(): void {
