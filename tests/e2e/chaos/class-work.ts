@@ -26,10 +26,15 @@ async function handIn(user: User): Promise<void> {
   const { page } = user;
   const shown = await shownPoints(user);
   await user.click(user.button(names.lesson((m) => m.handIn)));
+  const save = user.button(names.lesson((m) => m.saveFile));
+  // A learner who follows a plan is first offered the file with all tasks.
+  const onlyThis = user.button(names.learnerPlan((m) => m.onlyThisTask));
+  await user.see('the dialog opens', save.or(onlyThis));
+  if (await isShown(onlyThis)) await user.click(onlyThis);
+  await user.see('a result can be saved', save);
   await page.getByRole('textbox', { name: names.lesson((m) => m.yourName) }).fill('Ada');
-  const downloading = page.waitForEvent('download');
-  await user.click(user.button(names.lesson((m) => m.saveFile)));
-  const { result } = JSON.parse(readFileSync(await (await downloading).path(), 'utf8'));
+  const [download] = await Promise.all([page.waitForEvent('download'), user.click(save)]);
+  const { result } = JSON.parse(readFileSync(await download.path(), 'utf8'));
   if (!(result.grade.points >= shown))
     throw new InvariantError('a result has the shown points', `${result.grade.points} < ${shown}`);
   await page.keyboard.press('Escape');

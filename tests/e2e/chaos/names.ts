@@ -9,6 +9,7 @@ import { messages as enExperiments } from '../../../src/app/locales/en/experimen
 import { messages as enDeploy } from '../../../src/app/locales/en/deploy.ts';
 import { messages as enFiles } from '../../../src/app/locales/en/home-files.ts';
 import { messages as enImageCard } from '../../../src/app/locales/en/image-card.ts';
+import { messages as enLearnerPlan } from '../../../src/app/locales/en/learner-plan.ts';
 import { messages as enMarks } from '../../../src/app/locales/en/marks.ts';
 import { messages as enPlanEditor } from '../../../src/app/locales/en/plan-editor.ts';
 import { messages as enNewCluster } from '../../../src/app/locales/en/new-cluster.ts';
@@ -26,6 +27,7 @@ import { messages as zhExperiments } from '../../../src/app/locales/zh/experimen
 import { messages as zhDeploy } from '../../../src/app/locales/zh/deploy.ts';
 import { messages as zhFiles } from '../../../src/app/locales/zh/home-files.ts';
 import { messages as zhImageCard } from '../../../src/app/locales/zh/image-card.ts';
+import { messages as zhLearnerPlan } from '../../../src/app/locales/zh/learner-plan.ts';
 import { messages as zhMarks } from '../../../src/app/locales/zh/marks.ts';
 import { messages as zhPlanEditor } from '../../../src/app/locales/zh/plan-editor.ts';
 import { messages as zhNewCluster } from '../../../src/app/locales/zh/new-cluster.ts';
@@ -54,6 +56,7 @@ export const names = {
   deploy: namesIn(enDeploy, zhDeploy),
   files: namesIn(enFiles, zhFiles),
   imageCard: namesIn(enImageCard, zhImageCard),
+  learnerPlan: namesIn(enLearnerPlan, zhLearnerPlan),
   lesson: namesIn(enLesson, zhLesson),
   marks: namesIn(enMarks, zhMarks),
   newCluster: namesIn(enNewCluster, zhNewCluster),
