@@ -100,6 +100,8 @@ class TypeAhead implements EditorInput {
 
   attach(editor: KeyTarget): void {
     this.editor = editor;
+    // After a rewind, the last line is not the one that opened this editor.
+    this.#transcriptAtLine = undefined;
     if (this.#recent.length > 0) this.terminal.editor.set('');
     this.#held.unshift(...this.#recent.splice(0));
     this.#stopExpecting();
