@@ -118,13 +118,19 @@
       'panel help help inspector';
     /* The help message takes its room from the console first, so that the picture stays put. */
     --below: var(--presented-console, var(--console));
+    /* It leaves three rows of text. */
+    --least: 64px;
     grid-template-rows:
       auto minmax(0, 1fr) auto var(--presented-chart, var(--chart)) max(
+        min(var(--below), var(--least)),
         var(--below) * 0.6,
         var(--below) - var(--help)
       )
       auto;
     grid-template-columns: var(--panel) var(--editor) minmax(0, 1fr) var(--inspector);
+  }
+  .several-terminals {
+    --least: 92px;
   }
   .tall-editor {
     grid-template-areas:
