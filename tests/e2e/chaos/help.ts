@@ -89,6 +89,8 @@ export async function pointAtName(user: User): Promise<void> {
     await goToLesson(user, firstLesson);
   await user.showPane('reader');
   const text = page.locator('.reader .scroller:visible').first();
+  // The timeline starts before the first step.
+  if (!(await isShown(text))) await goToLatest(user);
   for (const key of ['ArrowLeft', 'ArrowRight']) await text.press(key);
 }
 
