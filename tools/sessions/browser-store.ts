@@ -39,11 +39,12 @@ export async function recordBrowserStore(link: string, checkout: string): Promis
   }
 }
 
-/** Waits until the typed command has been stored, and returns the storage. */
+/** Waits until the typed command and the playback position have been stored, and returns the storage. */
 async function waitForStore(page: Page): Promise<BrowserStore> {
   for (;;) {
     const found = await page.evaluate(readStore);
-    if (JSON.stringify(found.stores).includes(command)) return found;
+    const hasPosition = 'kubarium.moment' in found.local;
+    if (hasPosition && JSON.stringify(found.stores).includes(command)) return found;
     await page.waitForTimeout(200);
   }
 }
