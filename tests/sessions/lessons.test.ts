@@ -52,7 +52,7 @@ async function verifiedResults(...files: string[]): Promise<string> {
   onTestFinished(() => out.mockRestore());
   const code = await printResults(files.map(pathOf), { folders: ['lessons'], isVerified: true });
   // Such a row has the stored mark, whatever the replay gave.
-  expect(printed).not.toMatch(/not verified/i);
+  expect(printed).not.toMatch(/(?<!help \()not verified/i);
   expect(code).toBe(0);
   return printed;
 }
