@@ -187,7 +187,7 @@ test('without the Clipboard API, a click copies a name, and dragging selects it'
   await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
   const copied = () => clipboard.evaluate((kept) => kept.readText());
   await page.getByRole('button', { name: 'Start the exam' }).click();
-  await expect.poll(() => consoleText(page)).toContain('$');
+  await expect(page.locator('.exam-room .xterm-rows')).toContainText('$');
   const path = page.getByRole('button', { name: '/opt/answers/' }).first();
   await path.click();
   await expect.poll(copied).toBe(await path.innerText());
@@ -204,6 +204,22 @@ test('without the Clipboard API, a click copies a name, and dragging selects it'
   });
   expect(await page.evaluate(() => String(getSelection()))).toBe(await path.innerText());
   await expect(path).toHaveAttribute('tabindex', '0');
+});
+
+test('text that is selected while the cluster opens stays selected', async ({ page }) => {
+  await page.goto('./?lang=en#exam=ckad-1&seed=7');
+  await page.evaluate(() => {
+    new MutationObserver((_, observer) => {
+      const title = document.querySelector('#task-title');
+      if (!title) return;
+      getSelection()?.selectAllChildren(title);
+      observer.disconnect();
+    }).observe(document.body, { childList: true, subtree: true });
+  });
+  await page.getByRole('button', { name: 'Start the exam' }).click();
+  await expect(page.locator('.exam-room .xterm-rows')).toContainText('$');
+  const title = await page.locator('#task-title').innerText();
+  expect(await page.evaluate(() => String(getSelection()))).toBe(title);
 });
 
 test('a task is scored when it is left, and again after a change @release', async ({ page }) => {

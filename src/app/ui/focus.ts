@@ -18,6 +18,9 @@ export function claimFocus(): () => boolean {
   return () => !claim.signal.aborted;
 }
 
+/** Whether some of the page's text is selected. Focusing a field would end that selection. */
+export const isSelecting = (): boolean => getSelection()?.isCollapsed === false;
+
 /** Handles the arrow keys, Home and End in a list. Returns the item that it has focused. */
 export function moveFocus(
   event: KeyboardEvent & { currentTarget: Element },

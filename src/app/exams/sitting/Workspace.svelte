@@ -11,6 +11,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import { isSelecting } from '../../ui/focus.ts';
   import { messages } from './messages.ts';
 
   let { canShowView, hasView = $bindable() }: { canShowView: boolean; hasView: boolean } = $props();
@@ -22,7 +23,8 @@
 
   onMount(() => {
     // On a touch screen, the keyboard would cover the task.
-    if (!isEditing && !matchMedia('(pointer: coarse)').matches) shell.active.focus();
+    const isTouch = matchMedia('(pointer: coarse)').matches;
+    if (!isEditing && !isTouch && !isSelecting()) shell.active.focus();
   });
   $effect(() => {
     if (isEditing) hasEditor = true;

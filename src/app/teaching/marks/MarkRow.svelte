@@ -1,5 +1,6 @@
 <script lang="ts">
   /** One file in the marks table. On a narrow screen it is a card. */
+  import { isSelecting } from '../../ui/focus.ts';
   import {
     minuteOf,
     oneLine,
@@ -46,7 +47,7 @@
   /** A click anywhere in the row opens it, unless it selects text. */
   function click({ target }: MouseEvent): void {
     if ((target as Element).closest('button')) return;
-    if (title !== undefined && getSelection()?.isCollapsed !== false) onopen();
+    if (title !== undefined && !isSelecting()) onopen();
   }
 </script>
 

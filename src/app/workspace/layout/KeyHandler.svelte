@@ -7,6 +7,7 @@
    */
   import { stall } from '../../state/stall-recovery.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
+  import { isSelecting } from '../../ui/focus.ts';
   import { focusNextArea, paneOf } from './focus-areas.ts';
   import { shell } from '../console/console.svelte.ts';
   import { stepDirectionOf } from '../narration/narration-keys.ts';
@@ -53,7 +54,7 @@
 
   /** While the simulation does not answer, Ctrl-C stops it wherever the focus is, unless it copies. */
   const isStopKey = ({ ctrlKey, key }: KeyboardEvent): boolean =>
-    ctrlKey && key === 'c' && stall.isStalled && getSelection()?.isCollapsed !== false;
+    ctrlKey && key === 'c' && stall.isStalled && !isSelecting();
 
   function press(event: KeyboardEvent): void {
     const target = event.target as Element;
@@ -114,10 +115,9 @@
     if (isNarrow()) return;
     if (!isByMouse || (event.type === 'click' && keys.keepsFocus(event.target as Element))) return;
     lendTimer = setTimeout(() => {
-      const isSelecting = getSelection()?.isCollapsed === false;
       const here = document.activeElement ?? document.body;
       const isKept = keys.takesText(here) || here.closest('.floating') !== null;
-      if (isFree() && !isSelecting && !isKept) shell.active.borrowFocus();
+      if (isFree() && !isSelecting() && !isKept) shell.active.borrowFocus();
     });
   }
 </script>
