@@ -66,6 +66,13 @@ export async function playDemo(user: User): Promise<void> {
   await user.showPane('reader');
   const onward = user.page.locator('.foot .big:enabled');
   await user.playUntil('a demo can go on', () => isShown(onward));
+  const countLines = async (): Promise<number> =>
+    (await readWorld(user.page)).session.inputs.filter(({ input }) => input.type === 'line').length;
+  const before = await countLines();
+  const types =
+    (await isShown(user.page.locator('.then .typed'))) && (await readWorld(user.page)).isAtPrompt;
   await user.click(onward);
+  if (types)
+    await user.until('a demo types its command', async () => (await countLines()) > before);
   await advance(user.page, 3_000);
 }
