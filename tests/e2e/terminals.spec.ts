@@ -67,6 +67,36 @@ test('tabs keep their lines, mark new output, close, and have a limit', async ({
   await expect(rows(page, 1, /\$\sdraft/)).toBeVisible();
 });
 
+test('a line is shown once if its echo arrives with the whole text of a new branch', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await run(page, 'echo first');
+  // A busy worker sends the new branch and the command's output in one update.
+  await page.evaluate('kubarium.world.act = async () => undefined');
+  await page.keyboard.type('echo second\n');
+  await expect(rows(page, 1, /echo\ssecond/)).toHaveCount(1);
+  await page.evaluate(`{
+    const [feed] = kubarium.world.feeds;
+    const text = '$ echo second\\nsecond\\n$ ';
+    feed.update([{ ...feed.whole, text, command: 'echo second' }], true);
+  }`);
+  await expect(rows(page, 1, /^second/)).toHaveCount(1);
+  await expect(rows(page, 1, /echo\ssecond/)).toHaveCount(1);
+});
+
+test('a command that has waited leaves the focus in another terminal', async ({ page }) => {
+  await openLesson(page, 'one-goes-one-comes');
+  await startCommand(page, 'sleep 5');
+  await advance(page, 100);
+  await page.locator('.foot .big').click();
+  await expect(page.getByRole('button', { name: 'Run in a new terminal' })).toBeVisible();
+  await page.keyboard.press('Alt+Shift+Enter');
+  await expect(terminal(page, 2).locator('textarea')).toBeFocused();
+  await advanceUntil(page, rows(page, 1, 'kubectl create'));
+  await expect(terminal(page, 2).locator('textarea')).toBeFocused();
+});
+
 test('a waiting command moves to a new terminal, which the audience sees @release', async ({
   page,
 }) => {

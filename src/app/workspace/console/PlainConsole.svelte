@@ -161,7 +161,6 @@
       }
       if (isWhole || isAtPrompt) streamed = '';
       if (isWhole) position = { above: 0, isAtEnd: true };
-      else terminal.sent = [];
       if (lifecycle.isScrubbing) return read(terminal.feed.transcript);
       later ??= setTimeout(() => {
         later = undefined;

@@ -5,6 +5,7 @@
   import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import { isSelecting } from '../../ui/focus.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
@@ -78,17 +79,16 @@
         return made.columns;
       },
     };
-    const unsubscribe = terminal.feed.subscribe((text, isWhole) => {
-      if (!isWhole) terminal.sent = [];
-      paging.takeOutput(text, isWhole);
-    });
+    const unsubscribe = terminal.feed.subscribe((text, isWhole) =>
+      paging.takeOutput(text, isWhole),
+    );
     const stopAnnouncing = speech.announceOutput(terminal);
     const observer = new ResizeObserver(() => made.fit());
     observer.observe(host);
     isReady = true;
+    const isFocusFree = document.activeElement === document.body && !isSelecting();
     // When embedded, focusing would scroll the surrounding page.
-    if (document.activeElement === document.body && terminal === shell.active && can.takeFocus)
-      made.focus();
+    if (isFocusFree && terminal === shell.active && can.takeFocus) made.focus();
     return () => {
       paging.quit();
       unsubscribe();

@@ -127,13 +127,8 @@ export class ConsoleTerminal {
         if (part.is === 'expansion') this.editor.replaceInHistory(part.typed, part.expanded);
       this.#isOpening = false;
       this.hasNews = !isWhole && !shared.shown.includes(this);
-      if (isClosed) {
-        this.#prompts = undefined;
-        this.sent = [];
-      }
-      if (isWhole && heldInputs.dropped.length > 0 && !lifecycle.isResuming) this.sent = [];
-      // A new session never echoes a line that the previous one had not reached.
-      if (isWhole && this.#sentTo !== lifecycle.session.requestId) this.sent = [];
+      if (isClosed) this.#prompts = undefined;
+      if (!isWhole || !this.#awaitsEcho()) this.sent = [];
       const hasPrompted = prompts !== this.#prompts && this.feed.isAtPrompt;
       if (this.feed.isAtPrompt) this.#prompts = prompts;
       // After a seek or a new session, the waiting commands no longer apply.
@@ -141,6 +136,16 @@ export class ConsoleTerminal {
       if (this.#running?.job) this.#running.output += text;
       if (isWhole || hasPrompted) this.#finish(isWhole ? undefined : this.#running?.output);
     });
+  }
+
+  /** Whether the sent lines are still to be echoed, after the whole text was replaced. */
+  #awaitsEcho(): boolean {
+    const { feed } = this;
+    // A new session never echoes a line that the previous one had not reached.
+    if (!feed.isOpen || this.#sentTo !== lifecycle.session.requestId) return false;
+    if (heldInputs.dropped.length > 0 && !lifecycle.isResuming) return false;
+    // A line that is entered in the past starts a branch, whose text may have its echo already.
+    return heldInputs.linesOf(feed.terminal).length > 0 || feed.command !== this.sent[0];
   }
 
   get isOpen(): boolean {
@@ -420,7 +425,8 @@ export class ConsoleTerminal {
     const before = this.editor.line;
     this.#typing = job;
     this.#shared.typed = new Set(this.#shared.typed).add(command);
-    if (takesFocus) this.view?.focus();
+    // The user may have gone to another terminal while the command waited.
+    if (takesFocus && this.#shared.active === this) this.view?.focus();
     this.hasBorrowedFocus = !isDraft && before.text === '';
     const start = performance.now();
     const step = (time: number): void => {
