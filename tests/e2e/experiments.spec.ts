@@ -84,6 +84,16 @@ test('a finding leads to its moment, back, and to a remedy in the console', asyn
   expect(errors).toEqual([]);
 });
 
+test('a test that ends in the background does not replace a warning', async ({ page }) => {
+  await openHeld(page);
+  await run(page, deploy);
+  await start(page, 'Delete a Pod');
+  await page.keyboard.press('Escape');
+  await run(page, `sh -c 'while :; do sleep 1 & done'`);
+  await expect(button(page, /^Test my application.*finding/)).toBeVisible();
+  await expect(button(page, 'Go back to before it started')).toBeVisible();
+});
+
 test('a moment survives a reload and a share link, with its way back', async ({ page }) => {
   await openHeld(page);
   await run(page, deploy);

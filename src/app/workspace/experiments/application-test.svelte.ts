@@ -6,7 +6,7 @@ import type { ListedInput, TestedHistory, TestProgress } from '../../../worker/p
 import { TaskWorker, TimeLimitError } from '../../state/connection/task-worker.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
-import { showNotice } from '../../ui/notices.svelte.ts';
+import { currentNotice, showNotice } from '../../ui/notices.svelte.ts';
 import { messages } from './messages.ts';
 import { leaveExperiment } from './show-experiment.ts';
 import { openApplicationTest, testDialog } from './test-dialog.svelte.ts';
@@ -83,6 +83,8 @@ class ApplicationTest {
     this.#worker = undefined;
     this.status = status;
     if (status === 'none' || status === 'cancelled' || testDialog.isOpen) return;
+    // A warning matters more, and the test's own button shows the result too.
+    if (currentNotice()?.kind === 'bad') return;
     const { ended, failed, report } = messages.current;
     const offer = { text: report, run: openApplicationTest };
     const isFinished = status === 'finished';
