@@ -11,6 +11,7 @@ import { manual } from './build/manual/plugin.ts';
 import { downloadedNodeAssets, embeddedNodeAssets } from './build/node/plugins.ts';
 import { offline } from './build/offline.ts';
 import { precompress } from './build/precompress.ts';
+import { zipInPlace } from './build/zip-in-place.ts';
 import { resolveWidths } from './src/app/ui/widths.ts';
 
 /** monaco-editor's export map has no `esm/vs`, which its YAML companion still asks for. */
@@ -48,6 +49,7 @@ export default defineConfig({
     descriptions(),
     { ...embeddedNodeAssets(), apply: 'serve' },
     csp(),
+    zipInPlace(),
     visit.page,
     manual([credits.worker]),
     credits.main,
@@ -56,7 +58,13 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [descriptions(), downloadedNodeAssets(), visit.worker, credits.worker],
+    plugins: () => [
+      descriptions(),
+      downloadedNodeAssets(),
+      zipInPlace(),
+      visit.worker,
+      credits.worker,
+    ],
     rolldownOptions: { checks },
   },
   // The scanner follows neither `import()` in markup nor workers: list the files, or the

@@ -5,7 +5,8 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { Plugin } from 'vite';
-import { DEFAULT_WORLD, DEMO, DEMO_PACE } from '../src/app/session/first-sessions.ts';
+import { defaultWorld } from '../src/lib/kubernetes/world-name.ts';
+import { DEMO, DEMO_PACE } from '../src/app/session/first-sessions.ts';
 
 /** An idle computer records the opening in a few seconds. */
 const timeoutMs = 300_000;
@@ -29,7 +30,7 @@ export function firstVisit(recording: string): { readonly page: Plugin; readonly
         async handler() {
           const code = await workerCode;
           const [empty, demo] = await Promise.all([
-            recordOpening({ code, request: { world: DEFAULT_WORLD }, pace: 'explain' }),
+            recordOpening({ code, request: { world: defaultWorld }, pace: 'explain' }),
             recordOpening({ code, request: DEMO, pace: DEMO_PACE }),
           ]);
           return `export const opening = ${JSON.stringify(empty)};

@@ -32,6 +32,8 @@ It contains, under the MIT License:
 - vscode-json-languageservice, Copyright (c) Microsoft Corporation
 Under BSD-2-Clause, whose text is in the NOTICE above:
 - glob-to-regexp, Copyright (c) 2013, Nick Fitzgerald. All rights reserved.`,
+  'read-excel-file': `Contains, under the MIT License:
+- saxen, Copyright (c) 2012 Vopilovskii Konstantin, Copyright (c) 2017-present Nico Rehwaldt`,
 };
 
 /** Returns one plugin for a build and one for the bundles inside it, such as workers. */

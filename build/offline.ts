@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
 import { type PageFileList, pageFileList } from '../src/lib/page-file-list.ts';
@@ -14,8 +14,6 @@ export function offline(source: string): Plugin {
       if (name !== 'client' || !dir) return;
       const id = addServiceWorker(dir, join(config.root, source));
       addFileList(dir, id);
-      // Apps that were installed from 1.1.0 or earlier know this address. The offline copy does not.
-      copyFileSync(join(config.publicDir, 'manifest.json'), join(dir, 'manifest.webmanifest'));
     },
   };
 }

@@ -37,6 +37,10 @@ describe('reading a script', () => {
     expect(read(Uint8Array.from([0x65, 0x0a, 0xc4, 0xe3, 0xba, 0xc3]))).toBe('line 2');
   });
 
+  it('in UTF-16 without a byte order mark is refused, not misread', () => {
+    expect([read(wide(script)), read(wide(script, true))]).toEqual(['line 1', 'line 1']);
+  });
+
   it('keeps an ideographic space between Chinese words', () => {
     expect(cleanPastedText('echo "你好\u3000世界"')).toBe('echo "你好\u3000世界"');
   });

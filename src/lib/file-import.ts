@@ -108,9 +108,6 @@ export const windowsScriptsOf = (files: readonly HomeFile[]): string[] =>
 export const describeWindowsScripts = (names: string): string =>
   `A Linux shell cannot read CRLF line ends, a BOM or UTF-16. Save as plain UTF-8 with LF: ${names}`;
 
-export const doubtfulNamesAdvice =
-  "The zip's file names are in an unknown encoding, and may be garbled. Unpack it, and add the folder instead";
-
 /** Returns `a` and `a/b` for `a/b/c`. */
 export const foldersOf = (path: string): string[] =>
   [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));

@@ -33,7 +33,7 @@ export const encodings: readonly Encoding[] = [
 
 /** Images and web fonts are compressed already, and only a debugger asks for a source map. */
 export const isCompressible = (name: string): boolean =>
-  /\.(html|js|css|json|txt|xml|svg|wasm|ttf|webmanifest)$/.test(name);
+  /\.(html|js|css|json|txt|xml|svg|wasm|ttf)$/.test(name);
 
 /** Returns the encoding that an `Accept-Encoding` header prefers, or undefined for none. */
 export function chooseEncoding(header = ''): Encoding | undefined {

@@ -13,8 +13,8 @@ it.each([
   ['Ada;=1+1', `"Ada;'=1+1"`],
   ['Anne-Marie', '"Anne-Marie"'],
   ['2027001', '"2027001"'],
-  ['202701010101', '"\t202701010101"'],
-  ['007', '"\t007"'],
-])('writes %j so that it stays text', (text, cell) => {
+  ['202701010101', '"202701010101"'],
+  ['007', '"007"'],
+])('writes %j exactly, unless it would be a formula', (text, cell) => {
   expect(formatCsv([[text]])).toBe(`\ufeff${cell}\r\n`);
 });

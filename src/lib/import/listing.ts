@@ -31,20 +31,20 @@ export interface ListedFile<Source> extends SizedFile {
 /** Folders and files that tools create. They are large, and nothing here can use them. */
 const skippedNames = /^(\.git|node_modules|__MACOSX|__pycache__|\.DS_Store|Thumbs\.db|\._.*)$/i;
 
+export const isToolsFile = (name: string): boolean => skippedNames.test(name);
+
 /** Counts entries while they are listed, so that a huge folder is refused quickly. */
 export class ListingBudget {
   /** The names of tools' files, and of those that cannot be read. */
   readonly skipped = new Set<string>();
   /** The number of symbolic links that were not followed. */
   skippedLinks = 0;
-  /** Whether the encoding of a zip's names could not be recognized. */
-  hasDoubtfulNames = false;
   private entries = 0;
 
   /** Counts an entry, or returns false if it is left out. Throws an `ImportError` past a limit. */
   admit(path: string): boolean {
     const names = path.replace(/\/$/, '').split('/');
-    const skipped = names.find((name) => skippedNames.test(name));
+    const skipped = names.find(isToolsFile);
     if (skipped !== undefined) this.skipped.add(skipped.replace(/^\._.*/, '._*'));
     else if (names.length > maxPathDepth || path.length > maxPathLength)
       throw new ImportError({ type: 'long-path', path: `${path.slice(0, 40)}…` });

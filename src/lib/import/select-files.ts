@@ -161,5 +161,9 @@ function filesOfChapters<File extends SizedFile>(
     if (inside === undefined) throw new ImportError({ type: 'no-chapter', path: given });
     return inside;
   });
-  return [...new Set(found)];
+  // These say which of the chapters' files are private.
+  const rules = new Set(found.flatMap(({ path }) => foldersOf(`/${path}`)));
+  const isRule = ({ path }: File): boolean =>
+    /(^|\/)\.gitignore$/.test(path) && rules.has(`/${path}`.slice(0, -'/.gitignore'.length));
+  return [...new Set([...found, ...files.filter(isRule)])];
 }

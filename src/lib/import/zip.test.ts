@@ -2,6 +2,8 @@ import { crc32 } from 'node:zlib';
 import { strToU8, type ZipOptions, type Zippable, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { checkImport, type ImportError } from '../file-import.ts';
+import { decodeAs } from '../text/decode-as.ts';
+import type { Encoding } from '../text/encodings.ts';
 import { ListingBudget, readHomeFile, type Reading } from './listing.ts';
 import { selectFiles } from './select-files.ts';
 import { listZip, listZipAsFolder, writeZip } from './zip.ts';
@@ -12,6 +14,8 @@ const zipOf = (files: Record<string, string>) =>
       Object.entries(files).map(([path, text]) => [path, strToU8(text)]),
     ) as Zippable,
   );
+
+const gbk = (name: Uint8Array) => decodeAs(name, 'gb18030');
 
 let bytesRead = 0;
 
@@ -27,7 +31,9 @@ function finish<Result>(reading: Reading<Uint8Array, Result>): Result {
 
 function read(source: Uint8Array, budget = new ListingBudget(), size = source.length) {
   bytesRead = 0;
-  const listed = finish(listZipAsFolder({ name: 'App.ZIP', size, source }, budget));
+  const listed = finish(
+    listZipAsFolder({ name: 'App.ZIP', size, source, decodeName: gbk }, budget),
+  );
   return selectFiles(listed).files!.map((file) => finish(readHomeFile(file)));
 }
 
@@ -81,41 +87,46 @@ function zipWithNames(names: string, options: ZipOptions = {}) {
   return zip;
 }
 
-function namesIn(source: Uint8Array, prefersChinese = false): string {
-  const budget = new ListingBudget();
-  const files = finish(listZip({ name: 'a', size: source.length, source, prefersChinese }, budget));
-  return (
-    files.map(({ path }) => path.slice(0, -2)).join(' ') + (budget.hasDoubtfulNames ? '?' : '')
-  );
+function pathsIn(source: Uint8Array, encoding: Encoding = 'gb18030'): string[] {
+  const decodeName = (name: Uint8Array) => decodeAs(name, encoding);
+  const zip = { name: 'a', size: source.length, source, decodeName };
+  return finish(listZip(zip, new ListingBudget())).map(({ path }) => path);
 }
+
+const namesIn = (source: Uint8Array, encoding?: Encoding): string =>
+  pathsIn(source, encoding).join(' ').replaceAll('.y', '');
 
 const utf8 = (text: string) => Buffer.from(text).toString('hex');
 
-test.each([
-  ['GBK, of which two are valid UTF-8', 'd1a7cfb0 c4bfc2bc cab5d1e9', '学习 目录 实验'],
-  ['GBK, and all valid UTF-8', 'd1a7cfb0 cfb5cdb3 6b3873c4bfc2bc', '学习 系统 k8s目录'],
-  ['GBK, with a backslash as a second byte', 'b2bfcaf0d55c', '部署誠'],
-  ['UTF-8, and valid GBK', utf8('部署'), '部署'],
-  ['UTF-8 with an accent, and valid GBK', utf8('café'), 'café'],
-  ['code page 437', '9a62756e67 63616682', 'Übung café'],
-  ['code page 850', 'b572626f6c 6ec66f', 'Árbol não'],
-  ['code page 866, which is not supported', 'afe0a8', '»α¿?'],
-])('reads names in %s, in both languages', (_, bytes, names) => {
-  for (const prefersChinese of [false, true])
-    expect(namesIn(zipWithNames(bytes), prefersChinese)).toBe(names);
+test.each<[Encoding, string, string]>([
+  // These are valid UTF-8 too.
+  ['gb18030', 'd1a7cfb0 cfb5cdb3 6b3873c4bfc2bc', '学习 系统 k8s目录'],
+  // The last byte is a backslash.
+  ['gb18030', 'b2bfcaf0d55c', '部署誠'],
+  ['utf-8', utf8('部署'), '部署'],
+  ['cp850', '9a62756e67 63616682 b572626f6c 6ec66f', 'Übung café Árbol não'],
+  ['cp866', 'afe0a8', 'при'],
+])('reads undeclared names in the chosen encoding: %s %s', (encoding, bytes, names) => {
+  expect(namesIn(zipWithNames(bytes), encoding)).toBe(names);
 });
 
-test('the system and the language decide for names that are words in two encodings', () => {
-  const bytes = utf8('еда');
-  expect([
-    namesIn(zipWithNames(bytes)),
-    namesIn(zipWithNames(bytes), true),
-    namesIn(zipWithNames(bytes, { os: 3 }), true),
-  ]).toEqual(['еда', '械写邪', 'еда']);
+test('a name with the flag for UTF-8, or from Unix, needs no choice unless it is invalid', () => {
+  expect(namesIn(zipOf({ 'ѧϰ.y': '' }))).toBe('ѧϰ');
+  expect(namesIn(zipWithNames(`${utf8('еда')} d6d0cec4`, { os: 3 }))).toBe('еда 中文');
 });
 
-test('a name that is marked as UTF-8 is not guessed', () => {
-  expect(namesIn(zipOf({ 'ѧϰ.y': '' }), true)).toBe('ѧϰ');
+test('in a wrong encoding, each file keeps a path of its own and its extension', () => {
+  expect(pathsIn(zipWithNames('fe ff d55c'), 'utf-8')).toEqual(['�.y', '� (2).y', '�_.y']);
+});
+
+test('no name keeps a zip from being read', () => {
+  const names = ['../a.json', `${'b/'.repeat(50)}b.json`, `${'c'.repeat(2_000)}.json`, 'a.json'];
+  expect(pathsIn(zipOf(Object.fromEntries(names.map((name) => [name, '']))))).toEqual([
+    'a.json',
+    `${'b/'.repeat(38)}…/b.json`,
+    expect.stringMatching(/^c+…c+\.json$/),
+    'a (2).json',
+  ]);
 });
 
 test('a Unicode path counts only while it belongs to the name', () => {

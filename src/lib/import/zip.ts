@@ -3,17 +3,17 @@
  * reports neither passwords nor file modes nor the encoding of names.
  */
 import { gzipSync, Inflate, type Zippable, zipSync } from 'fflate';
-import { bytesOf } from '../../kernel/bytes.ts';
+import { bytesOf, isUtf8, textOf } from '../../kernel/bytes.ts';
 import {
   type HomeFile,
   ImportError,
   maxImportFiles,
+  maxPathDepth,
   maxPathLength,
   maxZipGigabytes,
 } from '../file-import.ts';
 import { followLinks } from './links.ts';
 import { type ListedFile, type ListingBudget, type Reading, topFolderOf } from './listing.ts';
-import { decodeNames } from './zip-names.ts';
 
 const endSignature = 0x06054b50;
 const entrySignature = 0x02014b50;
@@ -27,19 +27,20 @@ const maxDirectoryBytes = 16 * 2 ** 20;
 /** So many compressed bytes inflate to about 4 MB at most. */
 const inflateStep = 4096;
 
+/** Decodes a name whose encoding the zip does not declare. It gets no name that is plain ASCII. */
+export type NameDecoder = (name: Uint8Array) => string;
+
 /** A zip is never read whole: only its directory, and the files that are selected. */
 interface Zip<Source> {
   readonly name: string;
   readonly size: number;
   readonly source: Source;
-  /** Whether the user reads Chinese. It decides if the names are valid in several encodings. */
-  readonly prefersChinese?: boolean;
+  readonly decodeName: NameDecoder;
 }
 
 interface ZipEntry {
   /** The name, or its bytes if the zip does not say which encoding they have. */
   readonly name: string | Uint8Array;
-  readonly isFromUnix: boolean;
   readonly isEncrypted: boolean;
   readonly method: number;
   readonly crc: number;
@@ -55,18 +56,39 @@ export function* listZipAsFolder<Source>(
   zip: Zip<Source>,
   budget: ListingBudget,
 ): Reading<Source, ListedFile<Source>[]> {
-  const files = yield* listZip(zip, budget);
+  const files = yield* listEntries(zip, budget, safePath);
   if (topFolderOf(files) !== '') return files;
   const folder = zip.name.replace(/\.zip$/i, '').replace(/^\.*$/, 'files');
   return files.map((file) => ({ ...file, path: `${folder}/${file.path}` }));
 }
 
-/** Lists a zip's files and empty folders. Only the targets' names of symbolic links are unpacked. */
-export function* listZip<Source>(
+/**
+ * Lists a zip's files and empty folders, to read them and not to copy them. No name makes it fail or
+ * hides another file: each file gets a path of its own, within the limits.
+ */
+export function listZip<Source>(
   zip: Zip<Source>,
   budget: ListingBudget,
 ): Reading<Source, ListedFile<Source>[]> {
-  const all = withPaths(zip, yield* withZipErrors(zip, readDirectory(zip)), budget);
+  const counts = new Map<string, number>();
+  return listEntries(zip, budget, (name) => {
+    const path = shortPath(cleanPath(name.replaceAll(/(?<=^|[/\\])\.\.(?=[/\\]|$)/g, '.')));
+    const count = (counts.get(path) ?? 0) + 1;
+    counts.set(path, count);
+    return count === 1 || /(^|\/)$/.test(path) ? path : path.replace(/(\.\w+)?$/, ` (${count})$&`);
+  });
+}
+
+/** Only the targets' names of symbolic links are unpacked. */
+function* listEntries<Source>(
+  zip: Zip<Source>,
+  budget: ListingBudget,
+  pathOf: (name: string) => string,
+): Reading<Source, ListedFile<Source>[]> {
+  const all = (yield* withZipErrors(zip, readDirectory(zip))).map((entry) => ({
+    ...entry,
+    path: pathOf(nameOf(entry, zip.decodeName)),
+  }));
   const entries = all.filter(({ path }) => path !== '' && budget.admit(path));
   const parents = new Set(
     entries.map(({ path }) => path.slice(0, path.lastIndexOf('/', path.length - 2) + 1)),
@@ -83,31 +105,14 @@ export function* listZip<Source>(
     const isExecutable = !path.endsWith('/') && (mode & 0o100) !== 0;
     if ((mode & 0o170000) !== 0o120000) files.push({ path, size, isExecutable, read });
     else if (size > maxPathLength || ++linkCount > maxImportFiles) budget.skippedLinks++;
-    else
-      links.set(
-        path,
-        decodeNames([yield* read()], { isFromUnix: true, prefersChinese: false }).names.join(''),
-      );
+    else links.set(path, textOf(yield* read()));
   }
   return followLinks(files, links, budget);
 }
 
-function withPaths<Source>(
-  { prefersChinese = false }: Zip<Source>,
-  entries: readonly ZipEntry[],
-  budget: ListingBudget,
-): (ZipEntry & { readonly path: string })[] {
-  const { names, isDoubtful } = decodeNames(
-    entries.flatMap(({ name }) => (typeof name === 'string' ? [] : [name])),
-    { isFromUnix: entries.every(({ isFromUnix }) => isFromUnix), prefersChinese },
-  );
-  budget.hasDoubtfulNames ||= isDoubtful;
-  let next = 0;
-  return entries.map((entry) => ({
-    ...entry,
-    path: cleanPath(typeof entry.name === 'string' ? entry.name : (names[next++] ?? '')),
-  }));
-}
+/** In the wrong encoding, half of a Chinese character can be a backslash, which would hide `.json`. */
+const nameOf = ({ name }: ZipEntry, decodeName: NameDecoder): string =>
+  typeof name === 'string' ? name : decodeName(name).replaceAll(/(?<=[^ -~])\\(?=\.|$)/g, '_');
 
 function* withZipErrors<Source, Result>(
   { name }: Zip<Source>,
@@ -156,8 +161,7 @@ function parseDirectory(name: string, directory: Uint8Array, count: number): Zip
     const bytes = directory.subarray(at + 46, extraAt);
     const extra = directory.subarray(extraAt, extraAt + short(at + 30));
     entries.push({
-      name: statedName(bytes, short(at + 8), extra) ?? bytes,
-      isFromUnix: [unixHost, macHost].includes(view.getUint8(at + 5)),
+      name: declaredName(bytes, short(at + 8), view.getUint8(at + 5), extra) ?? bytes,
       isEncrypted: (short(at + 8) & 1) !== 0,
       method: short(at + 10),
       crc: long(at + 16),
@@ -171,13 +175,15 @@ function parseDirectory(name: string, directory: Uint8Array, count: number): Zip
   return entries;
 }
 
-/** Returns an entry's name if the zip has it in UTF-8, and says so. */
-function statedName(name: Uint8Array, flags: number, extra: Uint8Array): string | undefined {
-  if ((flags & utf8Flag) !== 0) {
-    const text = new TextDecoder().decode(name);
-    // Some programs set the flag for every name.
-    if (!text.includes('\ufffd')) return text;
-  }
+/** Returns an entry's name if it is ASCII, or if the zip declares it as UTF-8 and it is valid. */
+function declaredName(
+  name: Uint8Array,
+  flags: number,
+  host: number,
+  extra: Uint8Array,
+): string | undefined {
+  const text = textOf(name);
+  if ((flags & utf8Flag) !== 0 && isUtf8(text)) return text;
   const view = viewOf(extra);
   for (let at = 0; at + 9 <= extra.length; at += 4 + view.getUint16(at + 2, true)) {
     // The checksum differs if a program that does not know the field has renamed the file.
@@ -185,20 +191,35 @@ function statedName(name: Uint8Array, flags: number, extra: Uint8Array): string 
       view.getUint16(at, true) === unicodePathField &&
       view.getUint32(at + 5, true) === crcOf(name)
     )
-      return (
-        new TextDecoder().decode(extra.subarray(at + 9, at + 4 + view.getUint16(at + 2, true))) ||
-        undefined
-      );
+      return textOf(extra.subarray(at + 9, at + 4 + view.getUint16(at + 2, true))) || text;
   }
-  return undefined;
+  // Unix and macOS have no code page, and their programs often leave out the flag.
+  const isKnown = [unixHost, macHost].includes(host) || name.every((byte) => byte < 0x80);
+  return isKnown && isUtf8(text) ? text : undefined;
 }
 
 /** Windows PowerShell 5 writes backslashes. */
 function cleanPath(given: string): string {
   const parts = given.split(/[/\\]/).filter((part) => part !== '' && part !== '.');
-  if (parts.includes('..'))
-    throw new ImportError({ type: 'unsafe-path', path: given.slice(0, 200) });
   return parts.join('/') + (parts.length > 0 && /[/\\]$/.test(given) ? '/' : '');
+}
+
+function safePath(given: string): string {
+  const path = cleanPath(given);
+  if (path.split('/').includes('..'))
+    throw new ImportError({ type: 'unsafe-path', path: given.slice(0, 200) });
+  return path;
+}
+
+/** Keeps the start of a path that is too long, which may name a learner, and its extension. */
+function shortPath(path: string): string {
+  const [names, half] = [path.split('/'), maxPathLength / 2 - 10];
+  const kept =
+    names.length > maxPathDepth
+      ? names.toSpliced(maxPathDepth - 2, names.length - maxPathDepth + 1, '…')
+      : names;
+  const joined = kept.join('/');
+  return joined.length > 2 * half ? `${joined.slice(0, half)}…${joined.slice(-half)}` : joined;
 }
 
 function* unpack<Source>({ source }: Zip<Source>, entry: ZipEntry): Reading<Source, Uint8Array> {

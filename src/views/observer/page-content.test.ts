@@ -20,10 +20,11 @@ test('classifies response bodies as browsers do', () => {
   expect(sent('x'.repeat(3_000_000), 'text/html')).not.toHaveProperty('text');
 });
 
-test('detects the charset from the header, a meta tag or invalid UTF-8', () => {
+test('takes the charset from the header or a meta tag, and otherwise UTF-8', () => {
   const latin = textOf(Uint8Array.of(0x47, 0x72, 0xfc, 0xdf, 0x65));
   expect(sent(latin, 'text/plain; charset=iso-8859-1').text).toBe('Grüße');
-  expect(sent(latin, 'text/plain').text).toBe('Grüße');
+  expect(sent(latin, 'text/plain').text).toBe('Gr��e');
+  expect(sent('O\udc92Neil', 'text/plain; charset=windows-1252').text).toBe('O’Neil');
   const chinese = textOf(Uint8Array.of(0xc4, 0xe3, 0xba, 0xc3));
   const page = `<meta charset="gbk">${chinese}`;
   expect(sent(page, 'text/html').text).toBe('<meta charset="gbk">你好');

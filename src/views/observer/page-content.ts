@@ -1,4 +1,6 @@
 /** Decodes HTTP responses for display: text as text, images as data URLs. */
+import { legacyHookDecode, normalizeEncoding } from '@exodus/bytes/encoding-browser.js';
+import { charsetInHtml, charsetOf } from '../../lib/web/charset.ts';
 import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
 import type { Subresource, PageResponse } from '../../programs/browser/record.ts';
@@ -14,7 +16,12 @@ export function contentOf({ body, headers }: PageResponse): PageContent {
   if (bytes > maxBytes) return { type, bytes, form: 'too-large' };
   if (type.startsWith('image/')) return { type, bytes, form: 'image', text: dataUrl(type, body) };
   if (/^text\/html$|xhtml/.test(type))
-    return { type, bytes, form: 'html', text: decode(body, charsetOf(given) ?? charsetIn(body)) };
+    return {
+      type,
+      bytes,
+      form: 'html',
+      text: decode(body, charsetOf(given) ?? charsetInHtml(body)),
+    };
   if (/^text\/|json|xml|javascript/.test(type))
     return { type, bytes, form: 'text', text: decode(body, charsetOf(given)) };
   return { type, bytes, form: 'file' };
@@ -48,20 +55,6 @@ function sniffType(body: string): string {
   return /[\0-\b\x0e-\x1a\x1c-\x1f]/.test(start) ? 'application/octet-stream' : 'text/plain';
 }
 
-const charsetOf = (type: string): string | undefined => /charset\s*=\s*"?([\w-]+)/i.exec(type)?.[1];
-const charsetIn = (body: string): string | undefined =>
-  charsetOf(/<meta\b[^>]*charset[^>]*>/i.exec(body.slice(0, 1024))?.[0] ?? '');
-
-/** Matches the surrogates that represent bytes which are not valid UTF-8. */
-const invalidUtf8 = /[\udc80-\udcff]/;
-
-function decode(body: string, charset: string | undefined): string {
-  const isUtf8 = charset === undefined ? !invalidUtf8.test(body) : /^utf-?8$/i.test(charset);
-  if (isUtf8) return body;
-  try {
-    return new TextDecoder(charset ?? 'windows-1252').decode(bytesOf(body));
-  } catch {
-    // Unknown encoding.
-    return body;
-  }
-}
+/** Text is UTF-8, unless a byte order mark or a known charset declares another encoding. */
+const decode = (body: string, charset = ''): string =>
+  legacyHookDecode(bytesOf(body), normalizeEncoding(charset) ?? 'utf-8');

@@ -7,7 +7,7 @@ import {
   readHomeFile,
   type Reading,
 } from '../../../lib/import/listing.ts';
-import { listZipAsFolder } from '../../../lib/import/zip.ts';
+import { listZipAsFolder, type NameDecoder } from '../../../lib/import/zip.ts';
 
 /** A dropped folder is an entry. The files of a chosen folder come one by one, each with its path. */
 export type Source = File | FileSystemEntry;
@@ -47,6 +47,7 @@ export const readFiles = (files: readonly ListedFile<File>[]): Promise<HomeFile[
 export async function listSources(
   sources: readonly Source[],
   budget: ListingBudget,
+  decodeName: NameDecoder,
 ): Promise<ListedFile<File>[]> {
   const found: (readonly [Source, string])[] = [];
   const visit = async (source: Source, path: string): Promise<void> => {
@@ -59,7 +60,9 @@ export async function listSources(
   };
   for (const source of sources)
     await visit(source, (source instanceof File && source.webkitRelativePath) || source.name);
-  return (await mapInBatches(found, ([source, path]) => listFile(source, path, budget))).flat();
+  return (
+    await mapInBatches(found, ([source, path]) => listFile(source, path, budget, decodeName))
+  ).flat();
 }
 
 /** A zip is unpacked, unless it lies inside a folder. */
@@ -67,6 +70,7 @@ async function listFile(
   source: Source,
   path: string,
   budget: ListingBudget,
+  decodeName: NameDecoder,
 ): Promise<ListedFile<File>[]> {
   const file = source instanceof File ? source : await fileOf(source as FileSystemFileEntry);
   if (file === undefined) {
@@ -75,12 +79,7 @@ async function listFile(
     budget.skipped.add(path);
     return [];
   }
-  const zip = {
-    name: path,
-    size: file.size,
-    source: file,
-    prefersChinese: document.documentElement.lang.startsWith('zh'),
-  };
+  const zip = { name: path, size: file.size, source: file, decodeName };
   return /^[^/]*\.zip$/i.test(path)
     ? runReading(listZipAsFolder(zip, budget))
     : [plainFile(path, file.size, file)];

@@ -14,6 +14,7 @@ import { download } from '../../ui/download.ts';
 import { closeNotice, notify, showNotice } from '../../ui/notices.svelte.ts';
 import type { Notice } from '../../ui/notice.ts';
 import { offersDeployment } from '../deploy/availability.ts';
+import { withZipNames } from '../encodings/zip-names.ts';
 import ChapterDialog from './ChapterDialog.svelte';
 import { listSources, readFiles, type Source } from './read-sources.ts';
 import { homeFileMessages } from './messages.ts';
@@ -22,8 +23,11 @@ import { inputFor } from './files-input.ts';
 /** Copies files as one input of the session, and says what happened. If they are too many, it asks which. */
 export const addFiles = (sources: readonly Source[]): Promise<void> =>
   withNotices(async () => {
-    const budget = new ListingBudget();
-    await copy(await listSources(sources, budget), budget, []);
+    const { listed, budget } = await withZipNames(sources, async (decodeName) => {
+      const counted = new ListingBudget();
+      return { listed: await listSources(sources, counted, decodeName), budget: counted };
+    });
+    await copy(listed, budget, []);
   });
 
 /** Says that files are being read, and why nothing was copied if that fails. */
@@ -61,9 +65,8 @@ async function copy(
       words.copied(count, placesOf(files)) +
       (replaced.length > 0 ? words.replaced(replaced.length) : '') +
       (skipped.length > 0 ? words.skipped(skipped) : '') +
-      (budget.hasDoubtfulNames ? words.doubtfulNames : '') +
       (scripts.length > 0 ? words.windowsScripts(shortList(scripts)) : ''),
-    kind: scripts.length > 0 || budget.hasDoubtfulNames ? 'bad' : 'good',
+    kind: scripts.length > 0 ? 'bad' : 'good',
     ...(leftOut.length > 0 &&
       chapters.length > 1 && { offer: { text: words.addChapters, run: choose } }),
   };
