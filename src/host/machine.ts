@@ -74,6 +74,8 @@ export class Machine {
   readonly downloads = new Downloads();
   /** The revision of the simulation that applies now: see `hasCorrection`. An input can raise it. */
   revision = currentRevision;
+  /** See `Corrected`. */
+  hasOriginalRules = false;
   /** The revision with which its world started, for the rules that cannot change while it runs. */
   startRevision = currentRevision;
   /** Returns the content at a URL on the simulated internet. */

@@ -13,6 +13,7 @@ import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { decodeForm } from '../lib/web/html-form.ts';
 import { debianApacheImage, startDebianApache } from './apache/debian.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 import { missingPage } from './described/missing-page.ts';
 import { defineImage } from './define-image.ts';
 import { escapeHtml, pathOf, queryOf, sendResponse } from './http-server.ts';
@@ -49,8 +50,8 @@ interface QueuedRequest {
 }
 
 /** With `GET_HOSTS_FROM=env`, the addresses come from the Services' variables instead of DNS. */
-function hostsOf({ env }: Process, tiers: RedisServices): RedisServices {
-  if (env['GET_HOSTS_FROM'] !== 'env') return tiers;
+function hostsOf({ env, machine }: Process, tiers: RedisServices): RedisServices {
+  if (env['GET_HOSTS_FROM'] !== 'env' || !hasCorrection(machine, 'samplePages')) return tiers;
   const hostOf = (service: string): string =>
     env[`${service.toUpperCase().replace('-', '_')}_SERVICE_HOST`] ?? '';
   return { leader: hostOf(tiers.leader), follower: hostOf(tiers.follower) };

@@ -18,6 +18,7 @@ import { readGoFlags } from './options.ts';
 import { releaseTags, tagged } from './releases.ts';
 import { podinfoFlags, podinfoVariables } from './settings.ts';
 import { reportEnvironment } from './environment.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const json = {
@@ -103,7 +104,9 @@ const podinfoServer = (version: string): Program => ({
     const state = { isDisabled: false };
     const tasks = new TaskGroup(process);
     function* serveOther(request: HttpRequest, connection: Connection): Coroutine {
-      const page = yield* testPage(process, request, state);
+      const page = hasCorrection(process.machine, 'samplePages')
+        ? yield* testPage(process, request, state)
+        : undefined;
       if (process.isRunning)
         sendResponse(connection, request, page ?? missingPage(process, 'podinfo', pathOf(request)));
     }
@@ -125,7 +128,8 @@ const podinfoServer = (version: string): Program => ({
       signal: (signal) => {
         if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
         isStopping = true;
-        process.after(drainMs, {});
+        if (hasCorrection(process.machine, 'sigtermActions')) process.after(drainMs, {});
+        else process.end(0);
         return true;
       },
       receive: () => process.end(0),

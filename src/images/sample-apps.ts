@@ -23,6 +23,7 @@ const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const helloApp = (version: string): Program => ({
   name: 'hello-app',
   onSigterm: 'go',
+  earlierOnSigterm: { exitCode: 2, signals: ['SIGTERM'] },
   start: (process) => {
     const port = Number(process.env['PORT'] ?? '8080');
     const log = (text: string) => process.printError(`${slashTime(process.site.clock)} ${text}\n`);
@@ -139,6 +140,7 @@ export const updatedBootcamp = bootcampImage('docker.io/jocatalin/kubernetes-boo
 const httpEchoProgram: Program = {
   name: 'http-echo',
   onSigterm: { exitCode: 2 },
+  earlierOnSigterm: { exitCode: 0 },
   start: (process) => {
     const options = readGoFlags(process, httpEchoFlags);
     if (options === undefined) return {};
@@ -181,9 +183,11 @@ export const httpEcho = defineImage({
   tags: { '0.2.3': {}, '1.0': {}, '1.0.0': {}, latest: {} },
 });
 
+const nginxExit: SigtermAction = { exitCode: 0, signals: ['SIGTERM', 'SIGQUIT'] };
+
 const echoServer: Program = {
   name: 'nginx',
-  onSigterm: { exitCode: 0, signals: ['SIGTERM', 'SIGQUIT'] },
+  onSigterm: nginxExit,
   start: (process) => {
     process.print(
       'Generating self-signed cert\nGenerating a 2048 bit RSA private key\n' +
@@ -256,7 +260,7 @@ function echoPage(process: Process, request: HttpRequest, client: string): strin
 /** The later images start nginx from a shell script, which is PID 1 and passes on no signal. */
 const scriptedEchoServer: TagDefinition = {
   programs: {
-    '/usr/sbin/nginx': { ...echoServer, onSigterm: 'default' },
+    '/usr/sbin/nginx': { ...echoServer, onSigterm: 'default', earlierOnSigterm: nginxExit },
   },
 };
 
@@ -310,6 +314,7 @@ const listener = (
 ): Program => ({
   name,
   onSigterm,
+  earlierOnSigterm: 'default',
   start: (process) => {
     listenOrExit(process, addressOf(process), () => ({ received }));
     return {};

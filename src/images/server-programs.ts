@@ -13,6 +13,7 @@ export function serverPrograms(
   const program: Program = {
     name,
     onSigterm: { exitCode: 0 },
+    earlierOnSigterm: 'default',
     becomes: otherCommand(name),
     start: (process) => {
       try {

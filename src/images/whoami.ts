@@ -17,6 +17,7 @@ const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const whoami: Program = {
   name: 'whoami',
   onSigterm: 'go',
+  earlierOnSigterm: 'default',
   start: (process) => {
     const options = readGoFlags(process, whoamiFlags);
     if (options === undefined) return {};

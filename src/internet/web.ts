@@ -19,7 +19,7 @@ import { programAddons } from '../programs/index.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
 import { downloadedFile } from './downloads.ts';
 import { originalUrl } from '../lib/web/mirror-urls.ts';
-import { currentRevision } from '../lib/corrections.ts';
+import { currentRevision, type Corrected, hasCorrection } from '../lib/corrections.ts';
 import { earlierFile } from './earlier-files.ts';
 import { withComments } from './example-comments.ts';
 
@@ -67,11 +67,11 @@ export function webPage(
   url: string,
   choices?: Choices,
   worldRelease = baseRelease,
-  revision = currentRevision,
+  history: Corrected = { revision: currentRevision },
 ): string | undefined {
   for (const each of new Set([url, originalUrl(url)])) {
-    const text = builtInFile(each, choices, worldRelease, revision);
-    if (text !== undefined) return earlierFile(each, revision) ?? text;
+    const text = builtInFile(each, choices, worldRelease, history);
+    if (text !== undefined) return earlierFile(each, history) ?? text;
   }
   return undefined;
 }
@@ -80,7 +80,7 @@ function builtInFile(
   url: string,
   choices: Choices | undefined,
   worldRelease: string,
-  revision: number,
+  history: Corrected,
 ): string | undefined {
   if (/^http:\/\/info\.cern\.ch\/?$/.test(url)) return firstSite;
   if (/^https?:\/\/www\.cloudflare\.com\/cdn-cgi\/trace$/.test(url)) return cloudflareTrace;
@@ -103,7 +103,7 @@ function builtInFile(
   const downloaded = downloadedFile(url, worldRelease);
   if (downloaded !== undefined) return downloaded;
   for (const addon of [...addons, ...programAddons]) {
-    const manifest = addon.manifestAt(url, choices, revision);
+    const manifest = addon.manifestAt(url, choices, history.revision);
     if (manifest !== undefined) return manifest;
   }
   const path = exampleUrls
@@ -116,5 +116,5 @@ function builtInFile(
   if (path?.endsWith('.json'))
     return objects.map((object) => `${JSON.stringify(object, null, 2)}\n`).join('');
   const yaml = objects.map((object) => yamlText(object)).join('---\n');
-  return withComments(path ?? '', yaml);
+  return hasCorrection(history, 'exampleComments') ? withComments(path ?? '', yaml) : yaml;
 }

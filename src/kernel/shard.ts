@@ -1,5 +1,6 @@
 import { assert } from './assert.ts';
 import { type RecordedChoices, Choices } from './choices.ts';
+import { countEvent } from './event-limit.ts';
 import { type ScheduledEvent, EventQueue } from './queue.ts';
 import { Site } from './site.ts';
 import type { Ms } from './time.ts';
@@ -75,6 +76,7 @@ export class Shard {
   step(limit: Ms): boolean {
     const item = this.queue.pop(limit);
     if (item === undefined) return false;
+    countEvent();
     this.now = item.at;
     this.steps += 1;
     this.byIndex[item.site]?.deliver(item);

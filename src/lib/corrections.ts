@@ -62,6 +62,63 @@ export const corrections = {
   minikubeNodes: '1.2.0',
 } as const satisfies Releases;
 
+/**
+ * These apply like `corrections`. Release 1.2.0 gave them to every history, so one that it continued
+ * has them from its start.
+ */
+export const restoredCorrections = {
+  /** A Pod's files obey AppArmor's rules for any path, also in volumes, and a rule needs its comma. */
+  appArmorPaths: '1.1.0',
+  /** `ash`, `dash`, `fgrep` and `killall5` run, and git can be installed. */
+  commandNames: '1.1.0',
+  /** `kubectl drain --disable-eviction --dry-run=server` deletes no Pod. */
+  drainDryRun: '1.1.0',
+  /** The documentation's examples have the fields that a reader may uncomment. */
+  exampleComments: '1.1.0',
+  /** On vi's standard input, `:g` and `:v` run a command on the lines that they select. */
+  exGlobal: '1.1.0',
+  /** `hey` runs more slowly if `-q` exceeds the limit, instead of refusing. */
+  heySlowsDown: '1.1.0',
+  /** `jobs` lists the shell's jobs in a substitution or a pipeline. */
+  jobsInSubshells: '1.1.0',
+  /** kubectl reads a manifest in JSON by the rules of JSON. */
+  jsonManifests: '1.1.0',
+  /** kuard applies the flags of its workload and its probes. */
+  kuardFeatures: '1.1.0',
+  /** The registries have the images of popular courses, and more releases of the add-ons. */
+  laterImages: '1.1.0',
+  /** A Deployment's `minReadySeconds: 0` reaches its existing ReplicaSet. */
+  minReadySecondsReset: '1.1.0',
+  /** MongoDB checks its flags and root login, and its clients do more than a ping. */
+  mongoData: '1.1.0',
+  /** nginx applies `proxy_cache`, and exits if it cannot create the folder. */
+  nginxProxyCache: '1.1.0',
+  /** `node` runs JavaScript, `npm` works, and the package archives have both. */
+  nodeRunsCode: '1.1.0',
+  /** A package installs all of its programs, and Rocky Linux has httpd-tools. */
+  packagePrograms: '1.1.0',
+  /** The images of PostgreSQL 11 and older have /docker-entrypoint.sh. */
+  postgresRootEntryPoint: '1.1.0',
+  /** `psql -c` runs the last of several statements even if no semicolon ends it. */
+  psqlLastStatement: '1.1.0',
+  /** agnhost and podinfo have more of their real pages, and the guestbook reads `GET_HOSTS_FROM`. */
+  samplePages: '1.1.0',
+  /** Servers stop as the real ones do. See `Program.earlierOnSigterm`. */
+  sigtermActions: '1.1.0',
+  /** The kubelet refuses a static Pod that refers to API objects. */
+  staticPodReferences: '1.1.0',
+  /** An update ignores the namespace of a cluster-scoped object. */
+  strayNamespace: '1.1.0',
+  /** `stress` checks all of its options, and can be installed. */
+  stressOptions: '1.1.0',
+  /** Traefik listens on each entry point that its flags name. */
+  traefikEntryPoints: '1.1.0',
+  /** The API server refuses a method in lower case. */
+  upperCaseMethods: '1.1.0',
+  /** dl.k8s.io serves the version that a URL names. */
+  versionedBinaries: '1.0.0',
+} as const satisfies Releases;
+
 /** These cannot change in a running world. */
 export const startRules = {
   /** Containers share their machine's CPUs, a limit slows all work, and a tmpfs counts as memory. */
@@ -80,15 +137,28 @@ export const markRules = {
   moreSpellings: '1.1.0',
 } as const satisfies Releases;
 
-export type Correction = keyof typeof corrections;
+export type Correction = keyof typeof corrections | keyof typeof restoredCorrections;
 export type StartRule = keyof typeof startRules;
 export type MarkRule = keyof typeof markRules;
 
+/** A machine, which knows the corrections that its history has reached. */
+export interface Corrected {
+  readonly revision: number;
+  /** Whether `restoredCorrections` wait for their revision. See `originalRulesKey`. */
+  readonly hasOriginalRules?: boolean;
+}
+
+const isRestored = (name: string): name is keyof typeof restoredCorrections =>
+  name in restoredCorrections;
+
 /** Whether a correction applies on a machine now. Ask at each use, because the answer can change. */
 export const hasCorrection = (
-  { revision }: { readonly revision: number },
-  correction: Correction,
-): boolean => revision >= revisions[corrections[correction]];
+  { revision, hasOriginalRules }: Corrected,
+  name: Correction,
+): boolean =>
+  isRestored(name)
+    ? !hasOriginalRules || revision >= revisions[restoredCorrections[name]]
+    : revision >= revisions[corrections[name]];
 
 /** A machine or a cluster's state, which knows the first revision of its history. */
 export interface Started {
@@ -111,3 +181,6 @@ export const revisionKey = 'revision';
 
 export const revisionOf = (book: RecordedChoices | undefined): number =>
   Number(book?.[revisionKey] ?? currentRevision);
+
+/** A book has this key if its history is older than 1.1.0, unless 1.2.0 has continued it. */
+export const originalRulesKey = 'original rules';

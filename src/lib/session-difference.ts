@@ -38,7 +38,17 @@ export type CorrectedTopic =
   | 'text-tools'
   | 'cookies';
 
+/**
+ * A Pod or a container that ran then and does not now, or that has restarted only now. `unchecked` is
+ * one that fails, where the saved state does not say whether it did then.
+ */
+export interface WorkloadDifference {
+  readonly what: 'stopped' | 'restarted' | 'unchecked';
+  readonly object: string;
+}
+
 export type SessionDifference =
+  | WorkloadDifference
   /** A command that now fails, succeeds, or prints something else. */
   | { readonly what: 'fails' | 'succeeds' | 'output'; readonly command: string }
   /** A typed name that no object has now. */
@@ -79,6 +89,9 @@ export const englishDifferences: DifferenceWords = {
   missing: (object) => `${object} is missing.`,
   changed: (object) => `${object} has changed.`,
   extra: (object) => `${object} exists now, but did not then.`,
+  stopped: (object) => `${object} ran then, and does not run now.`,
+  restarted: (object) => `${object} has restarted now, so it may have lost its files.`,
+  unchecked: (object) => `${object} has failed. The session does not say whether it did then too.`,
   restored: (object) =>
     `Your commands no longer create ${object}. It was restored from the session.`,
   reverted: (object) =>

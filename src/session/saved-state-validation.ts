@@ -12,6 +12,12 @@ const isBook = (value: unknown): boolean =>
 
 const areTimes = (value: unknown): boolean => Array.isArray(value) && value.every(Number.isFinite);
 
+const areWorkloads = (value: unknown): boolean =>
+  isObject(value) &&
+  Object.values(value).every(
+    (group) => isObject(group) && [group['ready'], group['restarts']].every(Number.isInteger),
+  );
+
 const isObjectRecord = (value: unknown): boolean =>
   isObject(value) &&
   typeof value['kind'] === 'string' &&
@@ -33,7 +39,7 @@ export function savedStateProblem({ record, book }: Record<string, unknown>): st
   if (book !== undefined && !isBook(book)) return '"book" is invalid';
   if (record === undefined) return undefined;
   if (!isObject(record)) return '"record" is invalid';
-  const { mark, failed, running = [], outputs = [], end, revision = 0 } = record;
+  const { mark, failed, running = [], outputs = [], ready = {}, end, revision = 0 } = record;
   if (!Number.isInteger(revision)) return '"record" is invalid';
   const isMarked =
     isObject(mark) && Number.isFinite(mark['at']) && typeof mark['hash'] === 'string';
@@ -50,6 +56,7 @@ export function savedStateProblem({ record, book }: Record<string, unknown>): st
     areTimes(failed) &&
     areTimes(running) &&
     areOutputs &&
+    areWorkloads(ready) &&
     isWhole;
   return isRight ? undefined : '"record" is invalid';
 }

@@ -15,7 +15,11 @@ import {
   maxWorkers,
   worldOfStoredSession,
 } from '../world/definition.ts';
-import { missingReleaseText, versionOfWorld } from '../lib/kubernetes/world-name.ts';
+import {
+  missingReleaseText,
+  versionOfWorld,
+  withoutVersion,
+} from '../lib/kubernetes/world-name.ts';
 import { currentRevision } from '../lib/corrections.ts';
 import { pinRevisions } from './session-revision.ts';
 import type { FileAttributes } from '../lib/file-attributes.ts';
@@ -93,11 +97,19 @@ export interface SavedState {
   readonly running?: readonly number[];
   /** For each typed line and script, its `OutputDigest`, or '' if its output is not compared. */
   readonly outputs?: readonly string[];
+  /** The Pods and containers that were ready, by `Workload.group`. Releases up to 1.2.0 stored none. */
+  readonly ready?: Readonly<Record<string, RecordedWorkloads>>;
   /** The user's objects and files. It and `outputs` are omitted where space is short, as in a link. */
   readonly end?: RecordedFiles & {
     /** The user's objects as manifests, without the fields that the cluster adds. */
     readonly objects: readonly RecordedObject[];
   };
+}
+
+/** How many replicas were ready, and how often all of them had restarted. */
+export interface RecordedWorkloads {
+  readonly ready: number;
+  readonly restarts: number;
 }
 
 export interface RecordedFiles {
@@ -333,7 +345,8 @@ export function unknownWorld(world: string): SessionProblem {
   }
   const error = 'unknown-world';
   const kubernetes = versionOfWorld(world);
-  return kubernetes && versionedWorldNames(world).length > 0
-    ? { error, world, kubernetes, detail: missingReleaseText(kubernetes) }
-    : { error, world, detail: `unknown world ${world}` };
+  if (kubernetes && versionedWorldNames(world).length > 0)
+    return { error, world, kubernetes, detail: missingReleaseText(kubernetes) };
+  const name = kubernetes ? withoutVersion(world) : world;
+  return { error, world: name, detail: `unknown world ${name}` };
 }

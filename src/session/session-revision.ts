@@ -1,8 +1,15 @@
 /** Keeps each history of a stored session on the revision of the simulation that played it. */
-import { currentRevision, revisionKey, revisions } from '../lib/corrections.ts';
+import {
+  currentRevision,
+  revisionKey,
+  revisions,
+  originalRulesKey,
+  revisionOf,
+} from '../lib/corrections.ts';
 import { baseRelease, minorOf } from '../lib/kubernetes/releases.ts';
 import { minorOfWorld, versionOfWorld } from '../lib/kubernetes/world-name.ts';
 import type { SavedBranch, SessionFile, SavedState } from './session-file.ts';
+import { isRevisionInput } from './revision-input.ts';
 
 export const revisionOfSavedState = ({ revision = revisions.cd656bc }: SavedState): number =>
   revision;
@@ -12,8 +19,15 @@ export function pinRevisions(session: SessionFile): SessionFile {
   const saved = session.revision ?? inferRevision(session);
   const pin = <History extends SessionFile | SavedBranch>(history: History): History => {
     const revision = history.record === undefined ? saved : revisionOfSavedState(history.record);
-    if (revision >= currentRevision) return history;
-    return { ...history, book: { [revisionKey]: String(revision), ...history.book } };
+    if (revision >= currentRevision && history.book === undefined) return history;
+    const book = {
+      ...(revision < currentRevision && { [revisionKey]: String(revision) }),
+      ...history.book,
+    };
+    // A later release adds the key before it continues a history. So only 1.2.0 raised one without it.
+    const isOriginal =
+      revisionOf(book) < revisions['1.1.0'] && !history.inputs.some(isRevisionInput);
+    return { ...history, book: isOriginal ? { ...book, [originalRulesKey]: 'yes' } : book };
   };
   return { ...pin(session), ...(session.branches && { branches: session.branches.map(pin) }) };
 }

@@ -92,6 +92,10 @@ export interface PromptRecord {
     readonly status: number;
     /** The programs that have ended since the previous prompt, including those in scripts. */
     readonly programs: readonly EndedProgram[];
+    /** The folder of the shell that prompts, unless it is the home folder. */
+    readonly directory?: string;
+    /** Set if that shell is another user's, or a container's. */
+    readonly isOtherShell?: true;
   };
 }
 

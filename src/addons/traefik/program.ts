@@ -25,6 +25,7 @@ import { TraefikProxy } from './proxy.ts';
 import { isOwnIngress, routersOf } from './routers.ts';
 import { entryPointFlag, ingressProvider, traefikAnnotations, traefikFlags } from './settings.ts';
 import { AnnotationNotes } from '../annotation-notes.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 export const traefikVersion = 'v3.7.11';
 
@@ -93,7 +94,9 @@ class IngressProvider {
         .of(kind)
         .on({ added: schedule, updated: schedule, deleted: schedule, replaced: schedule });
     this.informers.start();
-    const given = [...this.flags.keys()].flatMap((flag) => entryPointFlag.exec(flag)?.[1] ?? []);
+    const given = hasCorrection(this.client.process.machine, 'traefikEntryPoints')
+      ? [...this.flags.keys()].flatMap((flag) => entryPointFlag.exec(flag)?.[1] ?? [])
+      : [];
     for (const name of new Set(['traefik', 'web', 'websecure', ...given])) {
       const address = this.flags.get(`entrypoints.${name}.address`);
       if (address !== undefined) this.proxy.listen(name, address.replace('/tcp', ''));

@@ -6,6 +6,7 @@ import { programIn } from './executable.ts';
 import { FileHistory } from './file-history.ts';
 import { FileLayer } from './file-layer.ts';
 import { normalizePath, parentOf } from './file-paths.ts';
+import { readAhead, watchText } from './file-reads.ts';
 import { type MountPoint, inside } from './mount-point.ts';
 import {
   executeBit,
@@ -18,6 +19,9 @@ import {
 } from '../permissions/identity.ts';
 import { currentCommand } from '../processes/command-tracer.ts';
 import { beforeFileWrite, type TreeUse } from './file-changes.ts';
+
+/** Whether a write is denied. `isOwn` is false for a mounted file or a device. */
+type WriteRule = (path: string, isOwn: boolean) => boolean;
 
 export { normalizePath, parentOf };
 
@@ -94,7 +98,7 @@ export class Files {
   /** The user whose permissions this view checks. Undefined means root. */
   protected readonly user: Identity | undefined = undefined;
   private isFrozen = false;
-  private deniesWrite: ((path: string) => boolean) | undefined = undefined;
+  private deniesWrite: WriteRule | undefined = undefined;
   protected readonly upper = new FileLayer<FileEntry | 'removed'>();
   private readonly lower: ReadonlyMap<string, string>;
   private readonly lowerDirectories: ReadonlySet<string>;
@@ -139,7 +143,7 @@ export class Files {
   }
 
   /** Refuses changes to some paths, also in mounted trees. A directory's path ends with a slash. */
-  confine(deniesWrite: (path: string) => boolean): void {
+  confine(deniesWrite: WriteRule): void {
     this.deniesWrite = deniesWrite;
   }
 
@@ -150,7 +154,9 @@ export class Files {
     let at = '/';
     for (const name of path.split('/')) at = normalizePath(`${this.follow(at)}/${name}`);
     if (this.mountOf(at)?.isReadOnly ?? this.isFrozen) return false;
-    return this.deniesWrite((isDirectory ?? this.entry(at)?.type === 'directory') ? `${at}/` : at);
+    const entry = this.entry(at);
+    const isOwn = this.mountOf(at) === undefined && !(entry && isProvided(entry));
+    return this.deniesWrite((isDirectory ?? entry?.type === 'directory') ? `${at}/` : at, isOwn);
   }
 
   /** Whether `confine` refuses the removal of an entry, or of one below it. */
@@ -558,13 +564,20 @@ export class Files {
 
   /** Returns the space that the files written below a path take, without mounted trees. */
   writtenBytes(path = '/'): number {
-    return this.upper.bytesBelow(path === '/' ? '/' : `${normalizePath(path)}/`);
+    const prefix = path === '/' ? '/' : `${normalizePath(path)}/`;
+    return readAhead(() => this.upper.bytesBelow(prefix)).value;
   }
 
   /** Calls back on every change, except in mounted trees. Returns an unsubscribe function. */
   watch(changed: (path: string) => void): () => void {
     this.watchers.add(changed);
     return () => this.watchers.delete(changed);
+  }
+
+  /** Calls back whenever a written file's text is read, until the file changes. */
+  watchReads(path: string, onRead: () => void): void {
+    const entry = this.upper.get(normalizePath(path));
+    if (typeof entry === 'object' && entry.type === 'file') watchText(entry, onRead);
   }
 
   /** Sets or removes one entry of a tree without a lower layer, and checks nothing. */

@@ -2,6 +2,7 @@
 import type { Files } from '../files/files.ts';
 import type { Machine } from '../machine.ts';
 import { deniesWrite } from './apparmor-rules.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 export const appArmorRoot = '/sys/kernel/security/apparmor';
 const policyFolder = `${appArmorRoot}/policy`;
@@ -68,6 +69,11 @@ export const profileTexts = (files: Files): Record<string, string> =>
   );
 
 /** Confines a container's files. A profile that is replaced later applies at once. */
-export function applyProfile({ files }: Pick<Machine, 'files'>, name: string, root: Files): void {
-  root.confine((path) => deniesWrite(profileText(files, name), path));
+export function applyProfile(machine: Machine, name: string, root: Files): void {
+  const deniedAll = /\bdeny\s+\/\*\*\s+\w*w\w*,/.test(profileText(machine.files, name));
+  root.confine((path, isOwn) =>
+    hasCorrection(machine, 'appArmorPaths')
+      ? deniesWrite(profileText(machine.files, name), path)
+      : deniedAll && isOwn,
+  );
 }

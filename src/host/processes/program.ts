@@ -69,6 +69,8 @@ export interface Program {
   readonly options?: OptionSpec;
   /** Applies unless a handler takes the signal. Every server of an image must state it. */
   readonly onSigterm?: SigtermAction;
+  /** Replaces `onSigterm` in histories without the correction `sigtermActions`. */
+  readonly earlierOnSigterm?: SigtermAction;
   readonly main?: (process: Process) => Coroutine<number>;
   readonly start?: (process: Process) => Daemon;
   /**

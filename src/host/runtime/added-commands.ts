@@ -2,6 +2,7 @@
 import type { Machine } from '../machine.ts';
 import type { Programs } from './executables.ts';
 import type { Image } from './image.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 /** The paths, by a program that identifies the system. The first that an image has counts. */
 const pathsBySystem: Readonly<Record<string, string>> = {
@@ -21,6 +22,7 @@ const cache = new WeakMap<Programs, Programs>();
 /** Returns the programs of an image's containers, by path. */
 export function containerPrograms(image: Image, machine: Machine): Programs {
   const { programs } = image;
+  if (!hasCorrection(machine, 'commandNames')) return programs;
   const known = cache.get(programs);
   if (known !== undefined) return known;
   const [, paths] = Object.entries(pathsBySystem).find(([sign]) => sign in programs) ?? [];

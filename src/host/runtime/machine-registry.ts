@@ -6,6 +6,7 @@ import { publishedOf } from './published.ts';
 import type { ImageReference } from './reference.ts';
 import { ImageRegistry, type MissingImage } from './registry.ts';
 import { describesImage, descriptionPrefix, standInNamed } from './stand-ins.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 type Version = Partial<Pick<ImageReference, 'tag' | 'digest'>>;
 
@@ -35,7 +36,8 @@ export class MachineRegistry extends ImageRegistry {
       const description = publishedOf(machine)?.get(descriptionPrefix + repository);
       if (describesImage(description)) return this.build(description, version) ?? 'not-found';
     }
-    const found = builtIn.find(location, version);
+    const served = hasCorrection(machine, 'laterImages') ? builtIn : builtIn.earlier;
+    const found = served.find(location, version);
     if (typeof found === 'string' || !found.yieldsToStandIn) return found;
     const hasStandIn = [location, found.repository].some((name) =>
       standInNamed(machine, `${name}:${found.tag}`),

@@ -10,20 +10,40 @@ import { addonOfImage, isPossibleRelease } from './addon-releases.ts';
  */
 export type MissingImage = 'not-found' | 'denied' | 'lacking';
 
+/** Whether 1.0.0 had an image. `node` yields to a stand-in although it existed, because it ran no code. */
+const isEarlierImage = ({ yieldsToStandIn, repository }: Image): boolean =>
+  !yieldsToStandIn || repository === 'docker.io/library/node';
+
 export class ImageRegistry {
   /** Builds the stand-in image for a reference, whether or not the learner has asked for one. */
   readonly makeStandIn: ((reference: ImageReference) => Image) | undefined;
   private readonly listImages: () => readonly Image[];
+  private readonly serves: (image: Image) => boolean;
   private index: ReadonlyMap<string, Image> | undefined;
+  private subset: ImageRegistry | undefined;
 
   /** @param listImages called at the first pull, so that a cluster boots without loading them. */
-  constructor(listImages: () => readonly Image[], makeStandIn?: ImageRegistry['makeStandIn']) {
+  constructor(
+    listImages: () => readonly Image[],
+    makeStandIn?: ImageRegistry['makeStandIn'],
+    serves: ImageRegistry['serves'] = () => true,
+  ) {
+    this.serves = serves;
     this.makeStandIn = makeStandIn;
     this.listImages = listImages;
   }
 
   private get byReference(): ReadonlyMap<string, Image> {
-    return (this.index ??= new Map(this.listImages().map((image) => [referenceOf(image), image])));
+    return (this.index ??= new Map(
+      this.listImages()
+        .filter(this.serves)
+        .map((image) => [referenceOf(image), image]),
+    ));
+  }
+
+  /** The registry of histories without the correction `laterImages`. */
+  get earlier(): ImageRegistry {
+    return (this.subset ??= new ImageRegistry(this.listImages, this.makeStandIn, isEarlierImage));
   }
 
   /** All images, each once, in the order given. */
@@ -61,7 +81,7 @@ export class ImageRegistry {
       if (first.missingTags?.includes(tag)) return 'not-found';
       const tags = tagged.map((image) => image.tag);
       const derived = first.deriveTag?.(tag, tagged);
-      if (derived !== undefined) return derived;
+      if (derived !== undefined && this.serves(derived)) return derived;
       if (isAddon && !isPossibleRelease(tag)) return 'not-found';
       return isLikelyTag(first.repository, tag, tags) ? 'lacking' : 'not-found';
     }

@@ -15,6 +15,8 @@ export interface EditRequest {
   readonly text?: string;
   /** A file's name, or the command to run. The default is the open file. */
   readonly target?: string;
+  /** Refuses a write if another program has changed the open file since it was read. */
+  readonly keepsChanges?: true;
   /** The command's standard input. */
   readonly stdin?: string;
   /** The exit code for `quit`. */
@@ -26,6 +28,8 @@ export interface EditReply {
   /** The file that was read, or the command's output. */
   readonly text?: string;
   readonly error?: string;
+  /** Set if `keepsChanges` has refused the write. */
+  readonly hasChanged?: true;
   readonly status?: number;
 }
 

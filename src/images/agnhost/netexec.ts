@@ -10,6 +10,7 @@ import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/ne
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { goHeadersOf, pathOf, queryOf, sendResponse, serveHttp } from '../http-server.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { missingPage } from '../described/missing-page.ts';
 import { parseOptions } from '../options.ts';
 import { agnhostFlags } from '../settings.ts';
@@ -35,8 +36,6 @@ type Handler = (context: RequestContext) => HttpResponse | undefined;
 const queryParameter = ({ request }: RequestContext, name: string): string =>
   queryOf(request, name) ?? '';
 
-const missing: Handler = ({ process, request }) => missingPage(process, 'agnhost', pathOf(request));
-
 const handlers: Readonly<Record<string, Handler>> = {
   '/clientip': ({ connection: { remote } }) => text(`${remote.ip}:${remote.port}`),
   '/header': header,
@@ -56,6 +55,12 @@ const handlers: Readonly<Record<string, Handler>> = {
     return httpResponse(status, '', { Location: location });
   },
   '/shell': (context) => respondLater(context, shell(context)),
+};
+
+const missing: Handler = ({ process, request }) => missingPage(process, 'agnhost', pathOf(request));
+
+/** The paths that the root handler answers in histories without the correction `samplePages`. */
+const laterHandlers: Readonly<Record<string, Handler>> = {
   '/serverport': ({ connection }) => text(String(connection.local.port)),
   '/envvar': missing,
   '/upload': missing,
@@ -78,7 +83,8 @@ export function netexec(process: Process): Daemon {
   let isShuttingDown = false;
   const isListening = serveHttp(process, port, (asked, connection) => {
     const request = override === '' ? asked : { ...asked, method: 'GET', path: override };
-    const page = handlers[pathOf(request)];
+    const later = hasCorrection(process.machine, 'samplePages') ? laterHandlers : {};
+    const page = handlers[pathOf(request)] ?? later[pathOf(request)];
     log(process, `GET ${page === undefined ? '/' : request.path}`);
     return (page ?? root)({ process, request, connection, isEnding: isShuttingDown });
   });

@@ -101,7 +101,8 @@ function startInitScripts(process: Process, server: MongoServer, done: () => voi
 }
 
 function startMongod(process: Process, words: readonly string[], version: string): void {
-  const httpFlags = words.filter((word) => /^--(rest|httpinterface)$/.test(word));
+  const isStrict = hasCorrection(process.machine, 'mongoData');
+  const httpFlags = words.filter((word) => isStrict && /^--(rest|httpinterface)$/.test(word));
   if (httpFlags.length > 0 && version >= '3.6')
     throw new StartError(`Error parsing command line: unrecognised option '${httpFlags[0]}'`, 2);
   const otherWords = words.filter((word) => !httpFlags.includes(word));
@@ -112,7 +113,7 @@ function startMongod(process: Process, words: readonly string[], version: string
     switchUser(process, 'mongodb');
   }
   const initializes = isEntryPoint(process);
-  const [user, password] = initializes ? readRootLogin(process) : [];
+  const [user, password] = initializes && isStrict ? readRootLogin(process) : [];
   // Without the entry point, which adds --bind_ip_all, the server listens on localhost since 3.6.
   const isOpen = isEntryPoint(process) || options.has('bind_ip_all') || version < '3.6';
   const hosts = options.value('bind_ip') ?? (isOpen ? anyAddress : 'localhost');

@@ -6,7 +6,7 @@
  * `db.stats()` has only the numbers of collections and documents.
  */
 import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
-import { programWithOptions } from '../../host/processes/options.ts';
+import { programWithOptions, refuseNotSimulated } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { checkLimit } from '../../kernel/limits.ts';
 import type { OptionSpec, ParsedArgs } from '../../lib/flags/getopt.ts';
@@ -21,6 +21,7 @@ import {
 } from './mongo-script.ts';
 import { isDocumentList, parseMessage } from './mongo-server.ts';
 import { MongoSession } from './mongo-session.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 const checkLength = (text: string): number =>
   checkLimit(text.length, 1_000_000, 'characters of input');
@@ -131,6 +132,9 @@ function* runImport(process: Process, words: ParsedArgs): Coroutine<number> {
 
 const clientProgram = (name: string, options: OptionSpec, run: typeof runShell): Program =>
   programWithOptions(name, options, function* (process, words) {
+    const isPing = name === 'mongosh' && (words.value('eval') ?? 'ping').includes('ping');
+    if (!isPing && !hasCorrection(process.machine, 'mongoData'))
+      return refuseNotSimulated(process, "in a session of an earlier release, MongoDB's data", 1);
     try {
       return yield* run(process, words);
     } catch (problem) {

@@ -29,6 +29,7 @@ import { compute } from '../../host/cpu/compute.ts';
 export const mysqlProgram = (flavor: MysqlFlavor): Program => ({
   name: flavor.name === 'MariaDB' ? 'mariadbd' : 'mysqld',
   onSigterm: 'handler',
+  earlierOnSigterm: { exitCode: 0 },
   becomes: otherCommand('mysqld', 'mariadbd'),
   main: (process) => catchStartError(process, run(process, flavor)),
 });

@@ -2,6 +2,7 @@
 import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { findAccount } from '../entry-point.ts';
 import { parseOptions, type ParsedOptions, refuseOption } from '../options.ts';
 import { readAllInput } from '../standard-input.ts';
@@ -190,7 +191,8 @@ interface PsqlSession {
 function* run(process: Process, session: PsqlSession, text: string): Coroutine<boolean> {
   if (text.trim().startsWith('\\'))
     return yield* runBackslashCommand(process, session, text.trim());
-  const several = splitStatements(`${text};`);
+  const endsLast = hasCorrection(process.machine, 'psqlLastStatement');
+  const several = splitStatements(endsLast ? `${text};` : text);
   for (const one of several.whole.length > 1 ? several.whole.map((each) => `${each};`) : [text]) {
     const answer = yield* session.line.send({ type: 'sql', text: one });
     if (answer?.type === 'sql-refused') {

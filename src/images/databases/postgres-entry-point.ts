@@ -23,6 +23,7 @@ import { postgresVariables } from './postgres-settings.ts';
 import { Databases } from './sql/tables.ts';
 import { zoneNameOf } from '../../host/processes/local-time.ts';
 import { compute } from '../../host/cpu/compute.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 export const postgresHome = '/var/lib/postgresql';
 
@@ -42,6 +43,17 @@ export const postgresProgram = (build: string): Program => ({
   onSigterm: 'handler',
   becomes: otherCommand('postgres'),
   main: (process) => catchStartError(process, run(process, build)),
+});
+
+/** The entry point under its second path, /docker-entrypoint.sh, which old images have. */
+export const rootEntryPoint = (build: string): Program => ({
+  ...postgresProgram(build),
+  *main(process: Process) {
+    if (hasCorrection(process.machine, 'postgresRootEntryPoint'))
+      return yield* catchStartError(process, run(process, build));
+    process.printError('/docker-entrypoint.sh: No such file or directory\n');
+    return 127;
+  },
 });
 
 function* run(process: Process, build: string): Coroutine<number> {

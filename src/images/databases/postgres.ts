@@ -6,7 +6,7 @@
  */
 import { defineImage, type TagDefinition } from '../define-image.ts';
 import { pgIsReady, psql } from './postgres-client.ts';
-import { postgresHome, postgresProgram } from './postgres-entry-point.ts';
+import { postgresHome, postgresProgram, rootEntryPoint } from './postgres-entry-point.ts';
 import { aliasTags, onCurrentSystem, releaseTags, tagsMatching } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
 import { cpuCosts } from '../cpu-costs.ts';
@@ -52,7 +52,7 @@ function release(version: string, ending: string, build = 'pgdg120'): TagDefinit
       '/usr/local/bin/docker-entrypoint.sh': server,
       '/usr/local/bin/postgres': server,
       ...(Number.parseInt(version, 10) < 12 && {
-        '/docker-entrypoint.sh': server,
+        '/docker-entrypoint.sh': rootEntryPoint(fullVersion),
       }),
       '/usr/local/bin/psql': psql(version),
       '/usr/local/bin/pg_isready': pgIsReady,

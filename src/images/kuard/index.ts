@@ -33,8 +33,10 @@ type Router = (request: HttpRequest) => Reply;
 
 /** Returns the features by the path of their page. */
 function startFeatures(process: Process, options: ParsedOptions): ReadonlyMap<string, Feature> {
-  const number = (name: string): number => Number(options.value(name) ?? 0);
-  const isOn = (name: string): boolean => /^[t1]/i.test(options.value(name) ?? '');
+  const value = (name: string): string | undefined =>
+    hasCorrection(process.machine, 'kuardFeatures') ? options.value(name) : undefined;
+  const number = (name: string): number => Number(value(name) ?? 0);
+  const isOn = (name: string): boolean => /^[t1]/i.test(value(name) ?? '');
   const workload = keygen(process, {
     enable: isOn('keygen-enable'),
     numToGen: number('keygen-num-to-gen'),
@@ -83,6 +85,8 @@ const router =
       noteLimit(process, message);
       return plainText(501, message);
     }
+    if (!hasCorrection(process.machine, 'kuardFeatures') && path.includes('/api'))
+      return html(top());
     const owner = [...features.values()].find(({ base }) => `${path}/`.startsWith(`${base}/`));
     return (
       owner?.api(`${method} ${path.slice(owner.base.length)}`.trim(), request) ??
@@ -101,7 +105,7 @@ function readFlags(process: Process): ParsedOptions | undefined {
       ? !/^[+-]?\d{1,18}$/.test(value)
       : type === 'bool' && !/^([01tf]|true|false)$/i.test(value);
   });
-  if (invalid === undefined) return options;
+  if (invalid === undefined || !hasCorrection(process.machine, 'kuardFeatures')) return options;
   process.printError(`invalid argument "${invalid[1]}" for "--${invalid[0]}" flag\n`);
   process.end(2);
   return undefined;

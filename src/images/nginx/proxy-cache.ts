@@ -2,6 +2,7 @@
 import { parentOf } from '../../host/index.ts';
 import { type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { md5 } from '../../lib/hashes/digests.ts';
 import { parseHttpTime } from '../log-times.ts';
 import { directiveArgs, findDirectives } from './configuration.ts';
@@ -18,6 +19,7 @@ export function cacheFileOf(context: NginxRequest, defaultKey: string): CacheFil
   const { scope, request, process, configuration } = context;
   const [zone = 'off'] = directiveArgs(scope, 'proxy_cache') ?? [];
   if (zone === 'off' || !/^(GET|HEAD)$/.test(request.method)) return undefined;
+  if (!hasCorrection(process.machine, 'nginxProxyCache')) return undefined;
   const name = expandNginxVariables(context, zone);
   const args = findDirectives(configuration.http, 'proxy_cache_path').find(
     (one) => parameterOf(one.args, 'keys_zone')?.split(':')[0] === name,

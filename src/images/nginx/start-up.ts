@@ -2,6 +2,7 @@
  * The privileged steps of nginx's master before it serves. Each returns an error message if it
  * fails.
  */
+import { hasCorrection } from '../../lib/corrections.ts';
 import { memoize } from '../../lib/memoize.ts';
 import { isCapable, parentOf, type Process } from '../../host/index.ts';
 import { slashTime, localClock } from '../log-times.ts';
@@ -75,6 +76,7 @@ export function makePaths(process: Process, configuration: NginxConfig): string 
     if (changesUser(process, configuration) && !isCapable(identity, 'CHOWN'))
       return failed(`chown("${path}", ${workerId})`, 'EPERM');
   }
+  if (!hasCorrection(process.machine, 'nginxProxyCache')) return undefined;
   for (const { args } of findDirectives(configuration.http, 'proxy_cache_path')) {
     const problem = failed(`mkdir() "${args[0]}"`, files.makeDirectory(args[0] ?? ''));
     if (problem !== undefined) return problem;

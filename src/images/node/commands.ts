@@ -5,6 +5,8 @@ import { findExecutable } from '../../host/runtime/executables.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 import { npmProgram } from './npm/program.ts';
 import { nodeProgram } from './program.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
+import { refuseNotSimulated } from '../../host/processes/options.ts';
 
 export const ltsVersion = '24.19.0';
 
@@ -36,9 +38,22 @@ const otherPackageTools: readonly Program[] = ['npx', 'yarn'].map((name) => ({
   },
 }));
 
+/** Without the correction `nodeRunsCode`, a command that would run JavaScript fails at once. */
+const unlessEarlier = ({ main, ...program }: Program): Program => ({
+  ...program,
+  *main(process) {
+    const runsCode = !/^(-v|--version)$/.test(process.args[1] ?? '');
+    if (main && (!runsCode || hasCorrection(process.machine, 'nodeRunsCode')))
+      return yield* main(process);
+    if (process.args.length === 1 && process.tty === undefined) return 0;
+    const what = 'in a session of an earlier release, running JavaScript';
+    return refuseNotSimulated(process, what, process.container ? 1 : 127);
+  },
+});
+
 export function nodeCommands(version: string): readonly Program[] {
-  const node = nodeOfRelease(version);
-  return [node, { ...node, name: 'nodejs' }, npmProgram(version), ...otherPackageTools];
+  const [node, npm] = [unlessEarlier(nodeOfRelease(version)), unlessEarlier(npmProgram(version))];
+  return [node, { ...node, name: 'nodejs' }, npm, ...otherPackageTools];
 }
 
 /** The commands on the laptop and in the distributions' packages. */

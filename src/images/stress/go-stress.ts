@@ -1,5 +1,6 @@
 import { type Program, sleep } from '../../host/index.ts';
 import { klogHeader } from '../../k8s/client/klog.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { readGoFlags } from '../options.ts';
 import { goStressFlags } from '../settings.ts';
 import { foreverMs, rampUpMs, sizeUnits } from './load.ts';
@@ -8,10 +9,13 @@ import { foreverMs, rampUpMs, sizeUnits } from './load.ts';
 export const goStress: Program = {
   name: 'stress',
   onSigterm: 'go',
+  earlierOnSigterm: 'default',
   *main(process) {
-    const args = readGoFlags(process, goStressFlags)
-      ?.given.toReversed()
-      .flatMap(([name, text]) => [`-${name}`, text]);
+    const args = hasCorrection(process.machine, 'stressOptions')
+      ? readGoFlags(process, goStressFlags)
+          ?.given.toReversed()
+          .flatMap(([name, text]) => [`-${name}`, text])
+      : process.args;
     if (args === undefined) return 2;
     const value = (name: string, fallback: string) =>
       args.includes(name) ? (args[args.indexOf(name) + 1] ?? fallback) : fallback;

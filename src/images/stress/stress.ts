@@ -7,7 +7,7 @@
 import type { Process, Program } from '../../host/index.ts';
 import { noteOption, readOptions } from '../../host/processes/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { startedWith } from '../../lib/corrections.ts';
+import { startedWith, hasCorrection } from '../../lib/corrections.ts';
 import type { OptionSpec } from '../../lib/flags/getopt.ts';
 import { catchStartError, StartError } from '../entry-point.ts';
 import { applyLoad, sizeUnits, timeUnits } from './load.ts';
@@ -39,8 +39,23 @@ function parseNumber(word = '0', units = sizeUnits): number {
   return Number(digits) * (units[suffix.toUpperCase()] ?? 1);
 }
 
+/** Returns the arguments that count in histories without the correction `stressOptions`. */
+function earlierArgs(args: readonly string[]): string[] {
+  const pick = (name: RegExp): string[] => {
+    const at = args.findIndex((word) => name.test(word));
+    return at < 0 ? [] : [args[at] ?? '', args[at + 1] ?? ''];
+  };
+  const [, timeout = ''] = pick(/^(-t|--timeout)$/);
+  return [
+    ...[/^(-m|--vm)$/, /^(-c|--cpu)$/, /^--vm-bytes$/].flatMap(pick),
+    `--timeout=${/^\d+[smh]?$/.test(timeout) ? timeout : 1e6}`,
+  ];
+}
+
 function* run(process: Process): Coroutine<number> {
-  const words = readOptions(process, options, process.args.slice(1));
+  const isStrict = hasCorrection(process.machine, 'stressOptions');
+  const args = isStrict ? process.args.slice(1) : earlierArgs(process.args);
+  const words = readOptions(process, options, args);
   if (typeof words === 'number') return words;
   const { has, value, operands } = words;
   if (operands[0] !== undefined) throw new StartError(unknown(operands[0]));
@@ -51,7 +66,7 @@ function* run(process: Process): Coroutine<number> {
   const [cpu = 0, io = 0, vm = 0, hdd = 0] = [...'cimd'].map((name) => parseNumber(value(name)));
   const bytes = vm * parseNumber(value('vm-bytes') ?? '256M');
   const seconds = has('t') ? parseNumber(value('t'), timeUnits) : Infinity;
-  if (cpu + io + vm + hdd <= 0) {
+  if (isStrict && cpu + io + vm + hdd <= 0) {
     readOptions(process, options, ['--help']);
     return 0;
   }

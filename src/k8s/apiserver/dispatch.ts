@@ -33,6 +33,7 @@ import { respondNotFound } from './not-found.ts';
 import { verbs } from './verbs/index.ts';
 import { acceptsOnlyTable } from './present.ts';
 import { virtualKinds } from './virtual/index.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 /** Applies impersonation and authorizes a request. Returns the error response if it is refused. */
 export function authorizeRequest(context: RequestContext): ApiResponse | undefined {
@@ -81,7 +82,11 @@ function handlerOf(context: RequestContext): RequestHandler {
   // Only proxies accept HEAD.
   const isHead = context.request.method === 'HEAD';
   if (isHead && route.subresource !== 'proxy') return failWith(methodNotAllowed());
-  if (/[a-z]/.test(context.request.method)) return failWith(methodNotAllowed());
+  if (
+    /[a-z]/.test(context.request.method) &&
+    hasCorrection(context.server.process.machine, 'upperCaseMethods')
+  )
+    return failWith(methodNotAllowed());
   const virtual = virtualKinds[`${route.plural}.${route.group}`];
   if (virtual !== undefined) {
     const hasTable = route.plural === 'componentstatuses';

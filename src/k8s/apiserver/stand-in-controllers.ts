@@ -24,6 +24,7 @@ import {
 import { objectsOf } from './admission/namespace-contents.ts';
 import type { RequestContext, Server } from './request-context.ts';
 import { addonOfImage } from '../../host/runtime/addon-releases.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 /** Many controllers read these groups, but a built-in add-on can act on them. */
 const simulatedGroups = new Set(['gateway.networking.k8s.io', 'metallb.io']);
@@ -71,7 +72,7 @@ function addStandIn(machine: Machine, image: string): boolean {
       ? found === 'lacking'
       : found.yieldsToStandIn && partialImage.test(found.repository);
   if (!isLacking) return false;
-  if (addonOfImage(image)) return false;
+  if (addonOfImage(image) && hasCorrection(machine, 'laterImages')) return false;
   // A chart builds the image's name from several values.
   const downloads = machine.downloads.containing(repository.replace(/.*\//, ''));
   if (downloads.length > 0)

@@ -48,7 +48,12 @@ export class ControllerRunner {
     this.controller = controller;
     this.client = client;
     this.informers = informers;
-    this.view = new CacheView(informers, () => site.clock, releaseOf(client.process));
+    this.view = new CacheView(
+      informers,
+      () => site.clock,
+      releaseOf(client.process),
+      client.process.machine,
+    );
     this.recorder = new EventRecorder(client, { component: controller.name });
     this.expectations = new Expectations((key) => this.queue.resume(key));
     this.queue = new WorkQueue(site, {

@@ -4,12 +4,15 @@ import type { InformerFactory } from './informer.ts';
 import type { KindName, ObjectsByKind } from './resources.ts';
 import { type IndexFunction, type Lister, Store } from './store.ts';
 import { baseRelease } from '../../lib/kubernetes/releases.ts';
+import { type Corrected } from '../../lib/corrections.ts';
 
 export interface ReconcileView {
   /** Simulated milliseconds since 1970-01-01 UTC. */
   readonly nowMs: number;
   /** The release of the component that reconciles. */
   readonly release: string;
+  /** For `hasCorrection`. Absent means the current rules. */
+  readonly machine?: Corrected | undefined;
   /** A kind's cache. */
   of<K extends KindName>(kind: K): Lister<ObjectsByKind[K]>;
   get<K extends KindName>(kind: K, key: string): ObjectsByKind[K] | undefined;
@@ -33,12 +36,14 @@ abstract class BaseView implements ReconcileView {
 
 /** A view of live caches. Only kinds that are watched are in it. */
 export class CacheView extends BaseView {
+  readonly machine: Corrected | undefined;
   readonly release: string;
   private readonly factory: InformerFactory;
   private readonly clock: () => number;
 
-  constructor(factory: InformerFactory, clock: () => number, release: string) {
+  constructor(factory: InformerFactory, clock: () => number, release: string, machine?: Corrected) {
     super();
+    this.machine = machine;
     this.release = release;
     this.factory = factory;
     this.clock = clock;

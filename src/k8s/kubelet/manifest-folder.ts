@@ -62,7 +62,12 @@ export class ManifestFolder {
    */
   private read(isList: boolean): void {
     const { kubelet, known, path } = this;
-    const { pods, problems, refused } = readStaticPods(kubelet.machine, path, kubelet.config);
+    const { pods, problems, refused } = readStaticPods(
+      kubelet.machine,
+      path,
+      kubelet.config,
+      kubelet.workers,
+    );
     const wanted = new Set(this.urlPods.map(({ metadata }) => metadata.uid));
     for (const [file, { metadata }] of pods) {
       known.set(file, metadata.uid);

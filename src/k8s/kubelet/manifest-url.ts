@@ -63,7 +63,7 @@ function decodePods({ machine, config }: NodeContext, url: string, text: string)
     const pod = readManifest(manifest, machine, config.nodeName, 'http');
     if (typeof pod === 'string')
       return `${url}: couldn't parse as single or multiple pods (${pod})`;
-    const problem = referenceProblem(pod, config);
+    const problem = referenceProblem(pod, machine, config);
     if (problem !== undefined) return problem;
     pods.push(pod);
   }

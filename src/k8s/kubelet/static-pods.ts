@@ -14,6 +14,7 @@ import { readYaml } from '../client/read-yaml.ts';
 import { jsonAsYaml } from '../../lib/yaml/json-input.ts';
 import { referencesOf } from '../../api/kinds/pod/referenced-resources.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 export const annotations = {
   hash: 'kubernetes.io/config.hash',
@@ -30,8 +31,10 @@ type StaticPodConfig = Pick<KubeletConfig, 'nodeName' | 'version' | 'values'>;
 /** Returns the error for a static Pod that refers to an API object. */
 export function referenceProblem(
   { spec }: Pod,
+  machine: Machine,
   { version, values }: StaticPodConfig,
 ): string | undefined {
+  if (!hasCorrection(machine, 'staticPodReferences')) return undefined;
   const references = referencesOf(spec);
   const gate = 'PreventStaticPodAPIReferences';
   if (values?.get(`featureGates.${gate}`) ?? releaseHas(version, gate))
@@ -51,11 +54,15 @@ interface StaticPodFiles {
   readonly refused: ReadonlyMap<string, string>;
 }
 
-/** Reads a manifest directory. Returns the Pods, and the errors of invalid files, by path. */
+/**
+ * Reads a manifest directory. Returns the Pods, and the errors of invalid files, by path.
+ * @param running has the uids of the Pods that were accepted, which a raised revision must not stop.
+ */
 export function readStaticPods(
   machine: Machine,
   path: string | undefined,
   config: StaticPodConfig,
+  running?: ReadonlyMap<string, unknown>,
 ): StaticPodFiles {
   const pods = new Map<string, Pod>();
   const problems = new Map<string, string>();
@@ -68,7 +75,9 @@ export function readStaticPods(
     const found = readManifest(text, machine, config.nodeName);
     if (typeof found === 'string') problems.set(file, found);
     else {
-      const problem = referenceProblem(found, config);
+      const problem = running?.has(found.metadata.uid)
+        ? undefined
+        : referenceProblem(found, machine, config);
       if (problem === undefined) pods.set(file, found);
       else refused.set(file, problem);
     }

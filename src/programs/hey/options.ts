@@ -7,6 +7,7 @@ import { parseUrfaveFlags, type UrfaveArgs } from '../../lib/flags/urfave-flags.
 import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import type { ClientRequest } from '../../shell/commands/net/http-messages.ts';
 import { parseUrl, type WebAddress } from '../../lib/web/url.ts';
+import { hasCorrection, type Corrected } from '../../lib/corrections.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 
 interface Load {
@@ -84,7 +85,7 @@ export function parseOptions(process: Process): HeyOptions | UsageProblem {
     return refusal(`kubarium: hey needs a URL such as http://HOST:PORT/, not "${url}".`);
   const output = flags.value('o') ?? '';
   if (!/^(csv)?$/.test(output)) return refusal('kubarium: the only simulated value of -o is csv.');
-  const load = parseLoad(flags);
+  const load = parseLoad(flags, process.machine);
   if (typeof load === 'string') return refusal(load);
   const request = parseRequest(process, flags);
   if (typeof request === 'string') return refusal(request);
@@ -100,7 +101,7 @@ export function parseOptions(process: Process): HeyOptions | UsageProblem {
   };
 }
 
-function parseLoad(flags: UrfaveArgs): Load | string {
+function parseLoad(flags: UrfaveArgs, machine: Corrected): Load | string {
   const ms = parseGoDuration(flags.value('z') ?? '0') ?? 0;
   const isTimed = ms > 0;
   const requests = isTimed ? Infinity : Number(flags.value('n') ?? 200);
@@ -113,6 +114,8 @@ function parseLoad(flags: UrfaveArgs): Load | string {
   if (workers > maxWorkers) return `kubarium: hey has at most ${maxWorkers} workers (-c).`;
   const rate = workers * ratePerWorker;
   const isTooFast = rate > maxVisitorRate;
+  if (isTooFast && !hasCorrection(machine, 'heySlowsDown'))
+    return `kubarium: ${workers} workers (-c) with -q ${ratePerWorker} would send ${Math.ceil(rate)} requests a second. The limit is ${maxVisitorRate}: try -c 5 -q 4.`;
   const seconds = isTimed
     ? Math.max(ms / 1000, 1 / (ratePerWorker || 1))
     : requests / Math.min(rate || Infinity, maxVisitorRate);

@@ -5,7 +5,7 @@
 import type { Pod } from '../../api/types.gen.ts';
 import type { Ms, RecordedChoices } from '../../kernel/index.ts';
 import { revisionOf } from '../../lib/corrections.ts';
-import type { SessionDifference } from '../../lib/session-difference.ts';
+import type { SessionDifference, WorkloadDifference } from '../../lib/session-difference.ts';
 import type { SavedState } from '../session-file.ts';
 import { revisionOfSavedState } from '../session-revision.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
@@ -17,6 +17,7 @@ import { type Observation, replayAndObserve } from './observed-replay.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { replayHistory } from './replay-history.ts';
 import { isRestorable, restoreState } from './restore-state.ts';
+import { compareWorkloads } from './workloads.ts';
 
 /** A running command may be this much further in a replay than it was when it was recorded. */
 const maxLeadMs: Ms = 30_000;
@@ -70,7 +71,7 @@ export function* migrateHistory<Engine extends ReplayEngine>(
   const lost = settled.filter((each) => isRestorable(each, atSave));
   const restored = yield* restoreState(driver, savedState, lost);
   const history = restored ?? replayed;
-  const differences = [
+  const found = [
     ...states.map((each) => restored?.reports.get(each) ?? each),
     ...(savedState.end?.leftOut
       ? [{ ...savedState.end.leftOut, what: 'unrecorded' } as const]
@@ -78,7 +79,32 @@ export function* migrateHistory<Engine extends ReplayEngine>(
     ...compareCommands(savedState, atSave.commands),
     ...unrecordedDifferences(history, savedState),
   ];
+  const workloads = lostWorkloads(savedState, atSave, restored?.after).filter(
+    ({ object }) => !found.some((each) => explains(each, object)),
+  );
+  const differences = [...workloads, ...found];
   return { ...history, differences, isRestored: restored !== undefined };
+}
+
+/** Returns the workloads that differ at the saved state's time, unless restoring has started them again. */
+function lostWorkloads(
+  savedState: SavedState,
+  atSave: Observation,
+  after = atSave,
+): WorkloadDifference[] {
+  const left = new Set(
+    compareWorkloads(savedState, after.workloads, after.choices).map(({ object }) => object),
+  );
+  return compareWorkloads(savedState, atSave.workloads, atSave.choices).filter(({ object }) =>
+    left.has(object),
+  );
+}
+
+/** Whether a difference names a workload, or is the absence of its owner. */
+function explains(difference: SessionDifference, workload: string): boolean {
+  const object = 'object' in difference ? difference.object : undefined;
+  if (object === undefined || difference.what !== 'missing') return object === workload;
+  return object === workload || workload.startsWith(`Pod ${object.split(' ')[1]}-`);
 }
 
 /** Leaves out what has just changed in the replay, because that may be a running command's work. */

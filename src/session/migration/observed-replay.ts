@@ -1,14 +1,17 @@
-/** Replays a history, and notes its commands, objects and files at given times on the way. */
-import type { Ms } from '../../kernel/index.ts';
+/** Replays a history, and notes its commands, objects, files and workloads at given times on the way. */
+import type { Ms, RecordedChoices } from '../../kernel/index.ts';
 import type { SavedState } from '../session-file.ts';
 import type { CommandOutcome } from './command-outcomes.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { replayHistory } from './replay-history.ts';
 import { type UsersState, usersManifests } from './saved-state.ts';
 import { filesNamedIn } from './recorded-files.ts';
+import { type Workload, workloadsOf } from './workloads.ts';
 
 export interface Observation extends UsersState {
   readonly commands: readonly CommandOutcome[];
+  readonly workloads: readonly Workload[];
+  readonly choices: RecordedChoices;
 }
 
 type Observations<Times> = { readonly [Index in keyof Times]: Observation };
@@ -37,6 +40,8 @@ export function* replayAndObserve<Engine extends ReplayEngine, const Times exten
           objects: usersManifests(engine),
           ...filesNamedIn(savedState.end ?? { files: {} }, engine),
           commands: engine.outcomes.of(inputs, at),
+          workloads: workloadsOf(engine),
+          choices: Object.fromEntries(engine.world.shard.choices.made),
         });
       }
       return driver.advance(engine, until);

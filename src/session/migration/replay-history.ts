@@ -15,7 +15,7 @@ import {
   type ReplayEngine,
   goTo,
 } from './replay-engine.ts';
-import { revisionKey } from '../../lib/corrections.ts';
+import { revisionKey, originalRulesKey } from '../../lib/corrections.ts';
 import type { TypedWord } from './typed-words.ts';
 import { randomKey } from '../../lib/shared-stream.ts';
 
@@ -64,7 +64,7 @@ export function* replayHistory<Engine extends ReplayEngine>(
 }
 
 const hasChoices = (book: RecordedChoices): boolean =>
-  Object.keys(book).some((key) => key !== revisionKey && key !== randomKey);
+  Object.keys(book).some((key) => ![revisionKey, originalRulesKey, randomKey].includes(key));
 
 function* playRound<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,

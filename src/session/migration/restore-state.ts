@@ -4,7 +4,7 @@ import type { SessionDifference } from '../../lib/session-difference.ts';
 import type { SavedState } from '../session-file.ts';
 import { inputsOf, mergeEntries, movesOf, nextInputTime } from '../timeline-entry.ts';
 import { compareStates, nameOf, type StateDifference } from './compare-states.ts';
-import { replayAndObserve } from './observed-replay.ts';
+import { type Observation, replayAndObserve } from './observed-replay.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { restoreInputs } from './restore-inputs.ts';
 import type { UsersState } from './saved-state.ts';
@@ -15,6 +15,8 @@ const restoreTimeoutMs: Ms = 2 * minute;
 export interface RestoredHistory<Engine> extends ReplayedHistory<Engine> {
   /** The report that replaces each difference that is gone. */
   readonly reports: ReadonlyMap<StateDifference, SessionDifference>;
+  /** The replay once the restored objects have had their time. */
+  readonly after: Observation;
 }
 
 /** Matches a key or a certificate, also in base64, and a ServiceAccount token. */
@@ -70,5 +72,5 @@ export function* restoreState<Engine extends ReplayEngine>(
     if (!left.has(`${what} ${object}`))
       reports.set(difference, { what: what === 'missing' ? 'restored' : 'reverted', object });
   }
-  return reports.size === 0 ? undefined : { ...replayed, reports };
+  return reports.size === 0 ? undefined : { ...replayed, reports, after };
 }

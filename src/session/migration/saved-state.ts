@@ -7,6 +7,7 @@ import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { typedWords } from './typed-words.ts';
 import type { ObservedWorld } from './replay-engine.ts';
 import { selectFiles } from './recorded-files.ts';
+import { recordWorkloads, workloadsOf } from './workloads.ts';
 
 /** The maximum number of recorded choices that were never typed. */
 const maxChoices = 400;
@@ -28,6 +29,7 @@ export function buildSavedState(
     failed: commands.flatMap(({ at, hasFailed }) => (hasFailed ? at : [])),
     ...(running.length > 0 && { running }),
     outputs: commands.map(({ output }) => output),
+    ready: recordWorkloads(workloadsOf(engine)),
     end: usersState(engine),
   };
 }

@@ -1,12 +1,16 @@
 /** Starts a session of this release with the files and objects of another one. It consists of ordinary inputs. */
 import { type Ms, minute, second } from '../../kernel/index.ts';
+import { worldAt } from '../../lib/kubernetes/world-name.ts';
+import { homeOf } from '../../host/files/home.ts';
+import { type HomeFile, replacedFolder } from '../../lib/file-import.ts';
+import { storeFiles } from '../../lib/import/stored-files.ts';
 import { type MoveReport, waitingObjectsFile } from '../../lib/new-cluster.ts';
 import type { Input, TimedInput } from '../../world/inputs/input.ts';
 import { HeadlessEngine, type HeadlessOptions } from '../headless-engine.ts';
 import { isUnchanged, nameOf } from '../migration/compare-states.ts';
 import { selectFiles } from '../migration/recorded-files.ts';
 import { listsOf, restoreInputs } from '../migration/restore-inputs.ts';
-import { type SessionFile, sessionHeader } from '../session-file.ts';
+import { type RecordedFiles, type SessionFile, sessionHeader } from '../session-file.ts';
 import { inputsOf, nextInputTime } from '../timeline-entry.ts';
 import { type OwnObject, OwnObjects } from './own-objects.ts';
 import { moveLimits, placeFiles } from './placed-files.ts';
@@ -30,13 +34,14 @@ const scriptTimeoutMs: Ms = 5 * minute;
 /**
  * Yields the time that the replay of the old history has reached, after each simulated second.
  * @param history one that needs no more migration.
- * @param definition that of the new world.
+ * @param target the new world. The new session names its release, also if the old one did not.
  */
 export function* moveWork(
   history: History,
   until: Ms,
-  definition = history.definition,
+  target = history.definition,
 ): Generator<Ms, MovedWork> {
+  const definition = { ...target, name: worldAt(target.name, target.release) };
   const { seed, descriptions } = history;
   const own = new OwnObjects(history.definition);
   const old = new HeadlessEngine({ ...history, sink: (entry) => own.handleEntry(entry) });
@@ -56,7 +61,7 @@ export function* moveWork(
   function* fill(): Generator<void> {
     yield* world.wait(definition.openAt);
     yield* world.enter([
-      ...restoreInputs({ objects: [], ...placed }),
+      ...fileInputs(placed, history),
       ...downloads,
       ...standInInputs(old.machines.values()),
     ]);
@@ -82,6 +87,28 @@ export function* moveWork(
     session: { ...sessionHeader(definition.name), seed, epoch, inputs, until: engine.now },
     report: { needsCluster, objects, setAside, leftOut: files.leftOut },
   };
+}
+
+/** Imported files stay an import, so that a link or an export can leave them out. */
+function fileInputs(placed: RecordedFiles, { inputs }: History): Input[] {
+  const paths = new Set(
+    inputsOf(inputs).flatMap(({ input }) =>
+      input.type === 'files' ? input.files.map(({ path }) => path) : [],
+    ),
+  );
+  const imported: HomeFile[] = [];
+  const others = restoreInputs({ objects: [], ...placed }).filter((input) => {
+    if (input.type !== 'file' || input.machine !== undefined) return true;
+    const path = input.path.replace(`${homeOf('workstation')}/`, '');
+    const { mode, ...unusual } = input.attributes ?? {};
+    const isPlain = Object.keys(unusual).length === 0 && (mode ?? 0o755) === 0o755;
+    if (!isPlain || !paths.has(path.replace(`${replacedFolder}/`, ''))) return true;
+    imported.push({ path, text: input.text, ...(mode !== undefined && { isExecutable: true }) });
+    return false;
+  });
+  return imported.length === 0
+    ? others
+    : [{ type: 'files', files: storeFiles(imported) }, ...others];
 }
 
 class NewWorld {

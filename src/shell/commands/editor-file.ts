@@ -42,6 +42,8 @@ export class EditorFile implements OpenEditor {
   name: string | undefined;
   /** The text that was last read or written. */
   text = '';
+  /** The same, without the changes of ex commands. */
+  private onDisk = '';
   private openedAt = 0;
   private readonly process: Process;
 
@@ -78,6 +80,7 @@ export class EditorFile implements OpenEditor {
     target = this.name,
     text = '',
     stdin = '',
+    keepsChanges,
   }: EditRequest): Coroutine<EditReply> {
     if (action === 'open') {
       this.open(target);
@@ -88,16 +91,24 @@ export class EditorFile implements OpenEditor {
     if (action === 'read') return readFile(this.process, target);
     if (action === 'run') return yield* this.run(target, stdin);
     const path = pathOf(this.process, target);
+    if (keepsChanges && path === this.path && this.hasChanged(text)) return { hasChanged: true };
     const error = this.process.files.write(path, text);
     if (error !== undefined) return { error: errnoMessage(error) };
     if (action === 'save-as' || this.name === undefined) this.name = target;
-    if (path === this.path) this.text = text;
+    if (path === this.path) this.text = this.onDisk = text;
     return {};
+  }
+
+  /** Whether the file has a text that this editor has not seen, and would not write. */
+  private hasChanged(next: string): boolean {
+    const { text } = readFile(this.process, this.path);
+    return text !== undefined && ![this.onDisk, this.text, next].includes(text);
   }
 
   private open(name: string | undefined): void {
     this.name = name;
-    this.replaceText(readFile(this.process, this.path).text ?? '');
+    this.onDisk = readFile(this.process, this.path).text ?? '';
+    this.replaceText(this.onDisk);
   }
 
   /** Makes the page start over with this text. */

@@ -10,6 +10,7 @@ import { nanoOptions } from '../../lib/terminal/nano-options.ts';
 import { command, type CommandOptions, failWith, type ParsedArgs } from '../command.ts';
 import { EditorFile, readFile } from './editor-file.ts';
 import { applySedScript } from './sed/index.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 type Invocation = Pick<EditorState, 'program' | 'args' | 'rc' | 'names' | 'isViewOnly'>;
 
@@ -106,7 +107,8 @@ function* runExCommand(process: Process, line: string, text: string): Coroutine<
     process.print(text);
     return text;
   }
-  const script = globalAsSed(line.replace(/^%/, ''));
+  const typed = line.replace(/^%/, '');
+  const script = hasCorrection(process.machine, 'exGlobal') ? globalAsSed(typed) : typed;
   const edited = yield* applySedScript(process, text, script);
   if (edited === undefined) process.print(`E492: Not an editor command: ${line}\n`);
   return edited ?? text;

@@ -31,6 +31,7 @@ import { noteLimit } from '../../host/notes/limit-notes.ts';
 import { setStandInScope, standInScopeOf } from '../../host/runtime/stand-in/scope.ts';
 import { standInLacksNote } from '../../host/runtime/stand-in/image-files.ts';
 import { roleOf } from './stand-in-roles.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 /** `… &`: starts a job and does not wait for it. */
 export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
@@ -170,7 +171,7 @@ function* inForeground<Result>(
 function copyWithJobs({ state, process }: Interpreter): ShellState {
   const copy = state.copy();
   const jobs = state.jobs.all.length > 0 ? state.jobs : state.parentJobs;
-  if (jobs === undefined) return copy;
+  if (jobs === undefined || !hasCorrection(process.machine, 'jobsInSubshells')) return copy;
   if (state.isBash || !hasDashEcho(process)) copy.parentJobs = jobs.copy();
   return copy;
 }

@@ -13,6 +13,7 @@ import { unsimulatedProgram } from '../../host/notes/unsimulated.ts';
 import { standInScopeOf } from '../../host/runtime/stand-in/scope.ts';
 import { replaceCommand } from '../../host/runtime/stand-in/commands.ts';
 import { findExecutable } from '../../host/runtime/executables.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 export interface FoundProgram {
   readonly program: Program;
@@ -37,10 +38,11 @@ function placesOf({ programs }: SearchContext, path: string): readonly string[] 
 }
 
 /** Whether a path is that of dash on an Ubuntu machine, where it is the same program as `sh`. */
-const isMachineDash = ({ programs, files }: SearchContext, path: string): boolean =>
+const isMachineDash = ({ programs, files, machine }: SearchContext, path: string): boolean =>
   (path === '/usr/bin/dash' || path === '/bin/dash') &&
   programs === undefined &&
-  files.stat('/etc/debian_version') !== undefined;
+  files.stat('/etc/debian_version') !== undefined &&
+  hasCorrection(machine, 'commandNames');
 
 /** Looks a command up in PATH, as execvp does. Returns an error message on failure. */
 export function findProgram(
@@ -131,8 +133,10 @@ export function argvFor(
     : [...interpreter, name.includes('/') ? name : path, ...rest];
 }
 
-function interpreterOf({ programs }: SearchContext, text: string): readonly string[] {
-  const script = text.replace(/^(#!.*?)\bd?ash\b/, '$1sh');
+function interpreterOf({ programs, machine }: SearchContext, text: string): readonly string[] {
+  const script = hasCorrection(machine, 'commandNames')
+    ? text.replace(/^(#!.*?)\bd?ash\b/, '$1sh')
+    : text;
   const [, name, option] = /^#![^\n]*?\b(bash|sh)\b(?:[ \t]+(-\w+))?/.exec(script) ?? [];
   return [
     name ?? (programs === undefined ? 'bash' : 'sh'),

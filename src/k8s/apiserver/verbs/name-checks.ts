@@ -6,6 +6,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import { StatusError, badRequest } from '../../../api/status.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 /** An object may omit its namespace, but must not contradict the path. */
 export function checkNamespace(
@@ -28,10 +29,14 @@ export function checkNamespace(
 }
 
 /** Returns an updated object without the namespace that a manifest has given to a cluster-scoped kind. */
-export function withoutStrayNamespace({ kind }: Resource, object: ApiObject): ApiObject {
+export function withoutStrayNamespace(
+  { server }: RequestContext,
+  { kind }: Resource,
+  object: ApiObject,
+): ApiObject {
   if (kind.namespaced || object.metadata.namespace === undefined) return object;
   const { namespace: _, ...metadata } = object.metadata;
-  return { ...object, metadata };
+  return hasCorrection(server.process.machine, 'strayNamespace') ? { ...object, metadata } : object;
 }
 
 /** An update must not change the name. */

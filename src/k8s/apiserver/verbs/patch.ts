@@ -126,7 +126,7 @@ function* change(
   const typed = checkType(resource, patched);
   const reading = decodeSourceOf(type, patched, body);
   const decoded = decodeObject(context, resource, typed, options, current.object, reading);
-  const wanted = withoutStrayNamespace(resource, decoded);
+  const wanted = withoutStrayNamespace(context, resource, decoded);
   checkNamespace(context, resource, wanted);
   checkName(wanted, context.route.name);
   return yield* beforeUpdate(context, resource.store, wanted, current, options);

@@ -24,7 +24,7 @@ export function* update(context: RequestContext): Coroutine<ApiResponse> {
   const key = resource.key(namespace, name);
   const cached = resource.cache.get(key)?.object;
   const given = readRenewal(context, cached) ?? readObject(context, resource, options, cached);
-  const body = withoutStrayNamespace(resource, given);
+  const body = withoutStrayNamespace(context, resource, given);
   checkName(body, name);
   checkNamespace(context, resource, body);
   const { store } = resource;

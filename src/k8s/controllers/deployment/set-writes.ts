@@ -18,6 +18,7 @@ import {
   templateHashLabel,
 } from './rollout.ts';
 import type { SizePlan } from './sizes.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 type Annotations = Readonly<Record<string, string>>;
 type SetWrite = ApiWrite & { readonly body: ReplicaSet };
@@ -64,13 +65,13 @@ export const withAnnotations = <T extends ApiObject>(object: T, annotations: Ann
 export function planSetWrites(
   rollout: Rollout,
   plan: SizePlan,
-  { release }: ReconcileView,
+  { release, machine }: ReconcileView,
 ): SetChanges {
   const { deployment, sets, newSet, oldSets } = rollout;
   // A second update of a ReplicaSet would conflict, so it builds on the first and takes its place.
   const updates = new Map<ReplicaSet, SetWrite>();
   const latest = (set: ReplicaSet): ReplicaSet => updates.get(set)?.body ?? set;
-  const refresh = newSet && refreshWrite(rollout, newSet);
+  const refresh = newSet && refreshWrite(rollout, newSet, machine);
   if (refresh) updates.set(newSet, refresh);
   for (const [set, size] of plan.assignments) {
     const write = sizeWrite(rollout, latest(set), size);
@@ -100,7 +101,11 @@ const updateWrite = (
 });
 
 /** Copies the Deployment's settings to the new ReplicaSet, and makes it the highest revision. */
-function refreshWrite(rollout: Rollout, set: ReplicaSet): SetWrite | undefined {
+function refreshWrite(
+  rollout: Rollout,
+  set: ReplicaSet,
+  machine: ReconcileView['machine'],
+): SetWrite | undefined {
   const annotations = {
     ...inheritedAnnotations(rollout.deployment),
     ...revisionAnnotations(set, nextRevision(rollout)),
@@ -110,10 +115,12 @@ function refreshWrite(rollout: Rollout, set: ReplicaSet): SetWrite | undefined {
     return undefined;
   const revision = annotations[annotationKeys.revision] ?? revisionText(set);
   const because: Reason = ['{} is revision {}', set.metadata.name, revision];
+  const isReset =
+    set.spec.minReadySeconds && (!machine || hasCorrection(machine, 'minReadySecondsReset'));
   return updateWrite(
     set,
     annotations,
-    minReadySeconds || set.spec.minReadySeconds ? { minReadySeconds } : {},
+    minReadySeconds || isReset ? { minReadySeconds } : {},
     because,
   );
 }

@@ -78,6 +78,7 @@ export function savedFilesOf(chart: Chart, prefix = ''): ChartFile[] {
     ...chart.templates,
     ...chart.files,
   ];
+  for (const file of chart.files) file.markUsed?.();
   const folder = `${prefix}${metadata.name}/`;
   return [
     ...own.map((file) => ({ ...file, name: folder + file.name })),

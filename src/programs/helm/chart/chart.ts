@@ -15,6 +15,8 @@ export interface ChartFile {
   readonly data: string;
   /** In ms since 1970. */
   readonly modTime: number;
+  /** Counts the file on the disk as read. Helm loads every file of a folder, also those that nothing needs. */
+  readonly markUsed?: () => void;
 }
 
 export interface Chart {

@@ -1,5 +1,6 @@
 /** Loads a chart from a folder, an archive or a release's JSON. Follows Helm's pkg/chart/loader and pkg/chart/v2/loader. */
 import type { Files } from '../../../host/files/files.ts';
+import { readAhead } from '../../../host/files/file-reads.ts';
 import { normalizePath } from '../../../host/index.ts';
 import { checkLimit, checkNesting } from '../../../kernel/limits.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
@@ -27,6 +28,9 @@ export interface ChartSource {
 }
 
 const maxFiles = 5000;
+/** Matches the files that Helm itself interprets. It loads the others only for `.Files`. */
+const chartPart =
+  /^(charts\/[^/]+\/)*((templates|crds)\/.*|(Chart|requirements)\.(yaml|lock)|values\.(yaml|schema\.json)|charts\/[^/]+\.tgz)$/;
 
 /** Loads the folder or archive at `path`. Throws a ChartError. */
 export function loadChart(source: ChartSource, path: string): Chart {
@@ -116,13 +120,16 @@ export function readDirectoryFiles(source: ChartSource, top: string): ChartFile[
         walk(`${name}/`, checkNesting(depth + 1));
         continue;
       }
-      const data = withPrefix(`error reading ${name}`, () => readFile(source, path));
+      const { value: data, markUsed } = readAhead(() =>
+        withPrefix(`error reading ${name}`, () => readFile(source, path)),
+      );
+      if (chartPart.test(name)) markUsed();
       if (data.length > maxFileSize)
         throw new ChartError(
           `chart file ${goQuote(base)} is larger than the maximum file size ${maxFileSize}`,
         );
       size = checkLimit(size + data.length, maxChartSize, 'bytes in one chart');
-      found.push({ name, data: withoutBom(data), modTime: files.writtenAt(path) });
+      found.push({ name, data: withoutBom(data), modTime: files.writtenAt(path), markUsed });
     }
   };
   walk('', 0);

@@ -1,5 +1,6 @@
 /** Reads YAML into a Go struct, with the conversions and errors of sigs.k8s.io/yaml. */
 import { bytesOf } from '../../../kernel/bytes.ts';
+import { decodeUnicode } from '../../../lib/text/unicode.ts';
 import { jsonKind } from '../../../lib/go/json.ts';
 import { type Json, type JsonObject, isList, isObject } from '../../../lib/json.ts';
 import { YamlError, readYaml } from '../../../lib/yaml/index.ts';
@@ -28,14 +29,10 @@ const typeNames = {
 
 /** Decodes UTF-16 with a byte order mark, as go-yaml does. Other text is returned as it is. */
 function fromUtf16(text: string): string {
-  const isLittleEndian = text.startsWith('\udcff\udcfe');
-  if (!isLittleEndian && !text.startsWith('\udcfe\udcff')) return text;
-  const view = new DataView(bytesOf(text).buffer);
-  if (view.byteLength % 2 === 1) throw new YamlError('yaml: incomplete UTF-16 character');
-  let decoded = '';
-  for (let at = 2; at < view.byteLength; at += 2)
-    decoded += String.fromCharCode(view.getUint16(at, isLittleEndian));
-  return decoded;
+  if (!/^(\udcff\udcfe|\udcfe\udcff)/.test(text)) return text;
+  const bytes = bytesOf(text);
+  if (bytes.length % 2 === 1) throw new YamlError('yaml: incomplete UTF-16 character');
+  return decodeUnicode(bytes);
 }
 
 /** Returns the text, or throws go-yaml's error for its first invalid byte. */

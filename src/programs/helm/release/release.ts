@@ -50,6 +50,7 @@ export interface StoredChart {
     readonly dependencies?: readonly { readonly name: string }[];
   };
   readonly values?: JsonObject | null;
+  readonly files?: readonly { readonly data?: string }[] | null;
 }
 
 export interface Release {

@@ -145,10 +145,14 @@ const chartObject = (metadata: ChartMetadata): GoMap => ({
 });
 
 function filesObject(files: readonly ChartFile[]): GoMap {
-  const read = (path: string) => files.find(({ name }) => name === path)?.data ?? '';
+  const read = (path: string): string => {
+    const file = files.find(({ name }) => name === path);
+    file?.markUsed?.();
+    return file?.data ?? '';
+  };
   const asYaml = (encode: (data: string) => string) =>
     fn('', () =>
-      toYaml(Object.fromEntries(files.map(({ name, data }) => [baseOf(name), encode(data)]))),
+      toYaml(Object.fromEntries(files.map(({ name }) => [baseOf(name), encode(read(name))]))),
     );
   const methods = {
     Get: fn('s', read),
@@ -158,7 +162,9 @@ function filesObject(files: readonly ChartFile[]): GoMap {
     ),
     Glob: fn('s', (pattern) => {
       const glob = compileGlob(pattern, true);
-      return filesObject(files.filter(({ name }) => glob?.test(name) ?? true));
+      const matching = files.filter(({ name }) => glob?.test(name) ?? true);
+      for (const file of matching) file.markUsed?.();
+      return filesObject(matching);
     }),
     AsConfig: asYaml((data) => data),
     AsSecrets: asYaml(encodeBase64),

@@ -11,6 +11,7 @@ import { ServerError, bareMessage, isNotFound } from '../errors.ts';
 import type { DryRun } from '../printers/output.ts';
 import { metadataOf } from '../targets.ts';
 import type { DrainFlags } from './drain-plan.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 const retrySeconds = 5;
 
@@ -78,7 +79,8 @@ export class PodRemoval {
    * wait for the Pods that it has not deleted.
    */
   private *delete(pod: Pod): Coroutine {
-    const isDry = this.dryRun === 'server';
+    const isDry =
+      this.dryRun === 'server' && hasCorrection(this.context.process.machine, 'drainDryRun');
     const answer = yield* tryRequest(this.context, {
       method: 'DELETE',
       path: pathOf(pod),

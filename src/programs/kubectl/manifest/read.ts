@@ -3,7 +3,7 @@
  * JSON as plain data, in order. Follows cli-runtime pkg/resource/visitor.go and builder.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
-import { utf16 } from '../../../api/text-file.ts';
+import { decodeUnicode } from '../../../lib/text/unicode.ts';
 import { type Process, normalizePath, take } from '../../../host/index.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -14,6 +14,7 @@ import { decodeDocuments } from './decode.ts';
 import { patternToRegExp } from '../../../shell/expansion/pattern.ts';
 import { isOnInternet } from '../../../host/notes/missing-files.ts';
 import { jsonAsYaml } from '../../../lib/yaml/json-input.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 /** One object of a manifest. */
 export interface Document {
@@ -50,6 +51,7 @@ export function* readManifests(
     documents,
     errors,
     validates: options.validates,
+    readsJson: hasCorrection(process.machine, 'jsonManifests'),
   };
   let hasDirectory = false;
   for (const name of names) {
@@ -120,8 +122,7 @@ function filesOf(
  * Follows golang.org/x/text (unicode.BOMOverride).
  */
 function decodeText(text: string): string {
-  if (text.startsWith('\udcff\udcfe')) return utf16(bytesOf(text), 0).slice(1);
-  if (text.startsWith('\udcfe\udcff')) return utf16(bytesOf(text), 1).slice(1);
+  if (/^(\udcff\udcfe|\udcfe\udcff)/.test(text)) return decodeUnicode(bytesOf(text));
   return text.replaceAll(/(?<![\ud800-\udbff])[\udc80-\udcff]/g, '\ufffd');
 }
 
@@ -169,9 +170,10 @@ function expandGlob(process: Process, name: string): readonly ManifestFile[] {
 function collect(
   text: string,
   source: string,
-  into: { documents: Document[]; errors: CommandError[]; validates: boolean },
+  into: { documents: Document[]; errors: CommandError[]; validates: boolean; readsJson: boolean },
 ): void {
-  const { objects, error } = decodeDocuments(jsonAsYaml(text), source, into.validates);
+  const yaml = into.readsJson ? jsonAsYaml(text) : text;
+  const { objects, error } = decodeDocuments(yaml, source, into.validates);
   into.documents.push(...objects.map((object) => ({ object, source })));
   if (error !== undefined) into.errors.push(error);
 }

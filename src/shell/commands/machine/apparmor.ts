@@ -10,6 +10,7 @@ import { hasIgnoredRules, syntaxErrorIn } from '../../../host/kernel-facts/appar
 import { command, failWith, readOperand } from '../../command.ts';
 import { claimRoot } from '../../../host/permissions/privileges.ts';
 import { showNote } from '../../../host/notes/not-simulated.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 const options = {
   simulated: 'r,replace R,remove',
@@ -24,7 +25,7 @@ const parser = command('apparmor_parser', options, function* (process, { operand
     const file = yield* readOperand(process, path);
     if (file === undefined) return 1;
     const error = syntaxErrorIn(file);
-    if (error !== undefined) {
+    if (error !== undefined && hasCorrection(process.machine, 'appArmorPaths')) {
       const place = path === '-' ? '' : ` for ${path} in profile ${path}`;
       process.printError(`AppArmor parser error${place} ${error}\n`);
       return 1;

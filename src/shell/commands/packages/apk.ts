@@ -7,6 +7,7 @@
 import { type Process, sleep } from '../../../host/index.ts';
 import { command, notSimulatedError } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { isOffered } from './archive.ts';
 import { type ContainerPackage, hasContents, installContents, removeContents } from './contents.ts';
 import { isWrongPackage, leaveOut } from './missing-packages.ts';
 import { installOtherPrograms } from './other-programs.ts';
@@ -103,7 +104,7 @@ export const apk = command(
         process.printError(`  ${name} (no such package):\n    required by: world[${name}]\n`);
       return unknown.length;
     }
-    const offered = names.filter((name) => packages.has(name));
+    const offered = names.filter((name) => packages.has(name) && isOffered(process, name));
     for (const name of names) if (!offered.includes(name)) leaveOut(process, name);
     if (offered.includes('npm') && !offered.includes('nodejs')) offered.unshift('nodejs');
     const added = offered.filter((name) => !hasContents(process, packageNamed(name)));

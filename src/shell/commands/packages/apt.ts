@@ -11,6 +11,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { aptOnMachine } from './machine/apt.ts';
 import {
   formatAptList,
+  isOffered,
   toolPackages,
   type Package,
   packages,
@@ -163,7 +164,7 @@ function* install(
   );
   for (const name of unknown) process.printError(`E: Unable to locate package ${name}\n`);
   if (unknown.length > 0) return 100;
-  const names = asked.filter((name) => toolPackages.has(name));
+  const names = asked.filter((name) => toolPackages.has(name) && isOffered(process, name));
   for (const name of asked) if (!names.includes(name)) leaveOut(process, name);
   for (const name of names.filter((one) => isInstalled(process, one))) {
     process.print(`${name} is already the newest version (${packages.get(name)?.version}).\n`);

@@ -1,6 +1,7 @@
 /** The parsed package tables, and apt's formatting of sizes and lists. */
 import { type Process, take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { type Correction, hasCorrection } from '../../../lib/corrections.ts';
 import { packageTable, toolTable } from './data.ts';
 
 export interface Package {
@@ -38,6 +39,21 @@ export const toolPackages: ReadonlyMap<string, ToolPackage> = new Map(
       ];
     }),
 );
+
+/** The corrections that added packages to the tables. */
+const addedBy: ReadonlyMap<string, Correction> = new Map([
+  ['git', 'commandNames'],
+  ['nodejs', 'nodeRunsCode'],
+  ['npm', 'nodeRunsCode'],
+  ['stress', 'stressOptions'],
+  ['stress-ng', 'stressOptions'],
+]);
+
+/** Whether a package of the tables exists in this history. */
+export function isOffered({ machine }: Pick<Process, 'machine'>, name: string): boolean {
+  const correction = addedBy.get(name);
+  return correction === undefined || hasCorrection(machine, correction);
+}
 
 /** Formats a size in kB as apt does. */
 export const formatAptSize = (kilobytes: number): string =>

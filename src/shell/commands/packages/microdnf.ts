@@ -6,7 +6,7 @@
  */
 import { type Process, sleep } from '../../../host/index.ts';
 import { command, notSimulatedError } from '../../command.ts';
-import { formatAptList, toolPackages } from './archive.ts';
+import { formatAptList, isOffered, toolPackages } from './archive.ts';
 import { type ContainerPackage, hasContents, installContents, removeContents } from './contents.ts';
 import { isWrongPackage, leaveOut } from './missing-packages.ts';
 import { installOtherPrograms } from './other-programs.ts';
@@ -70,7 +70,7 @@ export const microdnf = command(
       process.printError(`Error: Unable to find a match: ${wrong.join(' ')}\n`);
       return 1;
     }
-    const offered = wanted.filter((name) => findPackage(name));
+    const offered = wanted.filter((name) => findPackage(name) && isOffered(process, name));
     for (const name of wanted) if (!offered.includes(name)) leaveOut(process, name);
     // An image may have only the main programs of a package.
     for (const name of offered) installOtherPrograms(process, name);

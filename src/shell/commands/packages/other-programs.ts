@@ -3,6 +3,7 @@
  * either runs or says that it is not simulated.
  */
 import { executable, type Process } from '../../../host/index.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 /** Each row is `packages: programs`, with the names of all distributions. A package may have several rows. */
 const table = `
@@ -66,8 +67,10 @@ const rows = table
 export const packagesWith = (program: string): readonly string[] =>
   rows.flatMap(({ packages, programs }) => (programs.includes(program) ? packages : []));
 
-const programsOf = (name: string): readonly string[] =>
-  rows.flatMap(({ packages, programs }) => (packages.includes(name) ? programs : []));
+const programsOf = ({ machine }: Process, name: string): readonly string[] =>
+  hasCorrection(machine, 'packagePrograms')
+    ? rows.flatMap(({ packages, programs }) => (packages.includes(name) ? programs : []))
+    : [];
 
 /** Returns the file that lists the programs which a package has added. */
 const recordOf = (name: string): string => `/var/lib/kubarium/${name}.programs`;
@@ -75,7 +78,7 @@ const recordOf = (name: string): string => `/var/lib/kubarium/${name}.programs`;
 /** Installs those of a package's other programs that the system lacks. */
 export function installOtherPrograms(process: Process, name: string): void {
   const { files, programs } = process;
-  for (const program of programsOf(name)) {
+  for (const program of programsOf(process, name)) {
     const paths = ['/bin', '/sbin', '/usr/bin', '/usr/sbin'].map((at) => `${at}/${program}`);
     if (paths.some((path) => files.stat(path) ?? programs?.[path])) continue;
     files.makeDirectory('/usr/bin');

@@ -8,6 +8,7 @@ import { controlField, type PackageOffer, readOffer, readPackageList } from './l
 import { downloadMs } from './unpack.ts';
 import type { ParsedArgs } from '../../../command.ts';
 import { noteMissingRepository } from '../../../../host/notes/missing-files.ts';
+import { hasCorrection } from '../../../../lib/corrections.ts';
 
 export const reposFolder = '/etc/yum.repos.d';
 export const cacheFolder = '/var/cache/dnf';
@@ -155,7 +156,7 @@ export function* loadOffers(
   const excluded: PackageOffer[] = [];
   for (const repo of repos) {
     const listed = readPackageList(files.read(cachePath(repo)) ?? '', repo.id, repo.base);
-    const hasTools = repo.id === 'appstream';
+    const hasTools = repo.id === 'appstream' && hasCorrection(process.machine, 'packagePrograms');
     for (const offer of hasTools ? [...listed, httpdTools(repo)] : listed) {
       (repo.excludes.some((pattern) => matchesWildcard(offer.name, pattern))
         ? excluded

@@ -1,7 +1,7 @@
 /** `apt update`: fetches the package lists of all sources, and reports those that fail. */
 import { type Process, sleep } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { formatAptSize } from '../archive.ts';
+import { formatAptSize, isOffered } from '../archive.ts';
 import { installedPackages } from './database.ts';
 import { isArmoured } from './keys.ts';
 import { readPackageList, toolOffers } from './lists.ts';
@@ -217,6 +217,8 @@ function catalogueOf(process: Process, sources: readonly AptSource[]): PackageCa
     return readPackageList(text ?? '', from, urls.base);
   });
   const tools = toolOffers('http://archive.ubuntu.com/ubuntu noble/universe amd64');
-  const more = tools.filter(({ name }) => !listed.some((one) => one.name === name));
+  const more = tools.filter(
+    ({ name }) => isOffered(process, name) && !listed.some((one) => one.name === name),
+  );
   return { installed: installedPackages(files), offers: [...listed, ...more] };
 }
