@@ -1,11 +1,7 @@
 /** Opens worlds and session files for the command line, with readable errors. */
-import { writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import type { RecordedChoices, TraceSink } from '../kernel/index.ts';
 import {
   type ApiResponder,
-  defaultWorld,
   type TimedInput,
   type WorldDefinition,
   suggestWorldNames,
@@ -19,9 +15,9 @@ import {
   sessionHeader,
   unknownWorld,
 } from '../session/session-file.ts';
-import { readText, describeSystemError } from './files.ts';
+import { readText } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
-import { withoutVersion } from '../lib/kubernetes/world-name.ts';
+import { defaultWorld, resolveWorldName, withoutVersion } from '../lib/kubernetes/world-name.ts';
 
 export interface SelectedWorld {
   readonly definition: WorldDefinition;
@@ -44,13 +40,18 @@ export function worldOf(args: ParsedArguments): SelectedWorld {
 
 /** Returns the world that a name and a seed mean, on the command line and in the library. */
 export function selectWorld(name: string = defaultWorld, seed = defaultSeed): SelectedWorld {
-  const definition = worldByName(name);
+  const definition = worldByName(resolveWorldName(name));
   if (definition === undefined) {
     const { error, detail } = unknownWorld(name);
     if (error === 'too-large') throw new UsageError(`the world "${name}" is too large: ${detail}`);
     throw new UsageError(describeUnknownWorld(name));
   }
   return { definition, seed };
+}
+
+/** Names the world with its release for a user at a terminal. A pipe or a file gets nothing. */
+export function announceWorld({ definition, seed }: SelectedWorld): void {
+  if (process.stderr.isTTY) console.error(`kubarium: world ${definition.name}, seed ${seed}`);
 }
 
 function describeUnknownWorld(name: string): string {
@@ -82,7 +83,7 @@ export async function readSessionFile(file: string): Promise<SessionFile> {
 }
 
 /** Parses the text of a session file. Throws a UsageError if it cannot be opened. */
-export function sessionInText(file: string, text: string): SessionFile {
+function sessionInText(file: string, text: string): SessionFile {
   const session = parseSession(text);
   if (isSessionProblem(session)) throw new UsageError(describeSessionProblem(file, session), 1);
   if (worldByName(session.world) === undefined) {
@@ -103,19 +104,4 @@ export function announceLongReplay(
   process.stderr.write(
     `kubarium: ${file} lasts ${days} simulated days, so its replay can take long. Ctrl-C stops it.\n`,
   );
-}
-
-/** Saves a session. If its file cannot be written, saves it in the temporary folder and throws. */
-export async function saveSession(file: string, session: SessionFile): Promise<void> {
-  const text = `${JSON.stringify(session)}\n`;
-  try {
-    await writeFile(file, text);
-  } catch (problem) {
-    const other = path.join(tmpdir(), `kubarium-session-${process.pid}.json`);
-    await writeFile(other, text, { mode: 0o600 });
-    throw new UsageError(
-      `cannot write ${file}: ${describeSystemError(problem)}; saved to ${other} instead`,
-      1,
-    );
-  }
 }

@@ -5,7 +5,7 @@ import {
   withoutVersion,
   worldAt,
 } from '../lib/kubernetes/world-name.ts';
-import { minorOf, releases } from '../lib/kubernetes/releases.ts';
+import { baseRelease, minorOf, releases } from '../lib/kubernetes/releases.ts';
 import type { RecordedChoices } from '../kernel/choices.ts';
 import { hasSharedStream, sharedStreamBook } from '../lib/shared-stream.ts';
 
@@ -46,6 +46,8 @@ export function lessonWorldAt(world: LessonWorld, release: string): string {
   if (release === releaseOfWorld(world.name)) return world.name;
   const patches = world.otherReleases?.filter((each) => minorOf(each) === minorOf(release)) ?? [];
   const accepted = patches.includes(release) ? release : patches.at(-1);
+  // Without a version, a task of a stored exam keeps the random values that it had.
+  if (accepted === baseRelease) return withoutVersion(world.name);
   return accepted === undefined ? world.name : worldAt(world.name, accepted);
 }
 

@@ -8,7 +8,7 @@ export const randomKey = 'random';
 /** The book of a new history that needs the shared stream, such as one of an earlier lesson file. */
 export const sharedStreamBook: RecordedChoices = { [randomKey]: 'shared' };
 
-/** A world without a version is that of an existing script, which must print the same names. */
+/** Only lesson files, and sessions up to 1.2.0, store a world without a version. All of them have the stream. */
 export const hasSharedStream = (world: string, book: RecordedChoices | undefined): boolean =>
   versionOfWorld(world) === undefined ||
   revisionOf(book) <= revisions['1.1.0'] ||

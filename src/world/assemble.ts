@@ -95,7 +95,7 @@ import { microdnf } from '../shell/commands/packages/microdnf.ts';
 import { packagedNginxVersions } from '../shell/commands/packages/nginx.ts';
 import { Visitors } from './visitors/visitors.ts';
 import { originalUrl } from '../lib/web/mirror-urls.ts';
-import { revisionOf } from '../lib/corrections.ts';
+import { revisionOf, originalRulesKey } from '../lib/corrections.ts';
 import { apacheBench } from '../images/apache/benchmark.ts';
 import { stressNg } from '../images/stress/stress-ng.ts';
 import { stress } from '../images/stress/stress.ts';
@@ -270,8 +270,9 @@ function install(
   machine.files.link(localZonePath, utcZonePath);
   if (description.role === 'workstation') machine.files.link('/var/run', '/run');
   machine.revision = machine.startRevision = revisionOf(shard.plan.book);
+  machine.hasOriginalRules = shard.plan.book?.[originalRulesKey] !== undefined;
   machine.web = (url, choices) =>
-    machine.downloads.get(url) ?? webPage(url, choices, definition.release, machine.revision);
+    machine.downloads.get(url) ?? webPage(url, choices, definition.release, machine);
   machine.downloadNote = (url) => downloadNote(originalUrl(url));
   machine.kubernetesRelease =
     description.role === 'workstation' ? laptopRelease(definition) : definition.release;

@@ -1,6 +1,7 @@
 import { type Fleet, fleetPodSubnet, hollowHost } from '../host/fleet/fleet.ts';
 import type { MachineDescription } from '../host/index.ts';
 import { baseRelease, findRelease, minors } from '../lib/kubernetes/releases.ts';
+import { worldAt } from '../lib/kubernetes/world-name.ts';
 import { desktopHostIp, desktopNode, desktopNodeIp } from '../programs/docker-desktop/addresses.ts';
 import { possibleWorkers } from '../programs/minikube/machines.ts';
 
@@ -222,9 +223,9 @@ function federation(name: string): WorldDefinition {
 let last: WorldDefinition | undefined;
 
 /**
- * Returns a world by name. `nodes-N` has N workers, and `NAME@VERSION` selects a release. The
- * definition's own name has the exact release, which is what a session stores. The last
- * definition is cached, so that replays also reuse its disks (disks.ts).
+ * Returns a world by its stored name; a user's name needs `resolveWorldName` first. `nodes-N` has N
+ * workers, and `NAME@VERSION` selects a release. The definition's own name is what a session stores.
+ * The last definition is cached, so that replays also reuse its disks (disks.ts).
  */
 export function worldByName(name: string): WorldDefinition | undefined {
   if (last?.name === name) return last;
@@ -245,7 +246,7 @@ function defineAtVersion(name: string): WorldDefinition | undefined {
   const world = define(name.slice(0, at));
   const release = findRelease(name.slice(at + 1));
   if (world === undefined || release === undefined) return undefined;
-  return { ...world, name: `${world.name}@${release.slice(1)}`, release };
+  return { ...world, name: worldAt(world.name, release), release };
 }
 
 function define(name: string): WorldDefinition | undefined {
@@ -320,8 +321,6 @@ export function suggestWorldNames(name: string): readonly string[] {
   const versions = versionedWorldNames(name);
   return versions.length > 0 ? versions : worldNames;
 }
-
-export const defaultWorld = 'three-nodes';
 
 /** The default start time of a world's clock, chosen so that its page opens at noon. */
 export const defaultEpoch = 1_767_268_680_000;

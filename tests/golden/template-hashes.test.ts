@@ -19,7 +19,7 @@ const expectedNames = [
 ];
 
 it('ReplicaSets get the same names as on a real cluster', async () => {
-  const cluster = await createCluster();
+  const cluster = await createCluster({ world: 'three-nodes@1.33' });
   for (const line of [
     ...commands,
     'kubectl set image deployment nginx-deployment nginx=nginx:1.16.1',

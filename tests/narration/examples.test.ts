@@ -1,6 +1,6 @@
 /** What holds for the narration and the browser's suggestions in starting points and demos. */
 import { expect, test } from 'vitest';
-import { DEFAULT_WORLD } from '../../src/app/session/first-sessions.ts';
+import { defaultWorld } from '../../src/lib/kubernetes/world-name.ts';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { type LessonSource, readLesson } from '../../src/lesson/read/index.ts';
 import { startingPoints, suggestedCommands } from '../../src/lib/starting-points.ts';
@@ -45,7 +45,7 @@ async function visitSuggestions(
 }
 
 test.each(startingPoints)('the starting point %s', async (start) => {
-  const { player, world } = observedPlayer(DEFAULT_WORLD);
+  const { player, world } = observedPlayer(defaultWorld);
   const { inputs, until } = startingInputs(start, world.definition.openAt);
   for (const input of inputs) player.plan(input);
   player.advance(until - world.now);

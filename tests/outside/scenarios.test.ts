@@ -46,7 +46,8 @@ async function play(cluster: Cluster, { command }: Transcript): Promise<Transcri
 }
 
 async function differences(): Promise<Map<string, string>> {
-  const cluster = await createCluster();
+  // The commands were recorded with kubectl 1.33.
+  const cluster = await createCluster({ world: 'three-nodes@1.33' });
   for (const name of readdirSync(pathOf('man'))) {
     await cluster.write(name, runnable(readFileSync(pathOf(`man/${name}`), 'utf8')));
   }

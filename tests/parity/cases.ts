@@ -18,7 +18,7 @@ export interface ParityCase {
   readonly name: string;
   /** The version of the real kubectl to compare with. Default 1.33. */
   readonly kubectl?: string;
-  /** The world that both use. Default `three-nodes`. */
+  /** The world that both use. Default `three-nodes@1.33`. */
   readonly world?: string;
   /** Files in the folder that commands run in. */
   readonly files?: Readonly<Record<string, string>>;

@@ -40,7 +40,7 @@ export class ConsoleWorld extends ScriptWorld {
   /** This runner adds no notes of background programs, which a real kubectl cannot print. */
   override readonly scripts = new ScriptRunner((input) => this.enter(input));
 
-  constructor(name?: string) {
+  constructor(name = 'three-nodes@1.33') {
     // The real kubectl's recordings list Pods in the order of the names that this stream gave.
     super({ ...selectWorld(name), book: sharedStreamBook });
   }

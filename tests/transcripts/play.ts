@@ -15,7 +15,7 @@
  *     write https://example.org/a.yaml     the same, as the file that the learner gives for this URL
  *
  * All other lines are output. One second passes before each command, as if it were typed.
- * As on the command line, a world without a version runs the oldest release: that is for old scripts.
+ * As in a stored session, a world without a version runs 1.33 with the shared random stream.
  */
 import { ordinaryUserSetup } from '../../src/lesson/exam/ordinary-user.ts';
 import { durationMs, Player } from '../../src/session/player.ts';

@@ -28,7 +28,7 @@ const claim = (metadata: string) =>
   `echo 'apiVersion: resource.k8s.io/v1\nkind: ResourceClaim\nmetadata: {name: a, ${metadata}}' | kubectl create -f -`;
 
 it('an upgrade adds kinds and changes new hashes, but replaces no Pods', async () => {
-  const cluster = await createCluster();
+  const cluster = await createCluster({ world: 'three-nodes@1.33' });
   const run = async (script: string): Promise<string> => {
     const { stdout, stderr, code } = await cluster.run(script);
     expect({ script, stderr, code }).toMatchObject({ code: 0 });

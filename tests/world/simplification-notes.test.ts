@@ -426,11 +426,16 @@ function boot(
 }
 
 describe.each<[title: string, world: string, rows: readonly Row[], revision?: number]>([
-  ['simplifications', 'three-nodes@latest', simplifications],
-  ['limits', 'three-nodes@latest', limits],
+  ['simplifications', 'three-nodes', simplifications],
+  ['limits', 'three-nodes', limits],
   ['stand-ins', 'three-nodes', standIns],
-  ['stand-ins in 1.0.0', 'three-nodes', [['none', standInJob, 'Completed']], revisions['1.0.0']],
-  ['cloud', 'cloud@latest', inCloud],
+  [
+    'stand-ins in 1.0.0',
+    'three-nodes@1.33',
+    [['none', standInJob, 'Completed']],
+    revisions['1.0.0'],
+  ],
+  ['cloud', 'cloud', inCloud],
   ['machines', 'bare-rocky', onRocky],
   ['upgrade', 'three-nodes@1.36', upgrade],
 ])('%s', (_, world, rows, revision = currentRevision) => {

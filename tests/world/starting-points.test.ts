@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { deleteCommand, healingOf } from '../../src/app/learning/welcome/healing.ts';
-import { DEFAULT_WORLD } from '../../src/app/session/first-sessions.ts';
+import { defaultWorld } from '../../src/lib/kubernetes/world-name.ts';
 import { noTraffic, updatedTraffic } from '../../src/app/session/traffic.ts';
 import { type StartingPoint, suggestedCommands } from '../../src/lib/starting-points.ts';
 import { terminalName } from '../../src/lib/terminal/terminal-name.ts';
@@ -11,7 +11,7 @@ import { DirectorHarness } from '../../src/worker/testing.ts';
 async function open(start: StartingPoint): Promise<DirectorHarness> {
   const harness = new DirectorHarness();
   await harness.director.setPace(1, 0);
-  await harness.director.open({ world: DEFAULT_WORLD, start });
+  await harness.director.open({ world: defaultWorld, start });
   await harness.pass(200);
   return harness;
 }

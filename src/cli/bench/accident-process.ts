@@ -8,7 +8,7 @@ import { type AccidentFigures, cpuSeconds, heapBytes } from './process-figures.t
 import { definitionOf } from './worlds.ts';
 
 const [script = '', seconds] = process.argv.slice(2);
-const definition = definitionOf('three-nodes@latest');
+const definition = definitionOf('three-nodes');
 const { openAt } = definition;
 const inputs = [{ at: openAt + 1_000, input: { type: 'script', run: 1, script } as const }];
 const engine = new InlineEngine({ definition, seed: 1, epoch: defaultEpoch, inputs });

@@ -2,6 +2,7 @@
 import { performance } from 'node:perf_hooks';
 import type { Page } from 'playwright';
 import type { SessionFile } from '../../session/session-file.ts';
+import { defaultWorld } from '../../lib/kubernetes/world-name.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { mainTerminal } from '../../world/inputs/input-handler.ts';
 import { measureBuiltPage } from './chromium.ts';
@@ -67,7 +68,7 @@ function typedSession(minutes: number): SessionFile {
   }));
   const until = openAt + (inputs.length + 1) * pauseSeconds * 1_000;
   const format = { format: 'kubarium-session', version: 1 } as const;
-  return { ...format, world: 'three-nodes', seed: 1, epoch: defaultEpoch, inputs, until };
+  return { ...format, world: defaultWorld, seed: 1, epoch: defaultEpoch, inputs, until };
 }
 
 async function reloadMs(page: Page): Promise<number> {

@@ -4,10 +4,11 @@ import net, { type AddressInfo, type Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { ApiRequest, ServerMessage } from '../../k8s/client/wire.ts';
 import { timeResolution } from '../../kernel/index.ts';
-import { World, worldByName } from '../../world/index.ts';
+import { World } from '../../world/index.ts';
 import { createBridge } from '../bridge/bridge.ts';
 import { adminCredential } from '../bridge/authenticator.ts';
 import { defaultEpoch } from '../../world/definition.ts';
+import { selectWorld } from '../open-world.ts';
 import { PacedWorld } from '../paced-world.ts';
 import { type Measurement, median } from './measure.ts';
 
@@ -39,8 +40,7 @@ class InProcessClient {
   private lastId = 0;
 
   constructor() {
-    const definition = worldByName('three-nodes');
-    if (definition === undefined) throw new Error('the default world is missing');
+    const { definition } = selectWorld();
     const answer = (client: number, message: ServerMessage) => this.onMessage(client, message);
     this.world = new World({ definition, seed: 1, epoch: defaultEpoch, answer });
     this.world.runUntil(definition.openAt);

@@ -1,5 +1,6 @@
 /** Generates a session at a learner's pace: a command every 20 seconds. */
 import type { SessionFile } from '../../session/session-file.ts';
+import { defaultWorld } from '../../lib/kubernetes/world-name.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import { mainTerminal } from '../../world/inputs/input-handler.ts';
 
@@ -28,5 +29,5 @@ export function workSession(minutes: number): SessionFile {
   }));
   const until = openAt + minutes * 60_000;
   const format = { format: 'kubarium-session', version: 1 } as const;
-  return { ...format, world: 'three-nodes', seed: 1, epoch: defaultEpoch, inputs, until };
+  return { ...format, world: defaultWorld, seed: 1, epoch: defaultEpoch, inputs, until };
 }

@@ -2,18 +2,15 @@
 import type { Deployment } from '../../api/types.gen.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { timeResolution, type TraceEntry } from '../../kernel/index.ts';
-import { type TimedInput, World, type WorldDefinition, worldByName } from '../../world/index.ts';
+import { type TimedInput, World, type WorldDefinition } from '../../world/index.ts';
 import { defaultEpoch } from '../../world/definition.ts';
+import { selectWorld } from '../open-world.ts';
 import { deployment, deployments } from './manifests.ts';
 import type { WorldOptions } from '../../world/world.ts';
 import { type Measurement, median, medianMs, timed } from './measure.ts';
 import type { BenchOptions } from './options.ts';
 
-export function definitionOf(name: string): WorldDefinition {
-  const definition = worldByName(name);
-  if (definition === undefined) throw new Error(`unknown world ${name}`);
-  return definition;
-}
+export const definitionOf = (name: string): WorldDefinition => selectWorld(name).definition;
 
 type TraceOptions = Pick<WorldOptions, 'sink' | 'logsTransitions'>;
 

@@ -5,6 +5,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
+import { defaultWorld, resolveWorldName } from '../../lib/kubernetes/world-name.ts';
 import { parseArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { cachedSnapshot } from './cache.ts';
@@ -41,7 +42,8 @@ export async function runFromSnapshot(built: string): Promise<void> {
 function fitsSnapshot(argv: readonly string[]): boolean {
   try {
     const { flags } = parseArguments(usages.run, argv);
-    return ['world', 'seed', 'online'].every((name) => flags[name] === undefined);
+    const isDefault = resolveWorldName(String(flags['world'] ?? defaultWorld)) === defaultWorld;
+    return isDefault && flags['seed'] === undefined && flags['online'] === undefined;
   } catch {
     // The command itself prints the help or the usage error.
     return false;

@@ -4,7 +4,7 @@ import {
   missingReleaseText,
   releaseOfWorld,
   versionOfWorld,
-  withoutVersion,
+  worldAt,
 } from '../../lib/kubernetes/world-name.ts';
 import type { LessonWorld } from '../lesson-world.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -22,7 +22,7 @@ export function readWorld(
   if (named !== undefined) fields.version?.report(`the world "${name}" already names a version`);
   const version = fields.version ? readVersion(fields.version) : named;
   const release = version && findRelease(version);
-  const exact = release ? `${withoutVersion(name)}@${release.slice(1)}` : name;
+  const exact = release ? worldAt(name, release) : name;
   const earlier = fields.earlierVersions?.items().map(readEarlierVersion) ?? [];
   const accepted = [version ?? [], earlier.map((each) => each.version)].flat().flatMap(releasesOf);
   const otherReleases = accepted.filter((each) => each !== releaseOfWorld(exact));

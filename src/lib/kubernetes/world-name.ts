@@ -1,5 +1,17 @@
-/** The name of a world with its release of Kubernetes: `ha@1.34.3`, or `ha` for the base release. */
-import { baseRelease, findRelease, type Minor, minorOf, minors, releases } from './releases.ts';
+/**
+ * The name of a world with its release of Kubernetes, such as `ha@1.34.3`. A name without a version
+ * has two meanings. From a user, it is the newest release, so it passes `resolveWorldName` where it
+ * enters. In a stored session or a lesson file it is the base release, as in all other functions.
+ */
+import {
+  baseRelease,
+  findRelease,
+  latestRelease,
+  type Minor,
+  minorOf,
+  minors,
+  releases,
+} from './releases.ts';
 
 /** Returns `ha` for `ha@1.34`. */
 export const withoutVersion = (world: string): string => world.split('@', 1)[0] ?? world;
@@ -13,7 +25,16 @@ export const releaseOfWorld = (world: string): string | undefined =>
 
 /** Returns the name of a world at a release. */
 export const worldAt = (world: string, release: string): string =>
-  withoutVersion(world) + (release === baseRelease ? '' : `@${release.slice(1)}`);
+  `${withoutVersion(world)}@${release.slice(1)}`;
+
+/** Returns a user's name for a world with its exact release. A version that is not simulated stays. */
+export function resolveWorldName(given: string): string {
+  const release = findRelease(versionOfWorld(given) ?? latestRelease);
+  return release === undefined ? given : worldAt(given, release);
+}
+
+/** The world of a user who names none. */
+export const defaultWorld = resolveWorldName('three-nodes');
 
 /** Whether two names select the same world at the same release. */
 export const isSameWorld = (a: string, b: string): boolean =>

@@ -5,6 +5,7 @@ import { assert } from '../../kernel/index.ts';
 import { defaultColumns, terminalNumber } from '../../lib/terminal/terminal-name.ts';
 import { hangUp } from '../../shell/processes/hang-up.ts';
 import { EndedPrograms } from '../../trace/ended-programs.ts';
+import type { PromptRecord } from '../../trace/records.ts';
 import type { Input } from './input.ts';
 import { learnerView } from '../../host/files/laptop-files.ts';
 import { startParameters } from '../../host/kernel-facts/index.ts';
@@ -114,7 +115,17 @@ export class LoginTerminals {
    */
   private tracePrompt(name: string, { terminal, shell }: Login, isAtPrompt: boolean): void {
     const programs = isAtPrompt ? this.endedPrograms.drain(shell) : [];
-    const last = { status: terminal.status, programs };
+    const place = isAtPrompt && this.placeOf(terminal.foreground[0], shell);
+    const last = { status: terminal.status, programs, ...place };
     this.machine.site.trace({ type: 'prompt', terminal: name, isAtPrompt, last });
+  }
+
+  /** `sudo -i` and `docker run -it` show the prompt of another shell on the same terminal. */
+  private placeOf(prompting: Process | undefined, login: Process): Partial<PromptRecord['last']> {
+    if (prompting === undefined) return {};
+    const { hasJobControl, user, container, cwd } = prompting;
+    if (!hasJobControl || user !== login.user || container !== undefined)
+      return { isOtherShell: true };
+    return cwd === homeOf(this.machine.description.role) ? {} : { directory: cwd };
   }
 }
