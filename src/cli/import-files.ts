@@ -7,7 +7,6 @@ import {
   describeLeftOut,
   describeSkippedLinks,
   describeWindowsScripts,
-  doubtfulNamesAdvice,
   fitsImport,
   type HomeFile,
   ImportError,
@@ -16,6 +15,7 @@ import {
 } from '../lib/file-import.ts';
 import { ListingBudget, readHomeFile, type SizedFile, topFolderOf } from '../lib/import/listing.ts';
 import { type Chapter, type Selection, selectFiles } from '../lib/import/select-files.ts';
+import type { NameDecoder } from '../lib/import/zip.ts';
 import { UsageError } from './command.ts';
 import { describeSystemError } from './files.ts';
 import { isZipFile, listFolder, listPlainFile, listZipFile, runReading } from './list-files.ts';
@@ -28,6 +28,7 @@ const refusal = (at: string, cause: string): UsageError =>
   new UsageError(printable(`cannot copy ${at}: ${cause}`), 1);
 
 interface ImportOptions {
+  readonly decodeName: NameDecoder;
   readonly isWanted?: (path: string) => boolean;
   /** Whether a file that is no zip is copied itself. Otherwise it is refused. */
   readonly takesPlainFile?: boolean;
@@ -45,14 +46,14 @@ export function importFiles(
   root: string,
   chosen: readonly string[],
   home: readonly HomeFile[],
-  { isWanted = () => true, takesPlainFile = false, isBrief = false }: ImportOptions = {},
+  { decodeName, isWanted = () => true, takesPlainFile = false, isBrief = false }: ImportOptions,
 ): HomeFile[] {
   const budget = new ListingBudget();
   try {
     const isFile = statSync(root).isFile();
     const isZip = isFile && (!takesPlainFile || isZipFile(root));
     const list = isZip ? listZipFile : isFile ? listPlainFile : listFolder;
-    const listed = list(root, budget).filter(({ path }) => isWanted(path));
+    const listed = list(root, budget, decodeName).filter(({ path }) => isWanted(path));
     const { files: selected, leftOut, chapters } = selectOrListChapters(root, listed, chosen);
     if (selected === undefined) {
       const cause = `the manifests, scripts and sources exceed the limit of ${importLimitText}`;
@@ -68,7 +69,6 @@ export function importFiles(
     if (budget.skippedLinks > 0) report(`not copied: ${describeSkippedLinks(budget.skippedLinks)}`);
     if (!isBrief && budget.skipped.size > 0)
       report(`not copied: ${[...budget.skipped].join(', ')}`);
-    if (budget.hasDoubtfulNames) report(doubtfulNamesAdvice);
     const scripts = windowsScriptsOf(files);
     if (!isBrief && scripts.length > 0) report(describeWindowsScripts(scripts.join(', ')));
     return files;

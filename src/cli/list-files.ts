@@ -8,7 +8,7 @@ import {
   plainFile,
   type Reading,
 } from '../lib/import/listing.ts';
-import { listZipAsFolder } from '../lib/import/zip.ts';
+import { listZipAsFolder, type NameDecoder } from '../lib/import/zip.ts';
 
 export function runReading<Result>(reading: Reading<string, Result>): Result {
   let step = reading.next();
@@ -32,8 +32,12 @@ export const listPlainFile = (source: string): ListedFile<string>[] => [
   plainFile(path.basename(source), statSync(source).size, source),
 ];
 
-export function listZipFile(source: string, budget: ListingBudget): ListedFile<string>[] {
-  const zip = { name: path.basename(source), size: statSync(source).size, source };
+export function listZipFile(
+  source: string,
+  budget: ListingBudget,
+  decodeName: NameDecoder,
+): ListedFile<string>[] {
+  const zip = { name: path.basename(source), size: statSync(source).size, source, decodeName };
   return runReading(listZipAsFolder(zip, budget));
 }
 

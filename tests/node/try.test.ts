@@ -1,7 +1,15 @@
 /** Tests `kubarium try` as a child process, with small applications. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -54,6 +62,9 @@ test('a finding has its remedy and a session, repeats exactly, and is gone after
   const folder = folderWith('shop', {
     'web.yaml': web(1),
     'kubarium-images.yaml': 'image: jane/web\nbase: stand-in\nstartTime: 8s\n',
+    'db.yaml': '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {a: made-up-1}}',
+    '.gitignore': '.env',
+    '.env': 'TOKEN=made-up-2',
   });
   const first = kubarium(folder, ...tryArgs);
   expect(first.stderr).toContain('Found: Deployment `web` has only one replica');
@@ -64,6 +75,9 @@ test('a finding has its remedy and a session, repeats exactly, and is gone after
 
   const [, session = ''] = /Session: (.+)/.exec(first.stdout) ?? [];
   expect(session).toBe(path.join('kubarium-findings/shop/single-replica-default-web.finding.json'));
+  const saved = readFileSync(path.join(folder, session), 'utf8');
+  expect(saved).toContain('db.yaml');
+  expect(saved).not.toMatch(/made-up|bWFkZS11|\.env/);
   const replay = kubarium(folder, 'replay', session, '--then', 'kubectl get deployment web');
   expect(replay).toMatchObject({ stdout: expect.stringMatching(/web +0\/1/), stderr: '' });
 
@@ -77,7 +91,7 @@ test('a finding has its remedy and a session, repeats exactly, and is gone after
     version: 1,
     result: 'passed',
     problem: null,
-    deployment: { kind: 'manifests', path: 'web.yaml' },
+    deployment: { kind: 'manifests', path: '.' },
     experiments: [{ kind: 'delete-pod', target: 'web', failed: 0 }],
     findings: [],
   });

@@ -10,10 +10,9 @@
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import { latestRelease, minorOf, minors } from '../../lib/kubernetes/releases.ts';
-  import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
+  import { defaultWorld, releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
   import { startingPoints } from '../../lib/starting-points.ts';
   import { messages } from '../learning/starting-points/messages.ts';
-  import { DEFAULT_WORLD } from '../session/first-sessions.ts';
   import { offersDeployment } from '../workspace/deploy/availability.ts';
   import { newClusterOffer } from './new-cluster/offer.svelte.ts';
   import { messages as newClusterMessages } from './new-cluster/messages.ts';
@@ -106,7 +105,7 @@
     <h3>{messages.current.menu}</h3>
     {#each startingPoints as start (start)}
       {@const { title, purpose } = messages.current[start]}
-      <button class="item" onclick={() => void openFresh(DEFAULT_WORLD, start)}>
+      <button class="item" onclick={() => void openFresh(defaultWorld, start)}>
         <span class="world">{title}<br /><i>{purpose}</i></span>
       </button>
     {/each}

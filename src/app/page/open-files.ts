@@ -1,4 +1,5 @@
 /** Opens files that the user imports or drops on the page. */
+import { decodeUnicode, markedEncoding } from '../../lib/text/unicode.ts';
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
 import { can } from '../route/capabilities.ts';
 import { readFileText } from '../session/read-file.ts';
@@ -11,6 +12,7 @@ import { checkSession, isRefusal } from '../session/check.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
 import { offerRestore } from './offer-restore.ts';
+import { isOwnFormat } from './own-format.ts';
 
 /** Opens a session file, a progress file, an exam's file or a lesson pack. A lesson's result, or several files, go to the marks page. */
 export async function readSessions(files: readonly File[]): Promise<void> {
@@ -41,17 +43,13 @@ export async function readDroppedFile(file: File, edit: (text: string) => void):
   if (await importIfProgress(file)) return;
   const text = await readFileText(file);
   if (text === undefined) return;
-  const isSession = /^\s*(```\w*\s*)?\{[^]*"format"\s*:\s*"kubarium-/.test(text);
-  // Other JSON that is no Kubernetes object is probably a damaged session.
-  const isOtherJson = /\.json$/i.test(file.name) && !/"apiVersion"\s*:/.test(text);
-  if (isSession || isOtherJson) await openSessionText(text, file.name);
+  if (isOwnFormat(text, file.name)) await openSessionText(text, file.name);
   else edit(cleanPastedText(text));
 }
 
 /** Imports a progress file. Returns false for any other file. */
 async function importIfProgress(file: File): Promise<boolean> {
-  // Without its zero bytes, UTF-16 reads as ASCII.
-  const start = (await file.slice(0, 2048).text()).replaceAll('\0', '');
+  const start = decodeUnicode(new Uint8Array(await file.slice(0, 2048).arrayBuffer()));
   if (!/"format"\s*:\s*"kubarium-progress"/.test(start)) return false;
   await sessionParts.current.importProgress(file);
   return true;
@@ -60,9 +58,8 @@ async function importIfProgress(file: File): Promise<boolean> {
 /** Whether a file starts with control characters that no text has, not even in UTF-16. */
 async function isBinary(file: File): Promise<boolean> {
   const bytes = new Uint8Array(await file.slice(0, 2048).arrayBuffer());
-  const hasByteOrderMark = (bytes[0] ?? 0) >= 0xfe && (bytes[1] ?? 0) >= 0xfe;
   return (
-    !hasByteOrderMark &&
+    markedEncoding(bytes) === undefined &&
     bytes.some((_, at) => at > 1 && bytes.subarray(at - 2, at + 1).every((byte) => byte < 9))
   );
 }

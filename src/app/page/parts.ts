@@ -16,6 +16,10 @@ const loadProgressFile = () => import('./stored-work/progress-file.ts');
 sessionParts.provide({
   fetchLesson,
   reportMissingLesson,
+  continueOtherVersions: async (id) =>
+    id.startsWith('assignment-') && can.save
+      ? (await import('../learning/packs/assignment-versions.ts')).continueOtherVersions(id)
+      : undefined,
   saveTabState,
   restoreTabState,
   openFileText: async (text, name) => (await import('./open-files.ts')).openSessionText(text, name),

@@ -1,4 +1,4 @@
-/** Copies a link that contains the whole session to the clipboard. */
+/** Copies a link that contains the session to the clipboard. */
 import { setFragment, linkTo } from '../route/address.ts';
 import { copyText } from '../ui/clipboard.ts';
 import { withLinkWarning } from '../ui/link-warning.ts';
@@ -7,6 +7,7 @@ import { i18n } from '../locales/i18n.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { toFragment } from '../session/share.ts';
 import { showNotice, notify } from '../ui/notices.svelte.ts';
+import { askWhichFiles } from '../state/sharing/shared-files.ts';
 
 /** Discord's message limit. Older Microsoft programs allow hardly more in a link. */
 const LONG = 2_000;
@@ -15,7 +16,9 @@ const makeFigure = async (): Promise<void> =>
   (await import('../teaching/figure/open.ts')).openFigureDialog();
 
 export async function share(): Promise<void> {
-  const session = await world.director?.export();
+  const whole = await world.director?.export();
+  const session = whole && (await askWhichFiles(whole, i18n.current.share));
+  if (whole !== undefined && session === undefined) return;
   const fragment = session === undefined ? undefined : toFragment(session);
   if (fragment === undefined) {
     return notify(i18n.current.shareTooLong, 'bad', world.exportAction);

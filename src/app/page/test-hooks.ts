@@ -3,7 +3,7 @@ import { lifecycle } from '../state/lifecycle.svelte.ts';
 import { selection } from '../state/selection.svelte.ts';
 import { openLesson } from '../state/sessions/lesson-sessions.ts';
 import { openSandbox } from '../state/sessions/sandbox-sessions.ts';
-import { saver } from '../state/sessions/saver.ts';
+import { keeper, saver } from '../state/sessions/saver.ts';
 import { world } from '../state/world.svelte.ts';
 
 /** Tests and benchmarks also drive builds of earlier releases, so the hooks keep the names of those. */
@@ -15,7 +15,9 @@ export function exposeTestHooks(): void {
     hovered: { get: () => selection.hovered },
     crash: { get: () => lifecycle.crash },
     openLesson: { value: (id: string, isAnew: boolean) => openLesson(id, { isAnew }) },
-    sessions: { value: { openSandbox, saveNow: () => saver.saveNow() } },
+    sessions: {
+      value: { openSandbox, saveNow: () => saver.saveNow(), key: () => keeper.slot?.key ?? null },
+    },
   });
   const kubarium = { world, prompts: undefined as number | undefined };
   world.onTerminal(({ prompts }) => (kubarium.prompts = prompts));

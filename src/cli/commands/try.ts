@@ -7,11 +7,13 @@ import { type ParsedArguments, textFlag, UsageError } from '../command.ts';
 import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { languageFor } from '../note-language.ts';
-import { ScriptWorld } from '../script-world.ts';
+import type { ScriptWorld } from '../script-world.ts';
 import { printableJson } from '../terminal-text.ts';
-import { deploy } from '../try/deploy.ts';
+import { describePlan } from '../try/deploy.ts';
+import { deployWithoutSecrets } from '../try/deploy-without-secrets.ts';
 import { reportAsJson } from '../try/json-report.ts';
 import { readTryOptions, type TryOptions } from '../try/options.ts';
+import { zipNameDecoder } from '../zip-names.ts';
 import { exitCodes, resultOf, type TryOutcome } from '../try/outcome.ts';
 import { planDeployment } from '../try/plan.ts';
 import { ProgressLog } from '../try/progress.ts';
@@ -32,15 +34,25 @@ export async function run(args: ParsedArguments): Promise<number> {
   let played: ScriptWorld | undefined;
   try {
     words = tryWordsIn(languageFor(textFlag(args, 'lang'), process.env));
-    const options = readTryOptions(args);
+    const options = readTryOptions(args, await zipNameDecoder(args));
     outcome.world = { name: options.world.definition.name, seed: options.world.seed };
-    outcome.plan = await planDeployment(options);
-    played = new ScriptWorld(options.world);
-    deploy(outcome.plan, played, { log, words, placeholders: outcome.placeholders });
-    const state = runExperiments(played, options, log, words);
-    outcome.report = state.report;
-    if (options.sessions !== undefined && !state.report.obstacle)
-      outcome.sessions = saveFindingSessions(options.sessions, state, played);
+    const plan = await planDeployment(options);
+    log.print(...describePlan(plan, options.world, words));
+    const { deployed, isShareable, hide } = deployWithoutSecrets(plan, options.world, words);
+    played = isShareable ? deployed.played : undefined;
+    outcome.plan = { ...deployed.plan, commands: hide(deployed.plan.commands) };
+    outcome.placeholders.push(...deployed.placeholders);
+    log.print(...hide(deployed.log));
+    const { failure } = deployed;
+    if (failure instanceof TryError) throw new TryError(failure.reason, hide(failure.message));
+    if (failure !== undefined) throw failure;
+    const state = runExperiments(deployed.played, options, log, words);
+    outcome.report = hide(state.report);
+    if (options.sessions !== undefined && !state.report.obstacle) {
+      const findings = isShareable ? state.report.findings : [];
+      outcome.sessions = saveFindingSessions(options.sessions, findings, state, deployed.played);
+      if (findings.length < state.report.findings.length) log.print(words.command.needsRealSecrets);
+    }
   } catch (problem) {
     log.end();
     if (problem instanceof UsageError) {
@@ -60,7 +72,7 @@ export async function run(args: ParsedArguments): Promise<number> {
 }
 
 export function reportBadFlags({ message }: UsageError, argv: readonly string[]): void {
-  if (!argv.some((each) => /^--?json$/.test(each))) return;
+  if (!argv.includes('--json')) return;
   const problem = { reason: 'bad-input', message } as const;
   printJson({ placeholders: [], problem }, tryWordsIn(fallbackLanguage));
 }

@@ -1,14 +1,16 @@
 /** Carries out a plan of `kubarium try`, and says what it does. */
+import type { Secret } from '../../api/types.gen.ts';
 import { fitOf } from '../../lib/deployables/fit.ts';
 import { storeFiles } from '../../lib/import/stored-files.ts';
 import { translateNotes } from '../../lib/notes/format.ts';
 import { shellWord } from '../../lib/shell-word.ts';
+import { ImportReads } from '../../session/sharing/import-reads.ts';
 import { featuresOf } from '../../views/queries/deploy-offers.ts';
 import { noteTranslationFor } from '../note-language.ts';
-import type { ScriptWorld } from '../script-world.ts';
+import type { SelectedWorld } from '../open-world.ts';
+import { ScriptWorld } from '../script-world.ts';
 import { Deployer, maxWaitMinutes } from './deployer.ts';
 import type { DeployPlan } from './plan.ts';
-import type { ProgressLog } from './progress.ts';
 import { TryError } from './try-error.ts';
 import type { TryWords } from './words.ts';
 
@@ -17,22 +19,39 @@ const maxOutputLines = 20;
 
 const code = (text: string): string => `\`${text}\``;
 
+/** A deployment in a world of its own. Nothing of it has been printed. */
+export interface Deployed {
+  readonly plan: DeployPlan;
+  readonly played: ScriptWorld;
+  readonly log: readonly string[];
+  /** The commands that added what the application lacked. */
+  readonly placeholders: readonly string[];
+  readonly reads: ImportReads;
+  readonly secrets: readonly Secret[];
+  /** A TryError if a command failed, or what the simulation threw. */
+  readonly failure?: unknown;
+}
+
 interface DeployContext {
-  readonly log: ProgressLog;
+  readonly deployer: Deployer;
+  readonly played: ScriptWorld;
   readonly words: TryWords;
-  /** Receives each command that adds what the application lacks. */
+  readonly log: string[];
   readonly placeholders: string[];
 }
 
-function describePlan(plan: DeployPlan, played: ScriptWorld, { command }: TryWords): string[] {
+export function describePlan(
+  plan: DeployPlan,
+  { definition, seed }: SelectedWorld,
+  { command }: TryWords,
+): string[] {
   const { kind, path, others, descriptions } = plan;
-  const { world, seed } = played.session();
   const shown = others.slice(0, maxOthers);
   if (others.length > maxOthers) shown.push(command.moreOthers(others.length - maxOthers));
   return [
     command.deploying(
       command.kinds[kind](code(path === '.' ? (plan.chosen?.path ?? path) : path)),
-      world,
+      definition.name,
       seed,
     ),
     ...(kind === 'chart' ? [command.chartValues] : []),
@@ -60,16 +79,31 @@ function adviceAfter(
   );
 }
 
-/** Returns when the application is ready or stuck. Throws a TryError if a command fails. */
-export function deploy(
-  plan: DeployPlan,
-  played: ScriptWorld,
-  { log, words, placeholders }: DeployContext,
-): void {
+/** Returns when the application is ready or stuck, or a command has failed. */
+export function deploy(plan: DeployPlan, world: SelectedWorld, words: TryWords): Deployed {
+  const played = new ScriptWorld(world);
   const deployer = new Deployer(played);
+  const context: DeployContext = { deployer, played, words, log: [], placeholders: [] };
+  const { log, placeholders } = context;
+  const reads = new ImportReads();
+  const deployed = { plan, played, log, placeholders, reads, secrets: deployer.secrets };
+  try {
+    const files = storeFiles(plan.files);
+    reads.watch(played.engine, files, () => played.apply({ type: 'files', files }));
+    runCommands(plan, context);
+    return deployed;
+  } catch (failure) {
+    return { ...deployed, failure };
+  }
+}
+
+function runCommands(
+  plan: DeployPlan,
+  { deployer, played, log, words, placeholders }: DeployContext,
+): void {
   const translation = noteTranslationFor(words.language, {});
   const run = (command: string): void => {
-    log.print(`$ ${command}`);
+    log.push(`$ ${command}`);
     const { code: status, output } = deployer.run(command);
     if (status === 0) return;
     const ending =
@@ -84,20 +118,18 @@ export function deploy(
     );
   };
 
-  log.print(...describePlan(plan, played, words));
-  played.apply({ type: 'files', files: storeFiles(plan.files) });
   played.apply({ type: 'stand-ins' });
   for (const { command } of plan.descriptions) run(command);
   const { chosen } = plan;
   const features = featuresOf(deployer.cluster, played.engine.definition, chosen?.namespaces ?? []);
   const additions = chosen ? fitOf(chosen.needs, features).commands : [];
-  if (additions.length > 0) log.print(words.command.additions);
+  if (additions.length > 0) log.push(words.command.additions);
   additions.forEach(run);
   placeholders.push(...additions);
   plan.commands.forEach(run);
-  log.print(words.command.waiting);
+  log.push(words.command.waiting);
   for (const missing of deployer.waitForWorkloads(features)) {
-    log.print(
+    log.push(
       'writer' in missing
         ? words.command.placeholder(
             `${missing.kind} ${code(missing.name)}`,
@@ -109,5 +141,5 @@ export function deploy(
     placeholders.push(missing.command);
   }
   const notes = translateNotes(deployer.notes.drain(), translation);
-  if (notes !== '') log.print(notes.trimEnd());
+  if (notes !== '') log.push(notes.trimEnd());
 }

@@ -5,7 +5,7 @@ import {
   isPodReady,
   isPodScheduled,
 } from '../../api/kinds/pod/queries.ts';
-import type { Deployment, Pod } from '../../api/types.gen.ts';
+import type { Deployment, Pod, Secret } from '../../api/types.gen.ts';
 import { minute, type Ms, second, type TraceEntry } from '../../kernel/index.ts';
 import type { ClusterFeatures } from '../../lib/deployables/fit.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
@@ -34,6 +34,8 @@ export interface CommandResult {
 export class Deployer {
   /** The notes of the cluster's programs, such as those on settings that are not simulated. */
   readonly notes = new ConsoleNotes();
+  /** Every version of the Secrets that were written. */
+  readonly secrets: Secret[] = [];
   private readonly played: ScriptWorld;
   private output = '';
   private code: number | undefined;
@@ -50,6 +52,8 @@ export class Deployer {
   private handleEntry(entry: TraceEntry): void {
     const { record: fields } = entry;
     const record = recordOf(entry);
+    if (record?.type === 'write' && record.object.kind === 'Secret')
+      this.secrets.push(record.object as Secret);
     // The report says what stand-ins are, and names each assumption that matters.
     if (!/stand-?in/i.test(String(fields['id']))) this.notes.take(entry);
     if (fields['terminal'] !== terminal) return;

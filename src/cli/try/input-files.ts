@@ -1,7 +1,8 @@
 /** Reads the files that `kubarium try` copies to the laptop. */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { HomeFile } from '../../lib/file-import.ts';
+import { findIgnored } from '../../lib/import/ignored-files.ts';
 import { topFolderOf } from '../../lib/import/listing.ts';
 import { readText } from '../files.ts';
 import { importFiles } from '../import-files.ts';
@@ -11,6 +12,18 @@ import { isFindingSession } from './sessions.ts';
 /** The folder on the laptop for the files that flags name. No command that applies a folder reads it. */
 const addedFolder = '.kubarium';
 
+/** Returns a folder's path in its repository, and the `.gitignore` files of the folders above it there. */
+function ignoreRulesAbove(folder: string): { prefix: string; rules: HomeFile[] } {
+  const parent = path.dirname(folder);
+  if (existsSync(path.join(folder, '.git')) || parent === folder) return { prefix: '', rules: [] };
+  const { prefix, rules } = ignoreRulesAbove(parent);
+  if (prefix === '' && !existsSync(path.join(parent, '.git'))) return { prefix, rules };
+  const file = path.join(parent, '.gitignore');
+  if (existsSync(file))
+    rules.push({ path: `${prefix}.gitignore`, text: readFileSync(file, 'utf8') });
+  return { prefix: `${prefix}${path.basename(folder)}/`, rules };
+}
+
 /** The user's files, and those that flags add to them. */
 export class InputFiles {
   readonly own: readonly HomeFile[];
@@ -19,9 +32,10 @@ export class InputFiles {
   readonly top: string;
   private readonly input: string;
 
-  constructor({ input, chapters }: TryOptions) {
+  constructor({ input, chapters, decodeName }: TryOptions) {
     const isWanted = (file: string): boolean => !isFindingSession(file);
     const files = importFiles(input, chapters, [], {
+      decodeName,
       isWanted,
       takesPlainFile: true,
       isBrief: true,
@@ -35,6 +49,22 @@ export class InputFiles {
       this.own = files.map((file) => ({ ...file, path: this.top + file.path }));
     }
     this.input = input;
+  }
+
+  /** Returns the paths that Git ignores, also by the rules of the repository's folders above the input. */
+  ignored(): Set<string> {
+    const root = path.resolve(
+      statSync(this.input).isFile() ? path.dirname(this.input) : this.input,
+    );
+    const { prefix, rules } = ignoreRulesAbove(root);
+    const inRepository = (file: string): string => prefix + file.slice(this.top.length);
+    const found = findIgnored([
+      ...rules,
+      ...this.own.map((file) => ({ ...file, path: inRepository(file.path) })),
+    ]);
+    return new Set(
+      this.own.map((file) => file.path).filter((file) => found.has(inRepository(file))),
+    );
   }
 
   /** Returns the paths on the laptop that a flag's value may mean: inside the input, or from the current folder. */

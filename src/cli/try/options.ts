@@ -1,8 +1,7 @@
 /** Reads the command line of `kubarium try`. */
 import path from 'node:path';
 import { type ExperimentKind, experimentKinds } from '../../lib/experiments/report.ts';
-import { latestRelease } from '../../lib/kubernetes/releases.ts';
-import { worldAt } from '../../lib/kubernetes/world-name.ts';
+import type { NameDecoder } from '../../lib/import/zip.ts';
 import { type ParsedArguments, textFlag, UsageError } from '../command.ts';
 import { type SelectedWorld, worldOf } from '../open-world.ts';
 import { usages } from '../usages.ts';
@@ -12,6 +11,7 @@ export interface TryOptions {
   /** The folder, zip or manifest on this computer. */
   readonly input: string;
   readonly chapters: readonly string[];
+  readonly decodeName: NameDecoder;
   readonly world: SelectedWorld;
   /** The path of the chart, kustomization or manifests, inside the input. */
   readonly deploy: string | undefined;
@@ -25,7 +25,6 @@ export interface TryOptions {
   readonly sessions: string | undefined;
 }
 
-const defaultWorld = worldAt('cloud', latestRelease);
 const defaultSessionsFolder = 'kubarium-findings';
 
 const conflicts = [
@@ -60,7 +59,7 @@ function checkFlags({ flags, values }: ParsedArguments): void {
   }
 }
 
-export function readTryOptions(args: ParsedArguments): TryOptions {
+export function readTryOptions(args: ParsedArguments, decodeName: NameDecoder): TryOptions {
   const [input, ...more] = [...args.positional, ...args.rest];
   if (!input || more.length > 0) throw new UsageError(`usage: kubarium ${usages.try.usage}`);
   checkFlags(args);
@@ -69,7 +68,8 @@ export function readTryOptions(args: ParsedArguments): TryOptions {
   return {
     input,
     chapters: all('chapter'),
-    world: worldOf({ ...args, flags: { world: defaultWorld, ...args.flags } }),
+    decodeName,
+    world: worldOf({ ...args, flags: { world: 'cloud', ...args.flags } }),
     deploy: textFlag(args, 'deploy'),
     values: all('values'),
     settings: all('set'),

@@ -15,6 +15,8 @@ export interface DeployPlan {
   /** Inside the input, or the script as the user named it. */
   readonly path: string;
   readonly files: readonly HomeFile[];
+  /** The paths of the files that Git ignores. */
+  readonly ignored: ReadonlySet<string>;
   /** The files with image descriptions: as the user knows each, and the command that adds it. */
   readonly descriptions: readonly { readonly name: string; readonly command: string }[];
   readonly commands: readonly string[];
@@ -95,6 +97,7 @@ export async function planDeployment(options: TryOptions): Promise<DeployPlan> {
       kind: 'script',
       path: options.script,
       files: [...own, ...files.added],
+      ignored: files.ignored(),
       descriptions,
       commands: [...enterFolder, `bash -e ${script}`],
       others: [],
@@ -126,6 +129,7 @@ export async function planDeployment(options: TryOptions): Promise<DeployPlan> {
     kind: chosen.kind,
     path: files.nameOf(chosen.path),
     files: [...own, ...files.added],
+    ignored: files.ignored(),
     descriptions,
     commands: chosen.commands,
     chosen,

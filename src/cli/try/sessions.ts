@@ -34,6 +34,7 @@ function sessionAt(finding: Finding, { runs }: TestState, deployed: ScriptWorld)
  */
 export function saveFindingSessions(
   folder: string,
+  findings: readonly Finding[],
   state: TestState,
   deployed: ScriptWorld,
 ): ReadonlyMap<string, string> {
@@ -41,7 +42,7 @@ export function saveFindingSessions(
   try {
     for (const name of existsSync(folder) ? readdirSync(folder) : [])
       if (isFindingSession(name)) rmSync(path.join(folder, name));
-    for (const finding of state.report.findings) {
+    for (const finding of findings) {
       const file = path.join(folder, finding.id + suffix);
       mkdirSync(folder, { recursive: true });
       writeFileSync(file, `${JSON.stringify(sessionAt(finding, state, deployed))}\n`);

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The dialog of "Test my application": the choice of experiments, the progress and the report. */
   import { describeTestReport } from '../../locales/describe-test-report.ts';
-  import { saveBugReport } from '../../session/bug-report.ts';
+  import { saveBugReport } from '../../state/sharing/bug-report.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { LiveQuery, replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -55,7 +55,7 @@
   }
 
   async function saveCrash(): Promise<void> {
-    saveBugReport(test.error, await world.director?.export(true));
+    await saveBugReport(test.error, await world.director?.export(true));
   }
 
   function close(): void {

@@ -1,5 +1,6 @@
 /** The actions of a report's buttons. All but `show` act on the user's own branch. */
 import type { Experiment, Finding, Loss, Moment } from '../../../lib/experiments/report.ts';
+import { latestRelease } from '../../../lib/kubernetes/releases.ts';
 import { releaseOfWorld, worldAt } from '../../../lib/kubernetes/world-name.ts';
 import { describeExperiment, type PremiseText } from '../../locales/describe-test-report.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -71,7 +72,7 @@ class ReportActions {
     const release = releaseOfWorld(world.playback.world ?? '');
     testDialog.close();
     await leaveExperiment();
-    await continueInNewCluster(release ? worldAt('cloud', release) : 'cloud');
+    await continueInNewCluster(worldAt('cloud', release ?? latestRelease));
     if (lifecycle.session.requestId !== requestId) openApplicationTest();
   }
 }

@@ -1,6 +1,8 @@
 import { describeMove } from '../../../lib/new-cluster.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { newSlot } from '../../session/session-slots.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openDrafts } from '../../state/sessions/open-drafts.svelte.ts';
 import { openStored } from '../../state/sessions/saved-sessions.ts';
 import { keeper, saver } from '../../state/sessions/saver.ts';
 import { replaceSession, switchSession } from '../../state/sessions/switch-session.ts';
@@ -28,5 +30,7 @@ export async function continueInNewCluster(newWorld?: string): Promise<void> {
       back,
     );
   };
-  await replaceSession(() => switchSession({ session: moved.session }, { onOpen }));
+  await replaceSession(() =>
+    switchSession({ session: moved.session }, { slot: openDrafts.copyTo(newSlot()), onOpen }),
+  );
 }

@@ -6,13 +6,15 @@
   import { messages as onCall } from '../../learning/on-call/messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { lessonOf } from '../../session/check.ts';
+  import { database } from '../../session/database.ts';
+  import { loadAllDrafts } from '../../session/drafts.ts';
   import { isBestKey, isForeignKey } from '../../session/session-keys.ts';
   import {
     addSessions,
-    database,
     loadSessions,
     removeSessions,
     solvedCount,
+    type SessionsWithDrafts,
     type StoredSession,
     type StoredSessions,
   } from '../../session/store.ts';
@@ -20,7 +22,6 @@
   import { openLesson } from '../../state/sessions/lesson-sessions.ts';
   import { openStored } from '../../state/sessions/saved-sessions.ts';
   import { keeper } from '../../state/sessions/saver.ts';
-  import { download } from '../../ui/download.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { storageMessages } from '../../storage/messages.ts';
@@ -28,18 +29,21 @@
   import StorageWarning from '../../learning/progress/StorageWarning.svelte';
   import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
   import ManualLink from '../../ui/ManualLink.svelte';
+  import { downloadSession } from '../../state/sharing/shared-files.ts';
 
   let { onclose }: { onclose: () => void } = $props();
 
   let dialog: Dialog;
   let sessions = $state.raw<StoredSessions | undefined>();
   /** The sessions that were deleted here. They keep their rows, with an Undo button. */
-  let deleted = $state.raw<StoredSessions>(new Map());
+  let deleted = $state.raw<SessionsWithDrafts>(new Map());
+  /** The keys of the sessions that have, or had, a draft. */
+  let drafted = $state.raw<ReadonlySet<string>>(new Set());
   const words = $derived(storageMessages.current);
   const rows = $derived(
     [...new Map([...deleted, ...(sessions ?? [])])]
       .filter(([key, stored]) =>
-        isBestKey(key) ? !isPartOfAnother(stored) : hasWork(stored.session),
+        isBestKey(key) ? !isPartOfAnother(stored) : hasWork(stored.session) || drafted.has(key),
       )
       .toSorted(([keyA, a], [keyB, b]) => b.workedAt - a.workedAt || (keyA < keyB ? -1 : 1)),
   );
@@ -63,6 +67,7 @@
   function factsOf(key: string, stored: StoredSession): string {
     const facts = [
       isBestKey(key) && words.bestResult,
+      drafted.has(key) && words.hasDrafts,
       stored.isOriginal && words.original,
       isForeignKey(key) && words.fromLink,
       stored.grade
@@ -82,16 +87,20 @@
 
   /** Deletes a session, or restores it. A failure gets a notice, which the dialog would cover. */
   function toggle(key: string, stored: StoredSession): void {
-    deleted = new Map(deleted).set(key, stored);
-    const changed = sessions?.has(key)
-      ? removeSessions((each) => each === key)
-      : addSessions(new Map([[key, stored]]));
+    const isStored = sessions?.has(key);
+    if (isStored) deleted = new Map(deleted).set(key, stored);
+    const changed = isStored
+      ? removeSessions((each) => each === key).then(
+          (found) => void (deleted = new Map([...deleted, ...found])),
+        )
+      : addSessions(new Map([[key, deleted.get(key) ?? stored]]));
     changed.catch(() => dialog.close());
   }
 
   onMount(() => {
     const load = (): void => void loadSessions().then((found) => (sessions = found));
     load();
+    void loadAllDrafts().then(({ bySession }) => (drafted = new Set(bySession.keys())));
     return database.watch('sessions', load);
   });
 </script>
@@ -114,9 +123,7 @@
         {:else}
           <Button disabled={!isStored} onclick={() => open(key, stored)}>{words.open}</Button>
           {#if stored.isOriginal}
-            <Button
-              onclick={() => download('kubarium-session.json', JSON.stringify(stored.session))}
-            >
+            <Button onclick={() => downloadSession(stored.session)}>
               {i18n.current.download}
             </Button>
           {/if}

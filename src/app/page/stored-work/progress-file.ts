@@ -7,15 +7,17 @@ import { readFileText } from '../../session/read-file.ts';
 import { slotOfLesson } from '../../session/session-slots.ts';
 import { hasWork } from '../../session/work.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openDrafts } from '../../state/sessions/open-drafts.svelte.ts';
 import { openStored } from '../../state/sessions/saved-sessions.ts';
 import { keeper, saver } from '../../state/sessions/saver.ts';
 import { stall } from '../../state/stall-recovery.ts';
 import { world } from '../../state/world.svelte.ts';
-import { download } from '../../ui/download.ts';
+import { requestPersistence } from '../../storage/persistence.ts';
 import { storageMessages } from '../../storage/messages.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { offersAids } from '../../workspace/guide.ts';
 import { damagedValues, type PartName, parts } from './progress-parts.ts';
+import { downloadWithSessions } from '../../state/sharing/shared-files.ts';
 
 const FORMAT = 'kubarium-progress';
 /** About the longest text that a browser can hold. */
@@ -32,7 +34,12 @@ export async function exportProgress(): Promise<void> {
     ...Object.fromEntries(await Promise.all(fields)),
     damaged: damagedValues(),
   };
-  download('kubarium-progress.json', JSON.stringify(file));
+  await downloadWithSessions(
+    'kubarium-progress.json',
+    file,
+    storageMessages.current.exportProgress,
+    { isExact: true },
+  );
 }
 
 export async function importProgressFile(file: File): Promise<void> {
@@ -50,6 +57,7 @@ async function importProgress(text: string): Promise<void> {
   }
   notify(storageMessages.current.importing, 'good');
   progress.import(file);
+  requestPersistence();
   const incomplete: PartName[] = [];
   for (const name of partNames.filter((each) => file[each] !== undefined)) {
     if (!(await parts[name].import(file[name]).catch(() => false))) incomplete.push(name);
@@ -78,6 +86,7 @@ async function showImportedWork(): Promise<void> {
   const { lessonId } = world;
   const open = await world.director?.export(true);
   if (open === undefined || (hasWork(open) && !lifecycle.isDemo) || !offersAids.current) return;
+  if (!openDrafts.current.isEmpty) return;
   const key =
     lessonId === undefined ? (await keeper.earlier())[0]?.tab : (await slotOfLesson(lessonId)).key;
   if (key !== undefined && key !== keeper.slot?.key) await openStored(key);

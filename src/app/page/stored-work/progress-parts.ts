@@ -4,6 +4,7 @@
  */
 import { parseGrade } from '../../../lib/grade.ts';
 import { isObject } from '../../../lib/json.ts';
+import { isMarkTime } from '../../session/mark-time.ts';
 import { isStepCounts } from '../../../lib/step-score.ts';
 import {
   exportResults,
@@ -16,7 +17,12 @@ import { usedHelp } from '../../learning/help/used-help.ts';
 import { incidentHistory } from '../../learning/on-call/history.ts';
 import { readOwnPlan } from '../../../worker/for-plans.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
-import { addDrafts, loadDrafts } from '../../session/drafts.ts';
+import {
+  addSharedDrafts,
+  type Drafts,
+  loadAllDrafts,
+  parseDraft as parseFileDraft,
+} from '../../session/drafts.ts';
 import { isForeignKey, lessonOfKey } from '../../session/session-keys.ts';
 import {
   addSessions,
@@ -25,6 +31,7 @@ import {
   toStoredSession,
 } from '../../session/store.ts';
 import { hasWork } from '../../session/work.ts';
+import { openDrafts } from '../../state/sessions/open-drafts.svelte.ts';
 import { adoptPreferences, preferencesIn, settings } from '../../state/settings.svelte.ts';
 import { storageKey } from '../../storage/profile.ts';
 import { ownAssignments, parseOwnAssignment } from '../../teaching/assignment/own-assignments.ts';
@@ -58,28 +65,37 @@ export const parts = {
   },
   sessions: {
     async export(onError) {
+      await openDrafts.current.store();
+      const { bySession } = await loadAllDrafts(onError);
       const all = [...(await loadSessions('', onError))];
       return Object.fromEntries(
-        all.filter(([key, { session }]) => lessonOfKey(key) || hasWork(session)),
+        all
+          .filter(
+            ([key, { session }]) => lessonOfKey(key) || hasWork(session) || bySession.has(key),
+          )
+          .map(([key, stored]) => [key, { ...stored, drafts: bySession.get(key) }]),
       );
     },
     async import(json) {
       if (!isObject(json)) return false;
       const all = Object.entries(json).map(
-        ([key, value]) => [key, toStoredSession(value)] as const,
+        ([key, value]) => [key, { ...toStoredSession(value), drafts: draftsIn(value) }] as const,
       );
       const valid = new Map(all.filter(([key, stored]) => isValidSession(key, stored)));
       await addSessions(valid);
+      await openDrafts.current.load();
       return valid.size === all.length;
     },
   },
+  // The shared drafts of earlier releases. A session's own are in its entry.
   drafts: {
-    export: (onError) => loadDrafts().then(Object.fromEntries, onError),
+    export: async (onError) => Object.fromEntries((await loadAllDrafts(onError)).shared),
     async import(json) {
       if (!isObject(json)) return false;
       const all = Object.entries(json);
       const valid = all.filter((entry): entry is [string, string] => typeof entry[1] === 'string');
-      await addDrafts(new Map(valid));
+      await addSharedDrafts(new Map(valid));
+      await openDrafts.current.load();
       return valid.length === all.length;
     },
   },
@@ -146,6 +162,16 @@ function eachItem(importItem: (item: Record<string, unknown>) => Promise<boolean
   };
 }
 
+function draftsIn(entry: unknown): Drafts {
+  const drafts = isObject(entry) && isObject(entry['drafts']) ? entry['drafts'] : {};
+  return Object.fromEntries(
+    Object.entries(drafts).flatMap(([name, value]) => {
+      const draft = parseFileDraft(value);
+      return draft ? [[name, draft]] : [];
+    }),
+  );
+}
+
 function isValidSession(key: string, stored: StoredSession): boolean {
   const { session, reached = [], edition = 1, stepCounts = [], workedAt } = stored;
   return (
@@ -154,6 +180,7 @@ function isValidSession(key: string, stored: StoredSession): boolean {
     Array.isArray(reached) &&
     reached.every((step) => typeof step === 'string') &&
     (stored.grade === undefined || parseGrade(stored.grade) !== undefined) &&
+    (stored.earned === undefined || isMarkTime(stored.earned)) &&
     isStepCounts(stepCounts) &&
     [edition, workedAt].every(Number.isFinite)
   );
