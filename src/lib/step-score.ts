@@ -29,12 +29,21 @@ export function stepCountOf(
 export const pointsIn = (score: StepScore | undefined): number =>
   score?.grade?.points ?? score?.reached?.length ?? 0;
 
+/** Returns a positive number if `a` has the higher mark: more points, or else a larger share of the steps. */
+export function compareMarks(a: StepScore | undefined, b: StepScore | undefined): number {
+  return a?.grade || b?.grade ? comparePoints(a, b) : compareShares(a, b);
+}
+
 /** Returns a positive number if `a` is better: by points, then by the share of solved steps, then by their number. */
-export function compareScores(a: StepScore | undefined, b: StepScore | undefined): number {
-  const byPoints = (a?.grade?.points ?? 0) - (b?.grade?.points ?? 0);
-  if (byPoints !== 0) return byPoints;
-  const [solvedA, solvedB] = [a?.reached?.length ?? 0, b?.reached?.length ?? 0];
+export const compareScores = (a: StepScore | undefined, b: StepScore | undefined): number =>
+  comparePoints(a, b) || compareShares(a, b) || solvedIn(a) - solvedIn(b);
+
+const solvedIn = (score: StepScore | undefined): number => score?.reached?.length ?? 0;
+
+const comparePoints = (a: StepScore | undefined, b: StepScore | undefined): number =>
+  (a?.grade?.points ?? 0) - (b?.grade?.points ?? 0);
+
+function compareShares(a: StepScore | undefined, b: StepScore | undefined): number {
   const [stepsA, stepsB] = [stepCountOf(a, b), stepCountOf(b, a)];
-  const byShare = stepsA && stepsB ? solvedA * stepsB - solvedB * stepsA : 0;
-  return byShare || solvedA - solvedB;
+  return stepsA && stepsB ? solvedIn(a) * stepsB - solvedIn(b) * stepsA : solvedIn(a) - solvedIn(b);
 }

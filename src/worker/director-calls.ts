@@ -47,6 +47,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   homeFiles: true,
   deployOffers: true,
   readFile: true,
+  canWrite: true,
   exceptionIn: true,
   diff: true,
   schema: true,

@@ -10,6 +10,7 @@ import {
   filesAt,
   homeFilesWithPending,
   readFileAt,
+  canWriteAt,
 } from '../views/queries/console-queries.ts';
 import { deployOffersAt } from '../views/queries/deploy-offers.ts';
 import { changedEditorSchema, type EditorSchema } from '../views/queries/editor-schema.ts';
@@ -60,6 +61,7 @@ export class DirectorQueries {
   readonly deployOffers = this.withEngine((engine, scope: 'latest' | 'all') =>
     deployOffersAt(engine, inputsOf(this.runner.timeline.current.inputs), scope),
   );
+  readonly canWrite = this.afterSeek(canWriteAt);
   readonly readFile = this.afterSeek(readFileAt);
   readonly exceptionIn = this.afterSeek(exceptionAt);
 

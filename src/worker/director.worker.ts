@@ -1,6 +1,6 @@
 /**
  * The script of the director's worker, its shard workers and the page's tasks, so that the browser
- * loads it only once. In the worker code, only this file uses Comlink.
+ * loads it only once. It must stay one file, so nothing in it uses `import()`.
  */
 import './builtins.ts';
 import { expose, transfer, wrap } from 'comlink';
@@ -14,6 +14,7 @@ import type { Director } from './protocol.ts';
 import { tasks } from './tasks.ts';
 import { createMarker } from './sessions/marker.ts';
 import { ShardHost } from './shards/shard-host.ts';
+import { createSharer } from './sessions/share-sessions.ts';
 
 /** The name of a worker that runs a shard. */
 const shardName = 'shard';
@@ -96,6 +97,7 @@ if (self.name === 'tasks')
   expose({
     ...tasks,
     ...createMarker(descriptions),
+    ...createSharer(descriptions),
     ...createTester(descriptions, () => performance.now()),
   });
 else expose(self.name === shardName ? new ShardHost(descriptions) : startDirector());

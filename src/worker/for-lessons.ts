@@ -14,7 +14,6 @@ export { formatTarget, visitorsInput } from '../lesson/visitors-action.ts';
 export { compareResult } from '../lesson/results/compare-result.ts';
 export { type MarkComparison, marksDiffer, markStatusOf } from '../lesson/results/comparison.ts';
 export { englishMarkNotes, markNotes } from '../lesson/results/mark-notes.ts';
-export { CopyGroups } from '../lesson/results/copied-sessions.ts';
 export {
   addedStepsOf,
   allStepsOf,
@@ -82,13 +81,12 @@ export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';
 export { isReadOnlyLine } from '../lesson/goals/read-only-commands.ts';
-export { gradedItemsOf } from '../lesson/results/points.ts';
+export { gradedItemsOf, gradedItemsOfSession, gradeOf } from '../lesson/results/points.ts';
 export { resultOf, resultVersions, solvedStepsOf } from '../lesson/results/result.ts';
 export {
   copyNote,
   domainsOf,
-  marksCsv,
-  maxReplaySeconds,
+  duplicateNote,
   minuteOf,
   minutesUsed,
   oneLine,
@@ -96,7 +94,6 @@ export {
   sanitize,
   setGroupsOf,
   statusOfRow,
-  withFailedReplay,
 } from '../lesson/results/result-row.ts';
 export { SetGroups } from '../lesson/results/set-groups.ts';
 export {
@@ -108,6 +105,7 @@ export {
 export { upTo } from '../session/session-up-to.ts';
 export { parseInterruption } from '../session/interruption.ts';
 export type { PackageSubject, ScormPackage } from '../lesson/scorm/package-files.ts';
+export type { Sharer } from './sessions/share-sessions.ts';
 export type { Tasks } from './tasks.ts';
 export type { Marker } from './sessions/marker.ts';
 export type { Tester } from './experiments/tester.ts';

@@ -327,6 +327,7 @@ export interface Director {
   /** Returns what can be deployed from the files that were added last, or from all. */
   deployOffers(scope: 'latest' | 'all'): Promise<DeployOffers | undefined>;
   readFile(path: string): Promise<string | undefined>;
+  canWrite(path: string): Promise<boolean>;
   /** The last exception of the program in a file, with its line in this text. */
   exceptionIn(path: string, text: string): Promise<ProgramException | undefined>;
   diff(manifest: string): Promise<DiffView>;

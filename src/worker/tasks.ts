@@ -6,7 +6,6 @@ import { listActions } from '../lesson/assignment/actions.ts';
 import { checkAssignment } from '../lesson/assignment/check.ts';
 import { proposeGoals } from '../lesson/assignment/goals.ts';
 import { openExam, openTasks } from '../lesson/exam/read/from-sources.ts';
-import { readClassList } from '../lesson/gradebook/class-list.ts';
 import { openIncident } from '../lesson/incident/open-incident.ts';
 import { carriedPack } from '../lesson/assignment/assignment-id.ts';
 import { splitPack, unpack } from '../lesson/pack.ts';
@@ -25,7 +24,6 @@ export const tasks = {
   openIncident,
   parseSubmission,
   createScormPackage,
-  readClassList,
 };
 
 export type Tasks = typeof tasks;

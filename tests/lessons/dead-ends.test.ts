@@ -72,7 +72,7 @@ describe('a stored result with a working cluster', slow, () => {
     ['as it was saved', text],
     ['if the hashes of its histories differ', text.replaceAll('"hash":"', '"hash":"0')],
   ])('has the full mark %s', (_, stored) => {
-    const mark = createMarker(descriptions).verify(Buffer.from(stored), volumes.lesson);
+    const { mark } = createMarker(descriptions).verify('', stored, { lesson: volumes.lesson });
     expect(mark).toMatchObject({ solved: 5, comparison: { stored: 5, differences: [] } });
     expect([...mark.guesses.keys()]).toEqual(['what-the-new-pod-finds', 'is-there-room']);
   });

@@ -3,7 +3,10 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { examFileIn, examOf, judgeExam } from '../../src/cli/lesson-results/exam-results.ts';
+import { descriptions } from '../../src/cli/descriptions.ts';
+import { Subjects } from '../../src/cli/lesson-results/subjects.ts';
+import { parseExamFile } from '../../src/lesson/exam/read-exam-file.ts';
+import { createMarker } from '../../src/worker/sessions/marker.ts';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { checkExam } from '../../src/lesson/exam/check/check-exam.ts';
 import { examMarkOf } from '../../src/lesson/exam/exam-mark.ts';
@@ -59,12 +62,12 @@ edit(last, 'questions/K1.1.yaml', (old) => old.replace(retired, '$&\n  retired: 
 
 const open = (folder, id, stored?) => valueOf(readExam(readerOf(folder), id, 42, stored));
 const oldResults = linesOf('tests/fixtures/kcna-results-0.1.0.jsonl').map((line) =>
-  examFileIn('', line),
+  parseExamFile(line),
 );
 
 describe('after questions and tasks were added, replaced and retired', () => {
   it.each(oldResults)('a KCNA pass of release 0.1.0 with seed $seed is still one', (file) => {
-    const exam = examOf('', file, [last]);
+    const exam = new Subjects([last]).exam(file);
     expect(paperOf(exam).questions).toEqual(Object.keys(file.answers));
     expect(examMarkOf(file, exam)).toMatchObject({ points: 46, maxPoints: 60, isPassed: true });
     expect(rulesOf(file, exam).pass).toBe(75);
@@ -74,12 +77,13 @@ describe('after questions and tasks were added, replaced and retired', () => {
     ['kcna', 4, 60],
     ['ckad-1', 18, 100],
   ])('the %s result of 63f09cf5 has %i of %i points', (id, points, maxPoints) => {
-    const file = examFileIn(
-      '',
+    const file = parseExamFile(
       readFileSync(`tests/sessions/63f09cf5/formats/${id}.exam.json`, 'utf8'),
     );
-    const exam = examOf('', file, [last]);
-    expect(examMarkOf(file, exam, judgeExam('', file, exam, false))).toMatchObject({
+    const exam = new Subjects([last]).exam(file);
+    expect(
+      createMarker(descriptions).verify('', JSON.stringify(file), { exam }).exam,
+    ).toMatchObject({
       points,
       maxPoints,
       comparison: { stored: points, differences: [], paperVerdict: 'confirmed' },
@@ -121,7 +125,7 @@ describe('an edited paper', () => {
       release: currentRelease,
       paper: { ...papers[exam], ...change },
     };
-    return examMarkOf(file, examOf('', file, ['lessons']));
+    return examMarkOf(file, new Subjects(['lessons']).exam(file));
   };
 
   it.each([
@@ -158,7 +162,7 @@ describe('an edited paper', () => {
     };
     const statuses = ['ckad-1', 'ckad-2'].map((id) => {
       const edited = { ...file, paper: paperOf(open('lessons', id)) };
-      const { comparison } = examMarkOf(edited, examOf('', edited, ['lessons']), {});
+      const { comparison } = examMarkOf(edited, new Subjects(['lessons']).exam(edited), {});
       return [comparison.paperVerdict, markStatusOf(comparison)];
     });
     expect(statuses).toEqual([

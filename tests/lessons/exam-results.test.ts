@@ -102,6 +102,7 @@ describe('judgeSession', () => {
       'book',
       'failed',
       'outputs',
+      'ready',
       'end',
     ]);
     expect(own.record.mark.at).toBeGreaterThan(own.inputs.at(-1).at);
@@ -139,7 +140,8 @@ describe('lesson results', () => {
       'copy.json': handedIn({ name: 'Cy' }),
       'kcna.json': handedIn({ exam: 'kcna', sessions: {}, scores: {}, answers }),
     });
-    expect(code).toBe(0);
+    // Bo's session does not solve the step.
+    expect(code).toBe(1);
     expect(rows[1]).toMatch(
       /^Ada +small +3 of 6 .* 50%, passed; practice mode, 6 min, seed 7; Workloads and scheduling 3\/6; These/m,
     );
@@ -150,15 +152,25 @@ describe('lesson results', () => {
       '"File","Note","Points","Max points","Passed","Practice mode","Seed","Minutes used","CKA: Workloads and scheduling (of 6)","KCNA: ',
     );
     expect(csv[1]).toBe(
-      `"Ada","small",,,50,"no",,,,"2026-03-01 09:30","ada.json","${copies}",3,6,"yes","yes",7,6,3,,,,,3,"\t0.1.0",,"\t${currentRelease}",,,"S"`,
+      `"Ada","small",,,50,"yes",,,,"2026-03-01 09:30","ada.json","${copies}",3,6,"yes","yes",7,6,3,,,,,3,"0.1.0",3,"${currentRelease}",,,"S"`,
     );
-    expect(csv[2]).toMatch(/^"Bo","your-first-pod",1,4,25,"no",.*",{12}1,"\t0.1.0",,/);
+    expect(csv[2]).toMatch(/^"Bo","your-first-pod",0,4,0,"yes",.*",{12}1,"0.1.0",0,/);
+  });
+
+  it('lists two attempts with the same answers, but one attempt only once', async () => {
+    const first = handedIn({ exam: 'kcna', sessions: {}, scores: {} });
+    const second = { ...first, at: '2026-03-02T09:30:00.000Z' };
+    const { rows } = await results({ 'a.json': first, 'b.json': first, 'c.json': second });
+    expect(rows.slice(1)).toEqual([
+      expect.stringMatching(/a\.json.*same work in b\.json/),
+      expect.stringContaining('c.json'),
+    ]);
   });
 
   it('counts the learners who opened and solved each task, and their missed goals', async () => {
     const struggles = join(folder, 'struggles.csv');
     const other = handedIn({ name: 'Bo', sessions: { one: undone }, scores: {} });
-    await results({ 'ada.json': handedIn(), 'bo.json': other }, { isVerified: true, struggles });
+    await results({ 'ada.json': handedIn(), 'bo.json': other }, { struggles });
     const rows = readFileSync(struggles, 'utf8').split('\r\n').slice(1, -1);
     expect(rows.map((row) => row.replace(/^"small",.*?,2,,/, ''))).toEqual([
       '"one","Settings",2,1,,,,,,,,',
@@ -175,7 +187,7 @@ describe('lesson results', () => {
       scores,
       release: currentRelease,
     });
-    const { code, errors, csv } = await results({ 'ada.json': forged }, { isVerified: true });
+    const { code, errors, csv } = await results({ 'ada.json': forged });
     expect(code).toBe(1);
     expect(errors[0]).toBe(
       `ada.json: Stored mark: 6. Replayed mark: 3. Points for two: 3 stored, 0 now. The file is from this release (${currentRelease}), so the file or the exam was changed.`,
@@ -195,7 +207,7 @@ describe('lesson results', () => {
       scores: { one: { points: 9 } },
       release: '1.1.0+681b9d9',
     });
-    const { code, rows, csv } = await results({ 'ada.json': file }, { isVerified: true });
+    const { code, rows, csv } = await results({ 'ada.json': file });
     expect(code).toBe(1);
     expect(rows[1]).toMatch(
       / 3 of 6 .*NOT VERIFIED.*one: 9 stored, 0 now.*release 1.1.0.*First difference: “k get cm” failed then/,
@@ -209,7 +221,7 @@ describe('lesson results', () => {
       { id: 'mode', points: 0, isMet: false },
     ];
     const file = handedIn({ scores: { one: { points: 2, goals } } });
-    const { code, rows } = await results({ 'ada.json': file }, { isVerified: true });
+    const { code, rows } = await results({ 'ada.json': file });
     expect(rows[1]).toContain(
       `Stored mark: 2. Replayed mark: 3. Points for one (goals: mode): 2 stored, 3 now. The file is from release 0.1.0, and this is ${currentRelease}.`,
     );
@@ -218,7 +230,7 @@ describe('lesson results', () => {
 
   it('still gives a stored file of version 1 its points', async () => {
     const stored = JSON.parse(readFileSync('tests/fixtures/exam-version-1.json', 'utf8'));
-    const { code, rows } = await results({ 'stored.json': stored }, { isVerified: true });
+    const { code, rows } = await results({ 'stored.json': stored });
     expect(rows[1]).toMatch(/^Ada +ckad-1 +6 of 100 /);
     expect(code).toBe(0);
   });

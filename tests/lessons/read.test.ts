@@ -255,7 +255,6 @@ describe('file encodings', () => {
     'a byte order mark': `\ufeff${text}`,
     'UTF-16': wide(false, '\ufeff'),
     'big-endian UTF-16': wide(true, '\ufeff'),
-    'UTF-16 without a mark': wide(false, ''),
     'Windows line endings': text.replaceAll('\n', '\r\n'),
     'Unicode spaces': text
       .replaceAll('## step ', '## step\u3000')

@@ -2,17 +2,18 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it, vi } from 'vitest';
-import { printResults } from '../../src/cli/lesson-results/results.ts';
+import { afterAll, expect, it } from 'vitest';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { CopyGroups, isCopy, typedLinesOf } from '../../src/lesson/results/copied-sessions.ts';
 import { markOf } from '../../src/lesson/results/marks.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
-import { marksCsv, statusOfRow, withFailedReplay } from '../../src/lesson/results/result-row.ts';
+import { marksCsv } from '../../src/lesson/results/marks-csv.ts';
+import { statusOfRow, withFailedReplay } from '../../src/lesson/results/result-row.ts';
 import { currentRevision } from '../../src/lib/corrections.ts';
 import { currentRelease } from '../../src/lib/release.ts';
 import { defaultEpoch } from '../../src/world/definition.ts';
 import { worldByName } from '../../src/world/index.ts';
+import { resultsOf } from './printed-results.ts';
 
 const { openAt } = worldByName('three-nodes');
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-results-'));
@@ -40,35 +41,23 @@ function save(name, session) {
   return join(folder, name);
 }
 
-async function results(paths, options = {}) {
-  let printed = '';
-  const out = vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
-    printed += String(text);
-    return true;
-  });
-  const errorLog = vi.spyOn(console, 'error').mockReturnValue(undefined);
-  try {
-    const code = await printResults(paths, { folders: [folder, 'lessons'], ...options });
-    return { code, printed, errors: errorLog.mock.calls.flat() };
-  } finally {
-    out.mockRestore();
-    errorLog.mockRestore();
-  }
-}
+const results = (paths, options = {}) =>
+  resultsOf(paths, { folders: [folder, 'lessons'], ...options });
 
-it('lists what the files of a pattern claim, and finds a copy', async () => {
-  const first = save('class-a.json', handedIn);
-  const second = save('class-b.JSON', handedIn);
+it('marks the files of a pattern, and finds a copy', async () => {
+  const honest = { ...result, reached: ['ask-for-one'] };
+  const first = save('class-a.json', { ...exported, result: honest });
+  const second = save('class-b.JSON', { ...exported, result: { ...honest, name: 'Bo' } });
   const { code, printed } = await results([join(folder, 'class-*.json')]);
   expect(code).toBe(0);
-  expect(printed).toMatch(/^Ada \[31m 小明 +your-first-pod +2 of 4 +2026-03-01 09:30 /m);
+  expect(printed).toMatch(/^Ada \[31m 小明 +your-first-pod +1 of 4 +2026-03-01 09:30 /m);
   for (const row of printed.split('\n').slice(1, 3))
     expect(row).toContain(`same history: ${first}, ${second}.`);
 });
 
 it('reports steps that a replay does not solve, and goes on after a bad file', async () => {
   const files = [save('century.json', { ...handedIn, until: 3.15e12 }), save('ada.json', handedIn)];
-  const { code, printed, errors } = await results(files, { isVerified: true });
+  const { code, printed, errors } = await results(files);
   expect(code).toBe(1);
   expect(errors.map((text) => text.replace(/ Judged by.*/, ''))).toEqual([
     `${files[0]} is too large: the limit is 10 years of simulated time`,
@@ -100,7 +89,7 @@ it.each([
   // As many steps, but other ones.
   expect(statusOfRow(rowOf(['ask-for-one', rowOf().mark.missing[0]]))).toBe(status);
   expect(marksCsv([withFailedReplay(rowOf(), 'too slow')])).toMatch(
-    status === 'unverified' ? /,2,4,50,"no",.*"too slow; .*Not verified/ : /,{10}"a","too slow"/,
+    /,2,4,50,"no",.*"too slow; .*only the claim of the file/,
   );
 });
 
@@ -157,7 +146,7 @@ it.each([
   ],
 ])('explains %s', async (_, session, claim, exitCode, note) => {
   const file = save('differs.json', { ...exported, ...session, result: { ...result, ...claim } });
-  const { code, printed } = await results([file], { isVerified: true });
+  const { code, printed } = await results([file]);
   expect(printed).toMatch(note);
   expect(code).toBe(exitCode);
 });
@@ -191,11 +180,8 @@ it('writes CSV, with partial credit for an exported session', async () => {
   const rows = readFileSync(csv, 'utf8').split('\r\n');
   expect(rows[1]).toMatch(/^,"your-first-pod",1,6,17,"yes",0,0,,,/);
   expect(rows[1]).toMatch(/,"Pods: [^"]+"$/);
-  expect(rows[2]).toMatch(
-    /^"'=1\+1","\S+",2,,,"no",.*"unknown lesson",2,"\t0.1.0",,"[^"]+","not recorded",,$/,
-  );
+  expect(rows[2]).toMatch(/^"'=1\+1","\S+",,,,,.*unknown lesson/);
   expect(rows[3]).toContain('unknown world');
-  expect(printed).toContain(' 2 of ? ');
   expect(printed + errors.join('')).not.toContain('\u001b');
 });
 

@@ -51,7 +51,7 @@ beforeAll(() => {
 });
 
 const verify = (changes: Partial<ExamFile>) =>
-  printedResults(folder, { 'ada.json': { ...honest, ...changes } }, { isVerified: true });
+  printedResults(folder, { 'ada.json': { ...honest, ...changes } });
 
 it('confirms an honest result, with its code and without a verdict', async () => {
   const { code, rows, csv } = await verify({});
@@ -92,11 +92,11 @@ it('gives nothing for the work of another seed', async () => {
 });
 
 it('says whether results are of one set, and points to the one with a swapped task', async () => {
-  const same = { 'a.json': honest, 'b.json': honest };
+  const same = { 'a.json': honest, 'b.json': { ...honest, name: 'Bo' } };
   expect((await printedResults(folder, same)).errors[0]).toBe(
     `All 2 results of practice sets are of the same set, ${setCode}.`,
   );
-  const swapped = { ...honest, paper: draw([missed.id]) };
+  const swapped = { ...honest, name: 'Cy', paper: draw([missed.id]), scores: {} };
   const { code, rows, errors, csv } = await printedResults(folder, { 'c.json': swapped, ...same });
   expect(code).toBe(0);
   expect(errors[0]).toMatch(new RegExp(`different practice sets.*: ${setCode} × 2, \\w{6} × 1.$`));

@@ -106,7 +106,7 @@ describe('the review in a mark', () => {
 
   it('says that the stored incident of 1.1.0 does not last, and keeps its mark', async () => {
     const struggles = join(folder, 'struggles.csv');
-    const options = { isVerified: true, struggles };
+    const options = { struggles };
     const { code, rows, csv } = await printedResults(folder, { 'a.json': incident }, options);
     expect(code).toBe(0);
     expect(rows[1]).toMatch(/1 of 1 .*review: does not last/);
@@ -118,11 +118,7 @@ describe('the review in a mark', () => {
     vi.spyOn(TaskJudge.prototype, 'judge').mockImplementationOnce(() => {
       throw new Error('out of memory');
     });
-    const { code, csv } = await printedResults(
-      folder,
-      { 'a.json': incident },
-      { isVerified: true },
-    );
+    const { code, csv } = await printedResults(folder, { 'a.json': incident });
     expect(code).toBe(0);
     expect(csv[1]).toMatch(/,100,"yes",.*"failed or took too long"/);
   });

@@ -26,12 +26,12 @@ it('gives each result a row, and verifies those beside a damaged one', async () 
     'empty.json': submission([]),
     'newer.json': { ...submission([]), version: 2 },
   };
-  const { code, csv, errors } = await printedResults(folder, files, { isVerified: true });
+  const { code, csv, errors } = await printedResults(folder, files);
   expect(code).toBe(1);
   expect(csv[2]).toMatch(/"assignment-eaa907b1595b",1,1,100,"yes".*"ada.json#assignment-eaa/);
-  expect(errors.slice(1, 4)).toEqual([
+  expect(errors.slice(2, 5)).toEqual([
     expect.stringContaining('ada.json#rbac'),
-    'empty.json is a submission without any work',
+    'empty.json is a submission without results',
     expect.stringContaining('newer version'),
   ]);
 });
@@ -39,6 +39,6 @@ it('gives each result a row, and verifies those beside a damaged one', async () 
 it('needs no pack for a result that carries its assignment', async () => {
   const { files: assignment } = stored('assignment.pack.json');
   const files = { 'ada.json': { assignment, ...stored('assignment.result.json') } };
-  const { code, csv } = await printedResults(folder, files, { isVerified: true });
+  const { code, csv } = await printedResults(folder, files);
   expect([code, csv[1]]).toEqual([0, expect.stringContaining('1,1,100,"yes"')]);
 });

@@ -7,13 +7,14 @@ import { expect, test } from 'vitest';
 import '../../src/world/index.ts';
 import earlierFiles from '../../src/internet/earlier-files.json' with { type: 'json' };
 import { webPage } from '../../src/internet/web.ts';
-import { corrections, revisions } from '../../src/lib/corrections.ts';
+import { corrections, restoredCorrections, revisions } from '../../src/lib/corrections.ts';
 
 const urls = readFileSync(new URL('built-in-files.txt', import.meta.url), 'utf8')
   .trimEnd()
   .split('\n');
 
-const contentOf = (url: string, revision: number) => webPage(url, undefined, undefined, revision);
+const contentOf = (url: string, revision: number) =>
+  webPage(url, undefined, undefined, { revision, hasOriginalRules: true });
 
 test.each(Object.entries(revisions))('a session of %s finds every built-in URL', (_, revision) => {
   expect(urls.filter((url) => !contentOf(url, revision))).toEqual([]);
@@ -21,7 +22,7 @@ test.each(Object.entries(revisions))('a session of %s finds every built-in URL',
 
 test('each earlier file replaces a built-in one until its correction', () => {
   const unused = earlierFiles.filter(({ before, url: pattern }) => {
-    const revision = revisions[corrections[before]];
+    const revision = revisions[{ ...corrections, ...restoredCorrections }[before]];
     const url = urls.find((each) => new RegExp(`${pattern}$`).test(each));
     return url === undefined || contentOf(url, revision - 1) === contentOf(url, revision);
   });

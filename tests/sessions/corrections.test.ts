@@ -2,6 +2,7 @@
  * Each correction has a file of an earlier release, whose work or mark needs the earlier behaviour.
  * See "Corrections" in src/session/README.md.
  */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { descriptions } from '../../src/cli/descriptions.ts';
@@ -13,15 +14,19 @@ import {
   corrections,
   currentRevision,
   markRules,
+  restoredCorrections,
   revisionOf,
   revisions,
   startRules,
 } from '../../src/lib/corrections.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
+import { HeadlessEngine } from '../../src/session/headless-engine.ts';
+import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
+import { withSavedState } from '../../src/worker/sessions/with-saved-state.ts';
 import { replayResult } from '../../src/worker/sessions/verify-result.ts';
-import { markByReplay, readResult } from '../../tools/sessions/solved-results.ts';
+import { type Mark, markByReplay, readResult } from '../../tools/sessions/solved-results.ts';
 import { printedOutcomeOf } from './printed-outcome.ts';
-import { openInLaterRelease } from './recorded.ts';
+import { migrated, openInLaterRelease } from './recorded.ts';
 
 interface Row {
   readonly name: string;
@@ -29,20 +34,43 @@ interface Row {
   readonly file: string;
   /** For a session: a script that shows the work, and its output in the earlier release. A result has its mark. */
   readonly work?: readonly [script: string, output: string];
+  /** For a result that does not contain its mark. */
+  readonly mark?: Mark;
+  /** Whether only a result or a long link loses the work, because the migration restores it. */
+  readonly isRestorable?: true;
+  /** Whether the loss shows only in objects that the cluster came with, which no saved state has. */
+  readonly isUnrecorded?: true;
   /** Whether the correction acts before the first input. */
   readonly actsAtBoot?: true;
   /** For a teacher's lesson: the folder that contains it. */
   readonly lessons?: string;
 }
 
+/** A correction's further files are named `NAME-VARIANT`. */
 const ofRelease = (commit: string, rows: readonly Omit<Row, 'file'>[]): Row[] =>
-  rows.map((row) => ({ ...row, file: `${commit}/corrections/${row.name}` }));
+  rows.map((row) => ({
+    ...row,
+    name: row.name.replace(/-.*/, ''),
+    file: `${commit}/corrections/${row.name}`,
+  }));
+
+/** Returns the row of a session that has its script and output beside it. */
+function withScript(name: string, session: string): Row {
+  const file = `b20d641b/corrected/${session}`;
+  const read = (end: string) =>
+    readFileSync(join(import.meta.dirname, `${file}.after.${end}`), 'utf8').trim();
+  return { name, file, work: [read('sh'), read('txt')] };
+}
 
 const blog = [
   'kubectl exec deploy/blog -- cat /usr/share/nginx/html/index.html',
   'My blog',
 ] as const;
 const team = ['kubectl get namespace team -o name', 'namespace/team'] as const;
+const noteAt = (path: string) => [`kubectl exec notes -- cat ${path}`, 'kept'] as const;
+const note = noteAt('/note');
+const dockerNote = ['docker exec web cat /note', 'kept'] as const;
+const restarts = 'kubectl get pod notes -o jsonpath={..restartCount}';
 
 const rows: readonly Row[] = [
   ...ofRelease('37c7164', [
@@ -72,9 +100,14 @@ const rows: readonly Row[] = [
     { name: 'standInCommands', work: ['kubectl exec worker -- cat /tmp/note', 'kept'] },
     { name: 'versionedGates', work: team },
     { name: 'auditAndEncryptionChecks', work: team },
-    { name: 'signerRefusesBundle', work: ['kubectl get pods -l app=web -o name | wc -l', '1'] },
+    {
+      name: 'signerRefusesBundle',
+      isUnrecorded: true,
+      work: ['kubectl get pods -l app=web -o name | wc -l', '1'],
+    },
     {
       name: 'upgradeReplacesAddons',
+      isUnrecorded: true,
       work: ['kubectl -n kube-system get deploy coredns -o jsonpath={..limits.memory}', '300Mi'],
     },
     {
@@ -97,6 +130,67 @@ const rows: readonly Row[] = [
     // A probe's path has no first slash.
     { name: 'moreSpellings' },
   ]),
+  withScript('appArmorPaths', 'apparmor-volume'),
+  withScript('appArmorPaths', 'apparmor-comma'),
+  withScript('staticPodReferences', 'static-pod'),
+  withScript('nginxProxyCache', 'nginx-unprivileged'),
+  // The refused command would run for two minutes, and delay the next typed line.
+  {
+    name: 'heySlowsDown',
+    file: 'b20d641b/corrected/hey-refused.result',
+    mark: { solved: ['measure-one-pod', 'first-sale', 'scale-ahead', 'your-turn'] },
+  },
+  // A worker has the kubelet from a URL of a later version.
+  ...ofRelease('63f09cf5', [{ name: 'versionedBinaries', work: note }]),
+  ...ofRelease('b20d641b', [
+    // A command failed at once, and would now keep the terminal.
+    { name: 'commandNames', work: note },
+    { name: 'nodeRunsCode', work: note },
+    { name: 'nodeRunsCode-image', work: dockerNote },
+    { name: 'packagePrograms', work: note },
+    { name: 'postgresRootEntryPoint', work: dockerNote },
+    { name: 'stressOptions-package', work: note },
+    // A first attempt failed or was removed, and would now keep the name.
+    { name: 'drainDryRun', work: note },
+    { name: 'exGlobal', work: note },
+    { name: 'jsonManifests', work: note },
+    { name: 'laterImages', work: ['curl -s localhost:8080', 'kept'] },
+    { name: 'laterImages-addon', work: dockerNote },
+    { name: 'sigtermActions', work: note },
+    { name: 'upperCaseMethods', work: note },
+    // A container ran, and would now exit.
+    { name: 'kuardFeatures', work: noteAt('/tmp/note') },
+    { name: 'mongoData', work: noteAt('/tmp/note') },
+    { name: 'samplePages-agnhost', work: note },
+    { name: 'samplePages-podinfo', work: noteAt('/tmp/note') },
+    { name: 'sigtermActions-ignored', work: note },
+    { name: 'stressOptions', work: note },
+    { name: 'stressOptions-go', work: [restarts, '0'] },
+    { name: 'traefikEntryPoints', work: [restarts, '0 0'] },
+    // The learner did something else because a command failed.
+    { name: 'commandNames-git', work: note },
+    { name: 'minReadySecondsReset', work: ['kubectl exec deploy/web -- cat /note', 'kept'] },
+    // The example was edited by a line number.
+    {
+      name: 'exampleComments',
+      isRestorable: true,
+      work: ['kubectl get service frontend -o jsonpath={..port}', '8080'],
+    },
+    // `kill $(jobs -p)` left a port forward running.
+    { name: 'jobsInSubshells', work: [note[0], '1'] },
+    // The last statement drops the table.
+    {
+      name: 'psqlLastStatement',
+      work: ["kubectl exec db -- psql -U postgres -tAc 'select body from notes'", 'kept'],
+    },
+    // The guestbook is older than the Services, so it lacks their variables.
+    {
+      name: 'samplePages',
+      work: ['kubectl exec deploy/redis-leader -- redis-cli get guestbook', 'kept'],
+    },
+    // A refused patch would give the volume another class than its claim.
+    { name: 'strayNamespace', work: noteAt('/data/note') },
+  ]),
   ...ofRelease('681b9d90', [
     // The server has the route `/{*rest}`, which only express 5 knows.
     { name: 'express4', work: ['curl -s localhost:3000/a', 'kept'] },
@@ -110,7 +204,12 @@ const rows: readonly Row[] = [
   ]),
 ];
 
-const tables: readonly Record<string, string>[] = [corrections, startRules, markRules];
+const tables: readonly Record<string, string>[] = [
+  corrections,
+  restoredCorrections,
+  startRules,
+  markRules,
+];
 
 function printedBy(session: SessionFile, script: string): string {
   const { objects, lines } = printedOutcomeOf(session, script);
@@ -134,7 +233,7 @@ const raised = (session: SessionFile, revision: number): SessionFile => ({
 function forced(session: SessionFile, { name, actsAtBoot }: Row): SessionFile {
   const table = tables.find((each) => name in each)!;
   const release = table[name];
-  const isByInput = table === corrections && !actsAtBoot;
+  const isByInput = table !== startRules && table !== markRules && !actsAtBoot;
   // No other correction has a revision between two releases.
   const revision = revisionOf(session.book) + (isByInput ? 0.5 : 0);
   Object.assign(revisions, { forced: revision });
@@ -150,32 +249,92 @@ test('every correction has a file', () => {
   expect(new Set(rows.map(({ name }) => name))).toEqual(new Set(tables.flatMap(Object.keys)));
 });
 
-describe.each(rows.filter(({ work }) => work))('$name', (row) => {
+describe.each(rows.filter(({ work }) => work))('$name in $file', (row) => {
   const [script, output] = row.work!;
 
-  test('its session opens whole', () => {
-    const { session, differences } = openInLaterRelease(readResult(row.file));
+  test('it opens whole, and with the correction its work is lost and reported', () => {
+    const saved = readResult(row.file);
+    const { session, engine, differences } = openInLaterRelease(saved);
     expect(differences).toEqual([]);
     expect(printedBy(session, script)).toBe(output);
-  });
 
-  test('with the correction, the migration cannot restore its work', () => {
-    const { session } = openInLaterRelease(forced(readResult(row.file), row));
-    expect(printedBy(session, script)).not.toBe(output);
+    // The saved state of this release holds more than the file's.
+    engine.advance(Math.max(session.until, engine.now));
+    const record = { ...withSavedState(session, engine).record!, book: saved.record?.book ?? {} };
+    const corrected = forced({ ...saved, record }, row);
+    const opened = openInLaterRelease(corrected);
+    expect(printedBy(row.isRestorable ? migrated(corrected) : opened.session, script)).not.toBe(
+      output,
+    );
+    expect(opened.differences.length > 0).toBe(!row.isUnrecorded);
   });
+});
+
+test.each([
+  ['static-pod', { what: 'stopped', object: 'Pod default/site-worker-1' }],
+  ['nginx-unprivileged', { what: 'unchecked', object: 'Pod default/site' }],
+])('the saved state of 1.0.0 shows the loss in %s', (name, difference) => {
+  const row = rows.find(({ file }) => file.endsWith(name))!;
+  expect(openInLaterRelease(forced(readResult(row.file), row)).differences).toEqual([difference]);
+});
+
+test('a static Pod keeps running when its history is continued', () => {
+  const saved = readResult('b20d641b/corrected/static-pod');
+  const raise = {
+    at: saved.until + 1,
+    input: { type: 'revision', revision: currentRevision },
+  } as const;
+  const script = `ssh worker-1 sudo touch /etc/kubernetes/manifests/site.yaml; sleep 60
+    curl -so /dev/null -w '%{http_code}' worker-1:8088`;
+  expect(printedBy({ ...saved, inputs: [...saved.inputs, raise] }, script)).toBe('200');
+});
+
+test('a history that 1.2.0 continued replays as it did there', () => {
+  // Its Pod got an image that 1.0.0 lacked, and the learner then wrote a file in it.
+  const saved = readResult('266323ca/corrections/continued');
+  const { isHistorySame, session } = migrateSession(
+    saved,
+    (history) => new HeadlessEngine({ ...history, descriptions }),
+  );
+  expect(isHistorySame).toBe(true);
+  expect(printedBy(session, note[0])).toBe(note[1]);
+});
+
+test('a history that 1.2.0 only opened gets its work back', () => {
+  const { session } = openInLaterRelease(readResult('266323ca/corrections/opened'));
+  expect(printedBy(session, "curl -so /dev/null -w '%{http_code}' worker-1:8088")).toBe('200');
+});
+
+test.each([
+  ['37c7164/unaffected/metrics-server', 'kubectl top nodes --no-headers | wc -l', '3'],
+  ['37c7164/unaffected/local-path', ...noteAt('/data/note')],
+  ['b20d641b/unaffected/json-with-comma', ...note],
+  ['b20d641b/unaffected/later-gate', ...note],
+  ['b20d641b/unaffected/default-roles', ...note],
+  [
+    'b20d641b/unaffected/old-ingress-controller',
+    "kubectl exec deploy/web -- curl -so /dev/null -w '%{http_code}' ingress-nginx-controller.ingress-nginx",
+    '200',
+  ],
+  ['b20d641b/unaffected/moved-etcd', 'kubectl get namespaces -o name | wc -l', '5'],
+])('%s opens whole without a correction', (file, script, output) => {
+  const { session, differences } = openInLaterRelease(readResult(file));
+  expect(differences).toEqual([]);
+  expect(printedBy(session, script)).toBe(output);
 });
 
 describe.each(rows.filter(({ work }) => !work))('$name', (row) => {
   const result = readResult(row.file);
+  const { mark = result.mark } = row;
 
   test('its result keeps its mark', () => {
     // A rule for marks must not follow a raised revision.
     const played = row.name in markRules ? raised(result, currentRevision) : result;
-    expect(markOf(played, row)).toEqual(result.mark);
+    expect(markOf(played, row)).toEqual(mark);
   });
 
   test('with the correction, its mark changes', () => {
-    expect(markOf(forced(result, row), row)).not.toEqual(result.mark);
+    expect(markOf(forced(result, row), row)).not.toEqual(mark);
   });
 });
 

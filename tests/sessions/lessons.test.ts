@@ -7,11 +7,14 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { descriptions } from '../../src/cli/descriptions.ts';
 import { verifySolvedSteps } from '../../src/worker/sessions/verify-result.ts';
-import { examFileIn, examOf, judgeExam } from '../../src/cli/lesson-results/exam-results.ts';
-import { printResults } from '../../src/cli/lesson-results/results.ts';
+import { Subjects } from '../../src/cli/lesson-results/subjects.ts';
+import type { ExamFile } from '../../src/lesson/exam/exam-file.ts';
+import { parseExamFile } from '../../src/lesson/exam/read-exam-file.ts';
+import { judgeSession } from '../../src/worker/sessions/judge-session.ts';
+import { resultsOf } from '../lessons/printed-results.ts';
 import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/results/result.ts';
@@ -42,22 +45,16 @@ describe('a lesson that was finished with cd656bc still has all its steps solved
   });
 });
 
-/** Returns the table that `lesson results --verify` prints, and expects that it succeeds. */
+/** Returns the table that `lesson results` prints, and expects that it succeeds. */
 async function verifiedResults(...files: string[]): Promise<string> {
-  let printed = '';
-  const out = vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
-    printed += String(text);
-    return true;
-  });
-  onTestFinished(() => out.mockRestore());
-  const code = await printResults(files.map(pathOf), { folders: ['lessons'], isVerified: true });
+  const { code, printed } = await resultsOf(files.map(pathOf));
   // Such a row has the stored mark, whatever the replay gave.
   expect(printed).not.toMatch(/(?<!help \()not verified/i);
   expect(code).toBe(0);
   return printed;
 }
 
-describe('`lesson results --verify` gives the same mark', () => {
+describe('`lesson results` gives the same mark', () => {
   const pack = `${formats}/pack.json`;
   const inClass = `${formats}/classroom/learners/4e68ac6fbbce/sessions`;
   test.each([
@@ -127,14 +124,16 @@ test.each([
 describe('an exam that was handed in with 63f09cf5', () => {
   function openExam(id: string) {
     const file = pathOf(`${formats}/${id}.exam.json`);
-    const handedIn = examFileIn(file, readFileSync(file, 'utf8'))!;
-    return { file, handedIn, exam: examOf(file, handedIn, ['lessons']) };
+    const handedIn = parseExamFile(readFileSync(file, 'utf8')) as ExamFile;
+    return { handedIn, exam: new Subjects(['lessons']).exam(handedIn)! };
   }
 
   test('earns the same points for each task', () => {
-    const { file, handedIn, exam } = openExam('ckad-1');
-    const scores = judgeExam(file, handedIn, exam, false);
-    const points = exam.tasks.map(({ id }, index) => [index + 1, scores[id]?.points]);
+    const { handedIn, exam } = openExam('ckad-1');
+    const points = exam.tasks.map((task, index) => {
+      const session = handedIn.sessions[task.id];
+      return [index + 1, session && judgeSession(session, task, descriptions).points];
+    });
     expect(Object.fromEntries(points)).toEqual({ 1: 6, 7: 7, 9: 5 });
   });
 

@@ -15,6 +15,7 @@ function move(world: string, script: string) {
   const { session, report } = finish(moveWork(history, definition.openAt + 150_000));
   const stored = readSession(JSON.parse(JSON.stringify(session)));
   expect(revisionOf(stored.book)).toBe(currentRevision);
+  expect(stored.world).toMatch(/@\d+\.\d+\.\d+$/);
   return { report, run: continueSession(stored) };
 }
 

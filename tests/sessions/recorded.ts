@@ -32,12 +32,19 @@ export interface RecordedSession {
   readonly play: (session: SessionFile) => Outcome;
 }
 
+/** A command of several lines, whose later lines are indented, is the session's one script. */
+const readCommands = (text: string): string[] =>
+  text
+    .replace(/^(\d+) .*(\n {2}.*)+/m, '$1 script 1')
+    .trimEnd()
+    .split('\n');
+
 export function readRecorded(release: string, name: string): RecordedSession {
   const stem = join(import.meta.dirname, release, name);
   const read = (end: string) => readFileSync(`${stem}.${end}`, 'utf8');
   const session = parseSession(read('json'));
   if (isSessionProblem(session)) throw new Error(session.detail);
-  const commands = read('commands.txt').trimEnd().split('\n');
+  const commands = readCommands(read('commands.txt'));
   if (!existsSync(`${stem}.after.sh`))
     return { session, outcome: { commands, ...readState(read('state.txt')) }, play: outcomeOf };
   const script = readFileSync(join(import.meta.dirname, 'state.sh'), 'utf8') + read('after.sh');
@@ -74,6 +81,8 @@ export function comparable({ commands, objects, ...rest }: Outcome, typedIn: Ses
     ),
     // A random suffix may differ, unless the user typed it.
     objects: objects
+      // The cloud provider's own objects may change.
+      .filter((line) => !line.includes(' nginx-gateway '))
       .map((line) =>
         line.replace(/(\S+-)([b-df-hj-np-tv-xz2-9]{5})(?= )/, (name, stem: string) =>
           typed.includes(name) ? name : `${stem}?????`,

@@ -17,9 +17,6 @@ export const lessonGuide: Guide = {
   get task() {
     return world.lessonId;
   },
-  get ignoresSharedDrafts() {
-    return parseTaskName(world.lessonId ?? '') !== undefined;
-  },
   get step() {
     if (world.lesson === undefined) return undefined;
     const { id, step } = world.lesson;

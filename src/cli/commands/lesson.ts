@@ -28,6 +28,7 @@ import { isIncident } from '../../lesson/incident/selection.ts';
 import { allIncidents, hasIncidents, incidentsToCheck } from '../lesson/incidents.ts';
 import { describeSystemError } from '../files.ts';
 import { readSessionFile } from '../open-world.ts';
+import { zipNameDecoder } from '../zip-names.ts';
 
 /** The number of seeds for `--all`. */
 const allSeeds = 20;
@@ -137,14 +138,18 @@ async function results(
   const named = isCsv ? requested.find((file) => /\.csv$/i.test(file)) : undefined;
   const files = requested.filter((file) => file !== named);
   if (files.length === 0) throw new UsageError(`usage: kubarium ${usages.lesson.usage}`);
-  const struggles = textFlag(args, 'struggles');
-  // A shell may have put a learner's file here.
-  if (struggles !== undefined && !/\.csv$/i.test(struggles))
-    throw new UsageError('--struggles needs the name of a file that ends in .csv');
+  const [gradebook, struggles] = ['gradebook', 'struggles'].map((flag) => {
+    const file = textFlag(args, flag);
+    // A shell may have put a learner's file here.
+    if (file !== undefined && !/\.csv$/i.test(file))
+      throw new UsageError(`--${flag} needs the name of a file that ends in .csv`);
+    return file;
+  });
   const { printResults } = await import('../lesson-results/results.ts');
   return await printResults(files, {
     folders: [folder, bundledLessons()],
-    isVerified: args.flags['verify'] === true || struggles !== undefined,
+    decodeName: await zipNameDecoder(args),
+    gradebook,
     struggles,
     csv: isCsv ? (named ?? (process.stdout.isTTY ? 'results.csv' : '-')) : undefined,
   });

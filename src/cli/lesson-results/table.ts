@@ -1,5 +1,7 @@
 /** Formats the marks as a table for the terminal. */
 import type { ExamMark } from '../../lesson/exam/exam-mark.ts';
+import { percentOf } from '../../lesson/gradebook/table-csv.ts';
+import { type Cell, isVerified, type Table } from '../../lesson/gradebook/table.ts';
 import { describeHelp } from '../../lesson/results/describe-help.ts';
 import { describeMarkReview } from '../../lesson/results/mark-review.ts';
 import {
@@ -23,7 +25,7 @@ export function tableCells(row: ResultRow, sets: SetGroups): string[] {
   const status = statusOfRow(row);
   const notes = [
     status === undefined && 'not marked',
-    status === 'unverified' && 'NOT VERIFIED',
+    status !== undefined && !isVerified({ id: '', row }) && 'NOT VERIFIED',
     exam && describeExam(exam),
     notesOf(row, sets),
     mark?.review && `review: ${describeMarkReview(mark.review)}`,
@@ -37,7 +39,7 @@ export function tableCells(row: ResultRow, sets: SetGroups): string[] {
     mark && isGraded(mark)
       ? `${mark.score.points} of ${mark.score.maxPoints} points`
       : mark
-        ? `${mark.solved} of ${mark.steps ?? '?'}`
+        ? `${mark.solved} of ${mark.score.maxPoints}`
         : exam
           ? `${exam.points} of ${exam.maxPoints}`
           : '-',
@@ -59,6 +61,32 @@ function describeExam(mark: ExamMark): string {
   );
   return [result, mode, domains.join(', ')].join('; ');
 }
+
+/** Returns the table of learners by tasks. It leaves out the tasks that nobody has handed in. */
+export function formatGradebook(table: Table): string {
+  const { columns, rows, maxTotal } = table;
+  const begun = columns.filter((_, i) => rows.some(({ cells }) => cells[i]?.files.length));
+  const headings = begun.map(
+    ({ work, points, kind }) =>
+      `${sanitize(work.lesson)} (of ${points}${kind === 'required' ? '' : ', not in the total'})`,
+  );
+  const lines = [
+    ['LEARNER', 'NUMBER', `TOTAL (of ${maxTotal})`, 'PERCENT', ...headings],
+    ...rows.map((row) => [
+      ...[row.learner.name, row.learner.id ?? '-'].map(sanitize),
+      ...[String(row.total), String(percentOf(row, table) ?? '-')],
+      ...row.cells.filter(({ column }) => begun.includes(column)).map(describeCell),
+    ]),
+  ];
+  return lines.map(rowFormatter(lines)).join('');
+}
+
+const describeCell = ({ points, state, isLate }: Cell): string =>
+  [
+    points ?? (state === 'unmarked' ? 'not marked' : '-'),
+    ...(state === 'unverified' ? ['not verified'] : []),
+    ...(isLate ? ['late'] : []),
+  ].join(', ');
 
 /** Returns a function that formats one row, in columns that are wide enough for `rows`. */
 export function rowFormatter(

@@ -15,6 +15,9 @@ export function assignmentIdOf(yaml: string, words: string): string {
   return `assignment-${hexDigest(bytesOf(JSON.stringify([lesson, words]))).slice(0, 12)}`;
 }
 
+/** Far more than the page writes. A longer text could take hours to parse. */
+const maxCarriedLength = 2 ** 20;
+
 /** Returns the text of a pack with the assignment that a result carries, unless its files have another id. */
 export function carriedPack(resultText: string, id: string): string | undefined {
   try {
@@ -25,7 +28,7 @@ export function carriedPack(resultText: string, id: string): string | undefined 
     const wordsPath = paths.find((path) => path in given) ?? '';
     const [yaml, words] = [given[yamlPath], given[wordsPath]];
     if (typeof yaml !== 'string' || typeof words !== 'string') return undefined;
-    if (assignmentIdOf(yaml, words) !== id) return undefined;
+    if (yaml.length > maxCarriedLength || assignmentIdOf(yaml, words) !== id) return undefined;
     const files = { [yamlPath]: yaml, [wordsPath]: words };
     const pack: LessonPack = { format: 'kubarium-lessons', version: 1, lessons: [id], files };
     return JSON.stringify(pack);

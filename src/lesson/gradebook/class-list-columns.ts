@@ -1,6 +1,7 @@
 /** Finds the columns of a class list, by their headings or else by their content. */
-import type { Sheet } from '../../lib/spreadsheet/read-spreadsheet.ts';
 import { wordsOf } from './name-forms.ts';
+
+export type Sheet = readonly (readonly string[])[];
 
 export interface ListColumns {
   /** The column of the whole name, or those of the given name and the family name. */

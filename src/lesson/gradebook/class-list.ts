@@ -1,10 +1,4 @@
-/** Reads a class list: a spreadsheet's file, a learning platform's export, or pasted text. */
-import { decodeTextFile } from '../../api/text-file.ts';
-import {
-  readSpreadsheet,
-  type Sheet,
-  type SpreadsheetProblem,
-} from '../../lib/spreadsheet/read-spreadsheet.ts';
+/** Finds the learners in a class list: a spreadsheet, a learning platform's export, or pasted cells. */
 import {
   isEmail,
   isNumber,
@@ -12,6 +6,7 @@ import {
   layoutByHeadings,
   type ListColumns,
   type ListLayout,
+  type Sheet,
   withoutTitles,
 } from './class-list-columns.ts';
 import type { ListedLearner } from './learner.ts';
@@ -19,7 +14,17 @@ import { plainId, wordsOf } from './name-forms.ts';
 
 export const classListLimits = { bytes: 4 * 2 ** 20, learners: 1_000, cellLength: 100 } as const;
 
-export type ClassListProblem = SpreadsheetProblem | 'too-large' | 'too-many' | 'no-names';
+/**
+ * `format`: a binary .xls, .ods or PDF file, for example. `encoding`: the text is invalid in the chosen
+ * encoding. `quotes`: a cell of a CSV file starts with a quote, but does not end with one.
+ */
+export type ClassListProblem =
+  | 'format'
+  | 'encoding'
+  | 'quotes'
+  | 'too-large'
+  | 'too-many'
+  | 'no-names';
 
 /** Something that the teacher should check. */
 export type ClassListNote =
@@ -44,13 +49,9 @@ const notALearner =
   /^(points possible|student, test|test student|(grand )?total|average|sum|count|overall average)\b|^(合计|总计|总人数|平均|备注)|[:：]/i;
 const roundedNumber = /^\d(?:[.,]\d+)?e\+\d+$/i;
 
-export function readClassList(
-  bytes: Uint8Array,
+export function findClassList(
+  read: readonly Sheet[],
 ): ClassList | { readonly problem: ClassListProblem } {
-  if (bytes.length > classListLimits.bytes) return { problem: 'too-large' };
-  const text = decodeTextFile(bytes);
-  const read = readSpreadsheet(bytes, typeof text === 'string' ? text : undefined);
-  if (typeof read === 'string') return { problem: read };
   const sheets = read.map(cleanSheet).map(withoutTitles);
   // Titles and totals take a few rows.
   if (sheets.some(({ length }) => length > 2 * classListLimits.learners))
@@ -81,7 +82,7 @@ const cleanCell = (cell: string): string =>
     .replaceAll(/\p{Cf}/gu, '')
     .replaceAll(/[\s\p{C}]+/gu, ' ')
     .trim()
-    .replace(/^="(.*)"$|^['#](?=\w)/, '$1')
+    .replace(/^=?"(.*)"$|^['#](?=\w)/, '$1')
     .slice(0, classListLimits.cellLength);
 
 function listOf(sheet: Sheet, { start, blocks, isGuessed }: ListLayout): ClassList {

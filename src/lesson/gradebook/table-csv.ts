@@ -1,5 +1,5 @@
 /** A gradebook as a CSV file, and the notes on its marks. */
-import { formatCsv } from '../../lib/formats/csv.ts';
+import { type CsvCell, formatCsv } from '../../lib/formats/csv.ts';
 import { shortList } from '../results/mark-notes.ts';
 import { englishVerdicts } from '../results/mark-review.ts';
 import { oneLine, sanitize, statusOfRow } from '../results/result-row.ts';
@@ -26,6 +26,7 @@ export const englishTableWords = {
   missing: 'missing',
   overridden: 'set by the teacher',
   late: 'late',
+  timeUnknown: 'time unknown: the file has only that of a command after the mark',
   copy: 'same history as another learner',
   contradicted: 'the replay gives less than the file claims',
   practice: 'practice mode',
@@ -46,6 +47,7 @@ export function cellNotes(cell: Cell, words: TableWords = englishTableWords): st
     state !== 'verified' && state !== 'open' && words[state],
     override && oneLine(override.note),
     cell.isLate && words.late,
+    cell.isTimeUnknown && words.timeUnknown,
     cell.isCopy && words.copy,
     counted && statusOfRow(counted.row) === 'contradicted' && words.contradicted,
     (isGivenUp || help?.used.some((step) => step.help['give-up'])) && words.gaveUp,
@@ -70,8 +72,11 @@ export const rowNotes = (row: TableRow, words: TableWords = englishTableWords): 
 export const percentOf = ({ total }: TableRow, { maxTotal }: Table): number | undefined =>
   maxTotal > 0 ? Math.round((1000 * total) / maxTotal) / 10 : undefined;
 
-/** Returns one row for each learner. A task without a mark has an empty cell. */
-export function gradebookCsv(table: Table, words: TableWords = englishTableWords): string {
+export const gradebookCsv = (table: Table, words?: TableWords): string =>
+  formatCsv(gradebookRows(table, words));
+
+/** Returns the headings, and one row for each learner. A task without a mark has an empty cell. */
+export function gradebookRows(table: Table, words: TableWords = englishTableWords): CsvCell[][] {
   const headingOf = ({ title, points, kind }: Column): string => {
     const heading = words.outOf(oneLine(title), points);
     return kind === 'required' ? heading : words.notInTotal(heading);
@@ -89,7 +94,7 @@ export function gradebookCsv(table: Table, words: TableWords = englishTableWords
     ];
   };
   const isOpen = ({ state }: Cell): boolean => state === 'unverified' || state === 'unmarked';
-  return formatCsv([
+  return [
     [
       ...[words.name, words.number, words.email, ...table.columns.map(headingOf)],
       ...[words.outOf(words.total, table.maxTotal), words.percent, words.allVerified, words.notes],
@@ -105,5 +110,5 @@ export function gradebookCsv(table: Table, words: TableWords = englishTableWords
         notesOf(row).join(' | '),
       ];
     }),
-  ]);
+  ];
 }

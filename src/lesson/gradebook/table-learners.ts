@@ -36,6 +36,8 @@ export interface Roster {
   /** The key of each file's learner, by the file's id. */
   readonly owners: ReadonlyMap<string, string>;
   readonly questions: readonly NameQuestion[];
+  /** Returns the key of the row for a learner who was given a mark by hand. */
+  readonly rowOfMarked: (learner: ListedLearner) => string | undefined;
 }
 
 const fold = (text = ''): string =>
@@ -58,16 +60,23 @@ export function findAgain(
   return match.is === 'sure' ? learners.find((each) => each.key === match.key) : undefined;
 }
 
-/** @param list the class list; empty if there is none. */
+/**
+ * @param list the class list; empty if there is none.
+ * @param marked the learners with a mark by hand. Each has a row, whatever the list and the files say.
+ */
 export function rosterOf(
   files: readonly SentFile[],
   list: readonly ListedLearner[],
   decisions: readonly Owner[] = [],
+  marked: readonly ListedLearner[] = [],
 ): Roster {
   const senders = new Map(files.map(({ sender }) => [keyOfSender(sender), sender]));
   const ownRows = rowsOfSenders(senders);
+  // Only the path may tell two senders of one name apart.
+  const keyOfFile = (sender: Sender): string => `${keyOfSender(sender)}\n${sender.path}`;
+  const sent = new Map(files.map(({ sender }) => [keyOfFile(sender), sender]));
   const matches = new Map(
-    list.length === 0 ? [] : [...senders].map(([key, sender]) => [key, matchLearner(sender, list)]),
+    list.length === 0 ? [] : [...sent].map(([key, sender]) => [key, matchLearner(sender, list)]),
   );
   const decided = new Map(
     decisions.flatMap(({ of, learner, isUnlisted }) => {
@@ -79,19 +88,34 @@ export function rosterOf(
   const others = new Map<string, ListedLearner>();
   const owners = new Map<string, string>();
   const questions = new Map<string, NameQuestion>();
+  /** The learner of each sender whose work has left their own row, by that row's key. */
+  const moved = new Map<string, ListedLearner>();
   for (const { id, sender, isUnreadable } of files) {
     const senderKey = keyOfSender(sender);
-    const match = matches.get(senderKey);
+    const match = matches.get(keyOfFile(sender));
     const known =
       decided.get(id) ??
       decided.get(senderKey) ??
       (match?.is === 'sure' ? listed.get(match.key) : undefined);
-    const learner = known ?? (ownRows.get(senderKey) as ListedLearner);
+    const ownRow = ownRows.get(senderKey) as ListedLearner;
+    const learner = known ?? ownRow;
     owners.set(id, learner.key);
     if (isUnreadable) continue;
+    if (known && !decided.has(id)) moved.set(ownRow.key, known);
     if (!listed.has(learner.key)) others.set(learner.key, learner);
     if (known === undefined && match !== undefined && match.is !== 'sure')
       questions.set(senderKey, { senderKey, sender, match, learner });
+  }
+  const markedRows = new Map<string, string>();
+  for (const learner of new Map(marked.map((each) => [keyOfMarked(each), each])).values()) {
+    const row =
+      others.get(learner.key) ??
+      moved.get(learner.key) ??
+      findAgain(learner, list) ??
+      findAgain(learner, [...others.values()]) ??
+      learner;
+    if (!listed.has(row.key)) others.set(row.key, row);
+    markedRows.set(keyOfMarked(learner), row.key);
   }
   const byName = [...others.values()].toSorted((a, b) => (fold(a.name) < fold(b.name) ? -1 : 1));
   return {
@@ -99,8 +123,11 @@ export function rosterOf(
     unlisted: new Set(list.length === 0 ? [] : others.keys()),
     owners,
     questions: [...questions.values()],
+    rowOfMarked: (learner) => markedRows.get(keyOfMarked(learner)),
   };
 }
+
+const keyOfMarked = ({ key, name }: ListedLearner): string => `${key}\n${name}`;
 
 /** Returns the row of each sender by their own words. Only different numbers separate senders of one name. */
 function rowsOfSenders(senders: ReadonlyMap<string, Sender>): Map<string, ListedLearner> {

@@ -44,7 +44,12 @@ function tableOf(
     hasPlan = true,
   } = {},
 ) {
-  const roster = rosterOf(files, list, owners);
+  const roster = rosterOf(
+    files,
+    list,
+    owners,
+    overrides.map(({ learner }) => learner),
+  );
   const times = { dayOf: (at: string) => at.slice(0, 10), today: '2027-03-10' };
   const input = { roster, files, overrides, titleOf: (id: string) => id.toUpperCase(), ...times };
   return { roster, ...buildTable({ ...input, plan: hasPlan ? plan : undefined }) };
@@ -61,6 +66,17 @@ describe('the mark of a cell', () => {
   it('is late only if no equal result was on time', () => {
     const [onTime, late] = [7, 8].map((day) => file(ada.name, 'web', 3, { day }));
     expect([[late], [late, onTime]].map((files) => firstCell(files).isLate)).toEqual([true, false]);
+  });
+
+  it('is not late while the equal result that was on time waits for its replay', () => {
+    const onTime = file(ada.name, 'web', 3, { day: 7, isReplayed: false });
+    expect(firstCell([onTime, file(ada.name, 'web-2', 3, { day: 8 })]).isLate).toBe(false);
+  });
+
+  it('is late if more was earned after the due date, and never without points', () => {
+    const work = (points: number, day: number) => file(ada.name, 'web', points, { day });
+    const cells = [[work(2, 7), work(3, 8)], [work(0, 8)]].map((files) => firstCell(files));
+    expect(cells.map(({ isLate }) => isLate)).toEqual([true, false]);
   });
 
   it('is not verified while a higher claim waits, and an earlier replay replaces that claim', () => {
@@ -95,6 +111,44 @@ describe('the mark of a cell', () => {
   });
 });
 
+describe('a mark by hand stays in the table and the CSV file', () => {
+  const mark = (column: string, lesson: string, more = {}): Override => ({
+    ...{ learner: ada, column, work: { lesson }, points: 3, maxPoints: 5, note: 'seen' },
+    ...more,
+  });
+  const shown = (...given: Parameters<typeof tableOf>) => {
+    const table = tableOf(...given);
+    expect(gradebookCsv(table)).toContain('set by the teacher, seen');
+    return table.rows.flatMap(({ learner, cells, total }) =>
+      cells.flatMap(({ override, column, points }) =>
+        override ? [[learner.name, column.id, points, total]] : [],
+      ),
+    );
+  };
+
+  it.each([
+    ['was removed', mark('d', 'old'), ['d', 3, 0]],
+    ['is in no plan', mark('x', 'gone'), ['work:gone', 3, 0]],
+    ['has become a demo', mark('demo', 'demo'), ['work:demo', 3, 0]],
+    ['has the id of another task of this plan', mark('a', 'gone'), ['work:gone', 3, 0]],
+    ['was reworded', mark('a', 'web'), ['a', 6, 6]],
+    ['has no full mark', mark('b', 'helm', { maxPoints: 0 }), ['b', 3, 0]],
+  ])('if its task %s', (_, override, cell) => {
+    expect(shown([], { overrides: [override] })).toEqual([[ada.name, ...cell]]);
+  });
+
+  it.each([[[ming]], [[]]])('if the class list loses its learner (case %#)', (list) => {
+    expect(shown([], { list, overrides: [mark('a', 'web')] })).toEqual([[ada.name, 'a', 6, 6]]);
+  });
+
+  it('if its sender is identified later', () => {
+    const files = [file('Ada Lovelase', 'web', 1)];
+    const overrides = [mark('a', 'web', { learner: tableOf(files).rows[2].learner })];
+    const owners = [{ of: keyOfSender(files[0].sender), learner: ada }];
+    expect(shown(files, { owners, overrides })).toEqual([[ada.name, 'a', 6, 6]]);
+  });
+});
+
 it("a cell's notes name a watched solution and the review's verdict", () => {
   const work = file(ada.name, 'web', 4);
   const help = { used: [{ step: 'task', help: { show: 1 } }] };
@@ -112,6 +166,15 @@ describe('the rows', () => {
     const answered = tableOf(files, { owners, list: [ming, { key: 'new', name: ada.name }] });
     expect(answered.rows.map(({ total }) => total)).toEqual([0, 10]);
     expect(answered.roster.questions).toEqual([]);
+  });
+
+  it('separate two senders of one name by the numbers in their folders', () => {
+    const list = ['2027001', '2027002'].map((id) => ({ key: id, name: '张伟', id }));
+    const files = list.map(({ id }, i) => ({
+      ...file('张伟', 'web', i + 1),
+      sender: { name: '张伟', id: undefined, path: `${id}-张伟.zip/work.json` },
+    }));
+    expect(tableOf(files, { list }).rows.map(({ total }) => total)).toEqual([2.5, 5]);
   });
 
   it('without a list join equal names, unless their numbers differ', () => {
@@ -136,8 +199,8 @@ it('the CSV file has every learner, and totals of only the required tasks', () =
   ];
   expect(gradebookCsv(tableOf(files)).split('\r\n')).toEqual([
     '\ufeff"Name","Student number","Email","WEB-2 (of 10)","HELM (of 4), not in the total","SET (of 30)","OLD (of 5), not in the total","OTHER (of 4), not in the total","Total (of 40)","Percent","All marks verified","Notes"',
-    '"Ada Lovelace","\t007","ada@school.example",7.5,4,,5,,7.5,18.8,"no","WEB-2: not verified, late"',
-    '"王小明","\t008",,,,,,,0,0,,"no file handed in"',
+    '"Ada Lovelace","007","ada@school.example",7.5,4,,5,,7.5,18.8,"no","WEB-2: not verified, late"',
+    '"王小明","008",,,,,,,0,0,,"no file handed in"',
     `"'=1+1",,,,,,,2,0,0,"yes","not in the class list | missing: WEB-2"`,
     '',
   ]);

@@ -1,9 +1,10 @@
 /** A gradebook: the marks of learners by tasks, on the page and in the terminal. */
 import { groupFiles } from '../../lib/import/listing.ts';
+import { latenessOf } from '../plan/lateness.ts';
 import { type CoursePlan, isWorkOfTask, type PlanTask, type WorkName } from '../plan/plan.ts';
 import { type ResultRow, statusOfRow } from '../results/result-row.ts';
 import type { ListedLearner } from './learner.ts';
-import { findAgain, type Roster } from './table-learners.ts';
+import type { Roster } from './table-learners.ts';
 
 export interface Score {
   readonly points: number;
@@ -57,6 +58,8 @@ export interface Cell<File extends GradedFile = GradedFile> {
   /** `unmarked`: there are files, but none has a mark. `open`: there is none, and the task is optional or not due yet. */
   readonly state: 'verified' | 'unverified' | 'overridden' | 'unmarked' | 'missing' | 'open';
   readonly isLate: boolean;
+  /** Whether the files cannot show if the mark was earned in time. */
+  readonly isTimeUnknown: boolean;
   /** Whether another learner has the same history. */
   readonly isCopy: boolean;
 }
@@ -92,9 +95,11 @@ export interface TableInput<File extends GradedFile> {
 
 const roundPoints = (points: number): number => Math.round(100 * points) / 100;
 
-/** Returns a file's points as they are shown in its column. */
+/** Returns points as they are shown in a column. Without a full mark, nothing can be scaled. */
 function pointsIn(column: Column, score: Score | undefined): number | undefined {
-  return score && roundPoints((column.points * score.points) / (score.maxPoints || 1));
+  if (score === undefined) return undefined;
+  const { points, maxPoints } = score;
+  return roundPoints(column.points && maxPoints ? (column.points * points) / maxPoints : points);
 }
 
 /** Whether a replay gave a file's mark. Questions need none. */
@@ -109,16 +114,21 @@ export function scoreOf(file: GradedFile): Score | undefined {
   return isVerified(file) ? own : (file.earlierScore ?? own);
 }
 
+/** Returns the part of the full mark that a file has, or -1 if it has no mark. */
+export function shareOf(file: GradedFile): number {
+  const score = scoreOf(file);
+  return score === undefined ? -1 : score.points / (score.maxPoints || 1);
+}
+
 export function buildTable<File extends GradedFile>(input: TableInput<File>): Table<File> {
   const { roster, files, overrides = [], dayOf, today } = input;
   const columns = columnsOf(input);
   const ofLearner = groupFiles(files, ({ id }) => [roster.owners.get(id)]);
   const overridden = new Map(
-    overrides.map((override) => {
-      const column = columns.find(({ id }) => id === override.column);
-      const { id } = column ?? columnsWith(columns, override.work)[0] ?? {};
-      return [`${findAgain(override.learner, roster.learners)?.key}\n${id}`, override];
-    }),
+    overrides.map((override) => [
+      `${roster.rowOfMarked(override.learner)}\n${columnOfOverride(columns, override)?.id}`,
+      override,
+    ]),
   );
   const places = new Map(files.map((file) => [file, columnsWith(columns, workOf(file))]));
   const begun = new Set([...places.values()].flat());
@@ -169,12 +179,32 @@ function columnsWith(columns: readonly Column[], work: WorkName): Column[] {
     : columns.filter((column) => !column.task && column.work.lesson === work.lesson);
 }
 
-function columnsOf({ plan, files, titleOf }: TableInput<GradedFile>): Column[] {
+/** An assignment or an exam keeps its task's id when it is edited. Another plan uses that id for another task. */
+function columnOfOverride(
+  columns: readonly Column[],
+  { column, work }: Override,
+): Column | undefined {
+  const fitting = columnsWith(columns, work);
+  const isEdited = ({ id, task }: Column): boolean =>
+    id === column &&
+    (task?.kind === 'exam'
+      ? task.exam === work.lesson
+      : [task?.lesson, work.lesson].every((lesson) => lesson?.startsWith('assignment-')));
+  return (
+    fitting.find(({ id }) => id === column) ??
+    fitting.find(({ task }) => task) ??
+    columns.find(isEdited) ??
+    fitting[0]
+  );
+}
+
+/** Every task of the plan has a column, and so has all other work with a file or a mark by hand. */
+function columnsOf({ plan, files, overrides = [], titleOf }: TableInput<GradedFile>): Column[] {
+  const most = (scores: readonly (Score | undefined)[]): number =>
+    scores.reduce((points, score) => Math.max(points, score?.maxPoints ?? 0), 0);
   const fullMark = (isOfColumn: (work: WorkName) => boolean): number =>
-    files.reduce(
-      (most, file) => Math.max(most, (isOfColumn(workOf(file)) && scoreOf(file)?.maxPoints) || 0),
-      0,
-    );
+    most(files.filter((file) => isOfColumn(workOf(file))).map(scoreOf)) ||
+    most(overrides.filter(({ work }) => isOfColumn(work)));
   const columnOf = (task: PlanTask, kind: Column['kind']): Column => {
     const work =
       task.kind === 'exam' ? { lesson: task.exam, seed: task.seed } : { lesson: task.lesson };
@@ -186,9 +216,10 @@ function columnsOf({ plan, files, titleOf }: TableInput<GradedFile>): Column[] {
       .filter(({ kind }) => kind !== 'demo')
       .map((task) => ({ ...columnOf(task, task.points > 0 ? 'required' : 'optional'), week, due })),
   );
-  const unplanned = files
-    .map(workOf)
-    .filter((work) => work.lesson !== '' && columnsWith(current, work).length === 0);
+  const unplanned = [
+    ...files.map(workOf).filter((work) => work.lesson && columnsWith(current, work).length === 0),
+    ...overrides.flatMap((each) => (columnOfOverride(current, each) ? [] : each.work)),
+  ];
   const retired = (plan?.retired ?? [])
     .filter((task) => unplanned.some((work) => isWorkOfTask(task, work)))
     .map((task) => columnOf(task, 'extra'));
@@ -214,7 +245,12 @@ function cellOf<File extends GradedFile>(
 ): Cell<File> {
   const { due } = column;
   const counted = countedFile(files);
-  const at = counted?.row.at;
+  const withMark = files.filter((file) => counted && shareOf(file) >= shareOf(counted));
+  const lateness = latenessOf(
+    withMark.map(({ row }) => row),
+    due,
+    dayOf,
+  );
   const stateOf = (): Cell['state'] => {
     if (override) return 'overridden';
     if (counted) return isVerified(counted) ? 'verified' : 'unverified';
@@ -228,7 +264,8 @@ function cellOf<File extends GradedFile>(
     override,
     points: pointsIn(column, override ?? (counted && scoreOf(counted))),
     state: stateOf(),
-    isLate: due !== undefined && !!at && dayOf(at) > due,
+    isLate: lateness === 'late',
+    isTimeUnknown: lateness === 'unknown',
     isCopy: files.some(({ row }) => (row.copies?.length ?? 0) > 1),
   };
 }
@@ -239,11 +276,9 @@ function cellOf<File extends GradedFile>(
  */
 function countedFile<File extends GradedFile>(files: readonly File[]): File | undefined {
   const first = files.find(({ seed }) => seed !== undefined);
-  const share = (file: File): number => {
-    const { points = 0, maxPoints = 0 } = scoreOf(file) ?? {};
-    return points / (maxPoints || 1);
-  };
   return files
     .filter((file) => scoreOf(file) && (first === undefined || file.row.at === first.row.at))
-    .toSorted((a, b) => share(b) - share(a) || Number(isVerified(b)) - Number(isVerified(a)))[0];
+    .toSorted(
+      (a, b) => shareOf(b) - shareOf(a) || Number(isVerified(b)) - Number(isVerified(a)),
+    )[0];
 }

@@ -113,3 +113,13 @@ it('merged packs keep a lesson that another one requires, and all frozen edition
     'released/index.txt': '1 a\n2 b\n',
   });
 });
+
+it('counts the work on a removed assignment that is edited and added again', () => {
+  const removed = givenOut(withTasks(given, pod));
+  const weeks = [{ ...week, tasks: [pod, { ...homework, id: 'new', lesson: 'v2' }] }];
+  const { plan } = withEdit(removed, { ...removed.plan, weeks }, (id) =>
+    id === 'v2' ? ['v1'] : [],
+  );
+  expect(tasksOf(plan)[1]).toMatchObject({ id: 'b', lesson: 'v2', earlier: ['v1'] });
+  expect(plan.retired).toEqual([set]);
+});

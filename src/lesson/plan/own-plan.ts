@@ -27,8 +27,13 @@ export interface GivenRevision {
 /**
  * Returns the plan after an edit. A task that the class has is retired if the edit removes it, and
  * keeps its earlier version if the edit replaces its lesson.
+ * @param earlierIdsOf returns the ids that an assignment had before, which a removed task may have.
  */
-export function withEdit(own: OwnPlan, edited: CoursePlan): OwnPlan {
+export function withEdit(
+  own: OwnPlan,
+  edited: CoursePlan,
+  earlierIdsOf: (lesson: string) => readonly string[] = () => [],
+): OwnPlan {
   const given = own.given?.tasks ?? [];
   const ids = new Set(tasksOf(edited).map(({ id }) => id));
   const removed = given.filter(({ id }) => !ids.has(id));
@@ -36,7 +41,11 @@ export function withEdit(own: OwnPlan, edited: CoursePlan): OwnPlan {
     let before = given.find(({ id }) => id === task.id);
     if (before === undefined) {
       // A removed task that is added again is the same task.
-      const index = removed.findIndex((each) => haveSameWork(each, task));
+      const earlier = lessonsOfTask(task).flatMap((lesson) => earlierIdsOf(lesson));
+      const index = removed.findIndex(
+        (each) =>
+          haveSameWork(each, task) || earlier.some((lesson) => isWorkOfTask(each, { lesson })),
+      );
       if (index >= 0) [before] = removed.splice(index, 1);
     }
     if (before === undefined) return task;

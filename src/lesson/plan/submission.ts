@@ -16,8 +16,7 @@ export interface Submission {
   readonly attempts?: readonly ListedAttempt[];
   /**
    * The best work on each lesson. Of a practice set or an exam, the first attempt and the best one,
-   * because the review shows the solutions. Each is a complete file, whose time is that of the
-   * work's last change.
+   * because the review shows the solutions. Each is a complete file, whose time is that of its mark.
    */
   readonly work: readonly (ResultFile | ExamFile)[];
 }

@@ -26,6 +26,8 @@ export interface LessonReplay {
   /** The ids of the unmet goals of the steps that only the result calls solved, by step. */
   readonly unmetGoals?: ReadonlyMap<string, readonly string[]>;
   readonly records?: readonly StepSummary[];
+  /** Whether the learner typed a command after the mark was complete. */
+  readonly hasLaterCommands?: boolean;
   /** Whether the replay reached the recorded hash. Undefined if the session has none. */
   readonly isHistorySame?: boolean | undefined;
   readonly firstDifference?: CommandDifference | undefined;

@@ -15,7 +15,7 @@ export interface MarkComparison extends EditionComparison {
   /** Set for an assignment, whose marks are points. */
   readonly isGraded?: true;
   readonly isReplayed: boolean;
-  /** Set if a replay ended with an error, or at its time limit. */
+  /** Set if a replay ended with an error, or at its limit of events. */
   readonly hasReplayFailed?: boolean;
   readonly differences: readonly MarkDifference[];
   /** Whether the replays that differ reached their recorded hashes. Undefined without a record. */

@@ -12,7 +12,7 @@ import {
 export const englishMarkNotes = {
   notVerified: 'Not verified',
   unverified: 'Not verified: a replay cannot confirm this stored mark of an earlier release.',
-  replayFailed: 'The replay failed, or took too long.',
+  replayFailed: 'The replay did not finish, so this mark is only the claim of the file.',
   firstDifference: {
     fails: (command: string): string => `First difference: “${command}” worked then and fails now.`,
     succeeds: (command: string): string =>
@@ -59,6 +59,7 @@ export const englishMarkNotes = {
   missingConditions: (tasks: string): string =>
     `The replay of ${tasks} lacks exam conditions that the file names.`,
   copies: (files: string): string => `These files have the same history: ${files}.`,
+  duplicates: (files: string): string => `Not counted again: the same work in ${files}.`,
   sameSet: (count: number, code: string): string =>
     `All ${count} results of practice sets are of the same set, ${code}.`,
   mixedSets: (sets: string): string =>

@@ -4,7 +4,7 @@ import type { Lesson } from '../lesson.ts';
 import type { RepairReview } from '../review/review.ts';
 import type { StepSummary } from '../struggle/step-summary.ts';
 
-/** `failed` also stands for a review that took too long. */
+/** `failed` also stands for a review that reached its limit of events. */
 export type MarkReview = ReviewedWork | 'failed';
 
 interface ReviewedWork extends RepairReview {

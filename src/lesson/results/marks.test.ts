@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { markOf } from './marks.ts';
-import { marksCsv } from './result-row.ts';
+import { marksCsv } from './marks-csv.ts';
 
 it.each([
   ['given-up', 0, true],

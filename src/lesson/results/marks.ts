@@ -35,6 +35,8 @@ export interface Mark {
   readonly missed: readonly GradedItem[];
   /** Whether the learner gave up an incident before solving it. */
   readonly isGivenUp: boolean;
+  /** Set if the replay shows that the file's time is that of a later command, and not that of the mark. */
+  readonly isOlderThanFile?: true;
   readonly comparison: MarkComparison;
   /** Set if the lesson has other steps now than in the edition that was taken. */
   readonly earlierEdition: number | undefined;
@@ -81,6 +83,7 @@ export function markOf(
     steps: steps?.length,
     missing: steps?.filter((step) => !reached.includes(step)) ?? [],
     isGivenUp: reached.length === 0 && hasGivenUp(session),
+    ...(replay?.hasLaterCommands && !result?.isTimeExact && { isOlderThanFile: true }),
     comparison,
     earlierEdition: edition < (newest ?? 0) ? edition : undefined,
     questions: lesson && gradeFirstAnswers(session, lesson),

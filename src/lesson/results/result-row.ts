@@ -1,5 +1,5 @@
 /** One handed-in file, as a row of the marks table and of its CSV file, in the terminal and on the page. */
-import { type CsvCell, formatCsv } from '../../lib/formats/csv.ts';
+import type { CsvCell } from '../../lib/formats/csv.ts';
 import { currentRelease } from '../../lib/release.ts';
 import type { ExamMark } from '../exam/exam-mark.ts';
 import { exams } from '../exams-data.ts';
@@ -10,16 +10,13 @@ import { englishMarkNotes, markNotes, type MarkNoteWords, shortList } from './ma
 import type { Mark } from './marks.ts';
 import { SetGroups } from './set-groups.ts';
 
-/** The real seconds that the replay of one session may take. An ordinary one takes a few. */
-export const maxReplaySeconds = 60;
-
 export interface ResultRow {
   readonly file: string;
   readonly name?: string | undefined;
   /** The id of the lesson or the exam. */
   readonly lesson?: string;
   readonly title?: string | undefined;
-  /** When it was handed in, in ISO 8601. */
+  /** When its mark was earned, in ISO 8601. */
   readonly at?: string | undefined;
   /** Absent if the file cannot be marked. */
   readonly mark?: Mark | undefined;
@@ -27,6 +24,8 @@ export interface ResultRow {
   readonly exam?: ExamMark | undefined;
   /** All files with this history, including this one. */
   readonly copies?: readonly string[];
+  /** The learner's other files with the same work. They are not counted. */
+  readonly duplicates?: readonly string[];
   /** The reason why the file cannot be marked, or why its replay failed. */
   readonly problem?: string | undefined;
 }
@@ -38,20 +37,20 @@ export const oneLine = (text: string): string =>
 /** Returns a text as one short line. */
 export const sanitize = (text: string): string => oneLine(text).slice(0, 80);
 
-export const withProblem = (row: ResultRow, message: string): ResultRow => ({
+const withProblem = (row: ResultRow, message: string): ResultRow => ({
   ...row,
   mark: undefined,
   exam: undefined,
   problem: oneLine(message).slice(0, 500),
 });
 
-/** Records why a row's replay failed. Only an earlier release's stored mark stays. */
+/** Records why a row's replay failed. The mark that the file claims stays, as not verified. */
 export function withFailedReplay(claim: ResultRow, message: string): ResultRow {
   const failed = <Claim extends Mark | ExamMark>(mark: Claim | undefined): Claim | undefined =>
     mark && { ...mark, comparison: { ...mark.comparison, hasReplayFailed: true } };
   const unmarked = withProblem(claim, message);
   const kept = { ...unmarked, mark: failed(claim.mark), exam: failed(claim.exam) };
-  return statusOfRow(kept) === 'unverified' ? kept : unmarked;
+  return (claim.mark ?? claim.exam)?.comparison.stored === undefined ? unmarked : kept;
 }
 
 /** Returns undefined if the row has no mark. */
@@ -64,14 +63,14 @@ export const setGroupsOf = (rows: readonly ResultRow[]): SetGroups =>
   new SetGroups(rows.map(({ exam }) => exam?.setCode));
 
 /** The columns of assignments and exams follow those of lessons, if there are any. Releases, help, the review and the title come last. */
-export function marksCsv(rows: readonly ResultRow[]): string {
+export function marksRows(rows: readonly ResultRow[]): CsvCell[][] {
   const marks = rows.flatMap(({ exam }) => exam ?? []);
   const hasExams = marks.length > 0;
   const hasPoints = hasExams || rows.some(({ mark }) => mark && isGraded(mark));
   const hasSets = marks.some(({ setCode }) => setCode !== undefined);
   const sets = setGroupsOf(rows);
   const domains = [...new Set(marks.flatMap((mark) => [...domainColumns(mark).keys()]))];
-  return formatCsv([
+  return [
     [
       ...csvHeader,
       ...(hasPoints ? pointsHeader : []),
@@ -95,7 +94,7 @@ export function marksCsv(rows: readonly ResultRow[]): string {
         oneLine(row.title ?? ''),
       ];
     }),
-  ]);
+  ];
 }
 
 const csvHeader = [
@@ -188,6 +187,12 @@ export const copyNote = (
 ): string | undefined =>
   copies.length > 1 ? words.copies(shortList(copies.map(oneLine))) : undefined;
 
+export const duplicateNote = (
+  { duplicates = [] }: ResultRow,
+  words: MarkNoteWords = englishMarkNotes,
+): string | undefined =>
+  duplicates.length > 0 ? words.duplicates(shortList(duplicates.map(oneLine))) : undefined;
+
 /** Returns the English sentences that compare a row's stored mark with this release's. */
 export function comparisonNote({ mark, exam }: ResultRow): string {
   const comparison = (mark ?? exam)?.comparison;
@@ -202,10 +207,9 @@ export function notesOf(row: ResultRow, sets: SetGroups): string {
       ? mark.missed.map(({ step, goal, points }) => `${step}/${goal} (${points})`)
       : (mark?.missing ?? []);
   return [
-    mark && mark.steps === undefined && 'unknown lesson',
     earlierEdition && `edition ${earlierEdition} of the lesson; its steps changed later`,
     mark?.isGivenUp ? 'gave up' : missing.length > 0 && `missing ${missing.join(', ')}`,
-    [sets.noteOn(row.exam?.setCode), comparisonNote(row), copyNote(row)]
+    [sets.noteOn(row.exam?.setCode), comparisonNote(row), copyNote(row), duplicateNote(row)]
       .filter((note) => note)
       .join(' '),
   ]

@@ -14,8 +14,10 @@ import { type HelpUsed, parseHelpUsed } from './help-used.ts';
 export interface LessonResult {
   /** The name that the learner entered; may be empty. */
   readonly name: string;
-  /** When it was handed in, by the learner's clock: `2026-03-01T09:30:00.000Z`. */
+  /** When its mark was earned, by the learner's clock: `2026-03-01T09:30:00.000Z`. */
   readonly at: string;
+  /** Without it, the mark may be older than `at`: releases up to 1.2.0 stored the time of the last input, or of the file. */
+  readonly isTimeExact?: true;
   /** Steps that were solved, by id. */
   readonly reached: readonly string[];
   /** Set for an assignment. */
@@ -75,6 +77,7 @@ export function resultOf(session: unknown): LessonResult | undefined {
   return {
     name: typeof name === 'string' ? name : '',
     at: typeof at === 'string' ? at : '',
+    ...(result.isTimeExact === true && { isTimeExact: true }),
     reached: Array.isArray(reached) ? reached.filter((id) => typeof id === 'string') : [],
     ...(grade && { grade }),
     edition: Number.isInteger(edition) && edition > 1 ? edition : 1,

@@ -1,6 +1,7 @@
 /** Counts, for each step of a class's lessons, the learners who reached it, solved it, needed help or made a mistake. */
 import type { Bilingual, LessonModule } from '../course.ts';
 import type { Step } from '../lesson.ts';
+import { type CoursePlan, lessonsOfTask, tasksOf } from '../plan/plan.ts';
 import { allStepsOf, editionOf } from '../results/editions.ts';
 import { type HelpKind, kindsIn } from '../results/help-used.ts';
 import type { Mark } from '../results/marks.ts';
@@ -76,19 +77,33 @@ export interface LessonStruggle<Work> {
   readonly steps: readonly StepStruggle<Work>[];
 }
 
-/** Returns the lessons and exams in the order of their first result. Only replayed results count. */
-export function strugglesOf<Work extends MarkedWork>(all: readonly Work[]): LessonStruggle<Work>[] {
+/**
+ * Returns the lessons and exams in the order of their first result. Only replayed results count.
+ * The versions of a plan's task are one lesson, with the texts of the newest that was handed in.
+ */
+export function strugglesOf<Work extends MarkedWork>(
+  all: readonly Work[],
+  plan?: CoursePlan,
+): LessonStruggle<Work>[] {
+  const tasks = (plan ? [...tasksOf(plan), ...plan.retired] : []).map(lessonsOfTask);
+  const versionsOf = (id: string): readonly string[] =>
+    tasks.find((versions) => versions.includes(id)) ?? [id];
   const groups = new Map<string, Map<string, Work[]>>();
   for (const work of all) {
     const { row, module, learner = row.name?.trim().toLowerCase() || row.file } = work;
-    const id = row.mark?.records ? module?.lesson.id : row.exam?.records?.length && row.lesson;
-    if (!id) continue;
+    const own = row.mark?.records ? module?.lesson.id : row.exam?.records?.length && row.lesson;
+    if (!own) continue;
+    const id = versionsOf(own).at(-1) ?? own;
     const learners = groups.get(id) ?? new Map<string, Work[]>();
     groups.set(id, learners.set(learner, [...(learners.get(learner) ?? []), work]));
   }
   return [...groups].map(([id, byLearner]) => {
-    const learners = [...byLearner.values()];
-    const { module, exam } = learners[0]?.[0] ?? {};
+    const versions = versionsOf(id);
+    const byVersion = (a: Work, b: Work): number =>
+      versions.indexOf(b.row.lesson ?? '') - versions.indexOf(a.row.lesson ?? '');
+    const files = [...byLearner.values()].map((own) => own.toSorted(byVersion));
+    const { module, exam } = files.flat().toSorted(byVersion)[0] ?? {};
+    const learners = files.map(inBestVersion);
     return module
       ? {
           ...{ id, learners: learners.length, edition: editionOf(module.lesson) },
@@ -101,6 +116,14 @@ export function strugglesOf<Work extends MarkedWork>(all: readonly Work[]): Less
           steps: countTasks(learners),
         };
   });
+}
+
+/** Returns a learner's files of the version in which they have their best mark. */
+function inBestVersion<Work extends MarkedWork>(files: readonly Work[]): Work[] {
+  const shareOf = ({ row: { mark } }: Work): number =>
+    mark ? mark.score.points / (mark.score.maxPoints || 1) : 0;
+  const [best] = files.toSorted((a, b) => shareOf(b) - shareOf(a));
+  return files.filter(({ row }) => row.lesson === best?.row.lesson);
 }
 
 function countSteps<Work extends MarkedWork>(

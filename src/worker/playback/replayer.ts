@@ -1,7 +1,8 @@
 /** Provides an engine at any time of a session's current branch, by replaying from a checkpoint. */
 import { type Ms, timeResolution } from '../../kernel/index.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
-import { defaultWorld, worldByName } from '../../world/index.ts';
+import { defaultWorld } from '../../lib/kubernetes/world-name.ts';
+import { worldByName } from '../../world/index.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import type { Engine, InlineEngine } from '../engine.ts';
 import type {

@@ -1,7 +1,8 @@
 import { hollowWorkersIn } from '../../session/migration/hollow-workers.ts';
 import { isSessionProblem, readSession, unknownWorld } from '../../session/session-file.ts';
 import { startingInputs } from '../../session/starting-points/inputs.ts';
-import { defaultWorld, type WorldDefinition, worldByName } from '../../world/index.ts';
+import { defaultWorld } from '../../lib/kubernetes/world-name.ts';
+import { type WorldDefinition, worldByName } from '../../world/index.ts';
 import type { OpenRequest, SessionDifference, SessionProblem, SessionFile } from '../protocol.ts';
 import { Timeline } from './timeline.ts';
 import { bookOfLesson } from '../../lesson/lesson-world.ts';

@@ -1,22 +1,29 @@
-/** Marks handed-in files for the page, in a worker that the page ends if a file takes too long. */
+/** Marks handed-in files, for the page and for `lesson results`. No limit in real time decides a mark. */
 import type { Descriptions } from '../../api/open-api.ts';
+import { EventLimitError, withinEventLimit } from '../../kernel/event-limit.ts';
 import { compareWithSolution } from '../../lesson/comparison/compare-with-solution.ts';
 import type { Comparison } from '../../lesson/comparison/comparison.ts';
 import type { SolvedLesson } from '../../lesson/comparison/solved-step.ts';
 import type { ExamFile } from '../../lesson/exam/exam-file.ts';
-import type { Task } from '../../lesson/exam/exam.ts';
+import { examMarkOf } from '../../lesson/exam/exam-mark.ts';
+import type { Exam, Task } from '../../lesson/exam/exam.ts';
+import { parseExamFile } from '../../lesson/exam/read-exam-file.ts';
 import type { TaskScore } from '../../lesson/exam/score.ts';
+import type { WorkMark } from '../../lesson/gradebook/work-entries.ts';
+import { problemOf, problemOfError } from '../../lesson/gradebook/work-problem.ts';
+import type { HandedInFile } from '../../lesson/gradebook/hand-in.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { type Mark, markOf } from '../../lesson/results/marks.ts';
 import {
   isSessionProblem,
+  parseSession,
   readSession,
   type SessionFile,
   type SessionProblem,
   type TrialMove,
 } from '../../session/session-file.ts';
 import { judgeSession } from './judge-session.ts';
-import { examIn, type HandedInFile, readHandedIn, sessionIn } from './read-handed-in.ts';
+import { readHandedIn } from './read-handed-in.ts';
 import { replayResult, verifySolvedSteps } from './verify-result.ts';
 import type { RepairReview } from '../../lesson/review/review.ts';
 import type { Reviewed } from '../../lesson/review/reviewed-task.ts';
@@ -26,19 +33,22 @@ import type { MarkReview } from '../../lesson/results/mark-review.ts';
 import { reviewResult } from './review-result.ts';
 import { reviewSession } from './review-session.ts';
 
+/** The lesson or the exam that marks a piece of work. An exam is the one that `readExam`'s seed and paper give. */
+export type MarkedBy = { readonly lesson: Lesson } | { readonly exam: Exam };
+
 export interface Marker {
-  /** Returns whose file it is, and its work or why that cannot be read. */
-  read(file: string, bytes: Uint8Array): HandedInFile;
-  /** Returns the stored mark of a file that `read` has accepted. */
-  readMark(bytes: Uint8Array, lesson: Lesson): Mark;
-  /** Replays a file that `read` has accepted. */
-  verify(bytes: Uint8Array, lesson: Lesson): Mark;
-  /** Reviews the work in a file, whose mark is from `verify`. */
-  reviewResult(bytes: Uint8Array, mark: Mark, solved: SolvedLesson): MarkReview | undefined;
+  /** Returns the records of a file's results, or of the reasons why they cannot be read. */
+  read(path: string, bytes: Uint8Array): HandedInFile;
+  /** Returns the mark that a text from `read` claims. */
+  readClaim(path: string, text: string, by: MarkedBy): WorkMark;
+  /** Replays a text from `read`. Returns its mark, or else only the problem. */
+  verify(path: string, text: string, by: MarkedBy): WorkMark;
+  /** Reviews work whose mark is from `verify`. A failure leaves that mark as it is. */
+  reviewResult(text: string, mark: Mark, solved: SolvedLesson): MarkReview | undefined;
   /** Replays a stored session, and returns the ids of the steps that it solves. */
   solvedSteps(session: SessionFile, lesson: Lesson): readonly string[];
   /** Validates the file of an exam. Returns undefined if it is another kind of file. */
-  readExam(bytes: Uint8Array): ExamFile | SessionProblem | undefined;
+  readExam(text: string): ExamFile | SessionProblem | undefined;
   /** Scores the session of an exam task or a drill. */
   judge(session: SessionFile, task: Task): TaskScore;
   review(session: SessionFile, reviewed: Reviewed): RepairReview;
@@ -48,24 +58,63 @@ export interface Marker {
   runTrials(session: SessionFile, lesson: Lesson, tried: TriedStep): TrialMove;
 }
 
-export function createMarker(descriptions: () => Descriptions): Marker {
+/** An idle cluster of three nodes has this many events in 17 days. */
+const maxReplayEvents = 50_000_000;
+
+/** @param maxEvents the limit for the replays of one session. */
+export function createMarker(
+  descriptions: () => Descriptions,
+  maxEvents: number = maxReplayEvents,
+): Marker {
+  const limited = <Result>(replay: () => Result): Result => withinEventLimit(maxEvents, replay);
+
+  function markWork(text: string, by: MarkedBy, isReplay: boolean): WorkMark {
+    if ('lesson' in by) {
+      const session = accepted(parseSession(text));
+      const replay = () => replayResult(session, by.lesson, descriptions);
+      return { mark: markOf(session, by.lesson, isReplay ? limited(replay) : undefined) };
+    }
+    const file = parseExamFile(text);
+    if (file === undefined || 'error' in file) throw new Error('it is not the file of an exam');
+    if (!isReplay) return { exam: examMarkOf(file, by.exam) };
+    const scores = by.exam.tasks.flatMap((task) => {
+      const session = file.sessions[task.id];
+      return session ? [[task.id, limited(() => judgeSession(session, task, descriptions))]] : [];
+    });
+    return { exam: examMarkOf(file, by.exam, Object.fromEntries(scores)) };
+  }
+
   return {
     read: readHandedIn,
-    readExam: examIn,
-    readMark: (bytes, lesson) => markOf(accepted(sessionIn(bytes)), lesson),
-    verify(bytes, lesson) {
-      const session = accepted(sessionIn(bytes));
-      return markOf(session, lesson, replayResult(session, lesson, descriptions));
+    readExam: parseExamFile,
+    readClaim: (path, text, by) => orProblem(path, () => markWork(text, by, false)),
+    verify: (path, text, by) => orProblem(path, () => markWork(text, by, true)),
+    reviewResult(text, mark, solved) {
+      try {
+        const session = accepted(parseSession(text));
+        return limited(() => reviewResult(session, mark, solved, descriptions));
+      } catch {
+        return 'failed';
+      }
     },
-    reviewResult: (bytes, mark, solved) =>
-      reviewResult(accepted(sessionIn(bytes)), mark, solved, descriptions),
-    solvedSteps: (stored, lesson) => verifySolvedSteps(reopen(stored), lesson, descriptions),
-    judge: (stored, task) => judgeSession(reopen(stored), task, descriptions),
+    solvedSteps: (stored, lesson) =>
+      limited(() => verifySolvedSteps(reopen(stored), lesson, descriptions)),
+    judge: (stored, task) => limited(() => judgeSession(reopen(stored), task, descriptions)),
     review: (stored, reviewed) => reviewSession(reopen(stored), reviewed, descriptions),
     compare: compareWithSolution,
     runTrials: (session, lesson, tried) =>
-      runTrials(lesson, tried, (trials) => new Learner(trials, session)),
+      limited(() => runTrials(lesson, tried, (trials) => new Learner(trials, session))),
   };
+}
+
+/** Whatever goes wrong with a file only affects its own mark. */
+function orProblem(path: string, mark: () => WorkMark): WorkMark {
+  try {
+    return mark();
+  } catch (error) {
+    const isTooLong = error instanceof EventLimitError;
+    return { problem: isTooLong ? problemOf('tooLong', path) : problemOfError(path, error) };
+  }
 }
 
 /** A stored session may be from an earlier release, whose world opened at another time. */

@@ -2,15 +2,20 @@
 import { isIncidentIntact } from '../../lesson/results/incident-session.ts';
 import { parseIncidentId } from '../../lib/incident-name.ts';
 import type { Descriptions } from '../../api/open-api.ts';
-import { timeResolution } from '../../kernel/index.ts';
+import { minute, type Ms, timeResolution } from '../../kernel/index.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
-import type { LessonReplay } from '../../lesson/results/compare-result.ts';
+import { compareResult, type LessonReplay } from '../../lesson/results/compare-result.ts';
+import { needsAttention } from '../../lesson/results/comparison.ts';
+import { actionsIn } from '../../lesson/results/work-id.ts';
+import { endOfHistory } from '../../session/migration/migrate-history.ts';
+import { upTo } from '../../session/session-up-to.ts';
 import { resultOf, solvedStepsOf } from '../../lesson/results/result.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { mergeEntries } from '../../session/timeline-entry.ts';
 import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
 import { findFirstDifference } from './first-difference.ts';
+import { hasLaterCommands } from './later-commands.ts';
 import { StepSummarizer } from './step-summarizer.ts';
 import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
@@ -21,8 +26,37 @@ import { gradedItemsOfSession, gradeOf } from '../../lesson/results/points.ts';
 import { type Grade, gradeKey } from '../../lib/grade.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 
-/** Replays a session. It solves no step if it is from another world or incident. */
+/** The idle time after the last action that is replayed: at first, and if a claim needs more. */
+const shortIdleMs = 10 * minute;
+const longIdleMs = 24 * 60 * minute;
+
+/** Replays a session. Time alone takes no step or point away, so a long idle end is left out. */
 export function replayResult(
+  session: SessionFile,
+  lesson: Lesson,
+  descriptions: () => Descriptions,
+): LessonReplay {
+  const short = withIdleEnd(session, shortIdleMs);
+  const replay = replayWhole(short, lesson, descriptions);
+  if (short === session) return replay;
+  const isEnough = resultOf(session)
+    ? !needsAttention(compareResult(session, lesson, replay))
+    : replay.solved.includes(replay.stoppedAt?.step ?? '');
+  return isEnough ? replay : replayWhole(withIdleEnd(session, longIdleMs), lesson, descriptions);
+}
+
+/** Returns a session that ends at most `idleMs` after the learner's last action. */
+function withIdleEnd(session: SessionFile, idleMs: Ms): SessionFile {
+  const { inputs, lesson, record: savedState } = session;
+  const end = Math.max(actionsIn(inputs).at(-1)?.at ?? 0, lesson?.moves.at(-1)?.at ?? 0) + idleMs;
+  if (Math.max(session.until, endOfHistory(inputs, savedState)) <= end) return session;
+  // A later saved state cannot be compared, but has the random choices of its release.
+  const mark = savedState && savedState.mark.at <= end ? savedState.mark : { at: end, hash: '' };
+  return { ...upTo(session, end), ...(savedState && { record: { ...savedState, mark } }) };
+}
+
+/** Replays a session to its end. It solves no step if it is from another world or incident. */
+function replayWhole(
   session: SessionFile,
   lesson: Lesson,
   descriptions: () => Descriptions,
@@ -35,7 +69,8 @@ export function replayResult(
     const opened = new InlineEngine({ ...history, descriptions, lesson });
     return Object.assign(opened, { steps: new StepSummarizer(opened) });
   });
-  const { engine, session: played, isHistorySame } = migrated;
+  const { engine, session: played } = migrated;
+  const isHistorySame = session.record?.mark.hash ? migrated.isHistorySame : undefined;
   const last = mergeEntries(session.inputs, session.lesson?.moves).at(-1);
   engine.advance(Math.max(session.until, last?.at ?? 0), unlimited);
   const context = { lesson, descriptions, limits: () => unlimited };
@@ -76,6 +111,7 @@ export function replayResult(
       : undefined,
     unmetGoals,
     records: engine.steps.summaries(session, lesson),
+    hasLaterCommands: hasLaterCommands(played, engine.lesson),
     isHistorySame,
     firstDifference: findFirstDifference(migrated),
   };

@@ -24,9 +24,9 @@
   const isJudging = $derived(pending.length > 0);
   const domains = $derived(domainsOf({ certification: exam.exam, domains: score?.domains ?? [] }));
 
-  function save(): void {
+  async function save(): Promise<void> {
     const named = { ...file, name: file.name || progress.name.trim() };
-    download(fileNameOf(named), textOf(named));
+    download(fileNameOf(named), await textOf(named));
   }
 </script>
 

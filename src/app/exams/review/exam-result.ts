@@ -6,6 +6,7 @@ import {
   setCodeOfExam,
 } from '../../../worker/for-lessons.ts';
 import { fileNameParts } from '../../learning/progress/result-file.ts';
+import { withNeededFiles } from '../../state/sharing/shared-files.ts';
 
 /** The fields of the embedded page's `exam` message. */
 export interface ExamResult
@@ -34,18 +35,19 @@ export const withoutLocalFields = ({
   ...rest
 }: ExamFile): ExamFile => ({ format, ...rest });
 
-export const textOf = (file: ExamFile): string => JSON.stringify(withoutLocalFields(file));
+export const textOf = async (file: ExamFile): Promise<string> =>
+  JSON.stringify(await withNeededFiles(withoutLocalFields(file)));
 
-export function announceResult(
+export async function announceResult(
   file: ExamFile,
   drawn: Exam,
   { isPassed, ...score }: ExamScore,
-): void {
+): Promise<void> {
   const setCode = setCodeOfExam(drawn);
   const outcome = setCode === undefined ? { isPassed } : { setCode };
   const { exam, seed, at, isPractice, seconds } = file;
   for (const listener of examListeners) {
-    const saved = { fileName: fileNameOf(file), text: textOf(file) };
+    const saved = { fileName: fileNameOf(file), text: await textOf(file) };
     listener({ exam, seed, at, isPractice, seconds, ...score, ...outcome, ...saved });
   }
 }

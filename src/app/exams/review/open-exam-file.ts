@@ -8,12 +8,9 @@ import { runTask } from '../../state/connection/run-task.ts';
 import { refusalText } from '../../session/refusals.ts';
 import { reviewMessages } from './messages.ts';
 
-const READ_LIMIT_MS = 60_000;
-
 /** Returns false if the text is not an exam's file. Any other problem gets a notice. */
 export async function openExamText(text: string): Promise<boolean> {
-  const bytes = new TextEncoder().encode(text);
-  const file = await runTask('readExam', [bytes], READ_LIMIT_MS).catch((problem: unknown) => ({
+  const file = await runTask('readExam', [text]).catch((problem: unknown) => ({
     error: 'damaged' as const,
     detail: String(problem),
   }));

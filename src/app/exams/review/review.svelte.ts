@@ -110,7 +110,7 @@ export class Review {
     const { score } = this;
     if (score === undefined || this.pending.length > 0 || this.#isAnnounced) return;
     this.#isAnnounced = true;
-    if (this.exam) announceResult(this.file, this.exam, score);
+    if (this.exam) void announceResult(this.file, this.exam, score);
     void this.#advise(this.exam as Exam);
   }
 

@@ -6,6 +6,7 @@ import { storageKey } from '../../storage/profile.ts';
 type StoreName = 'results' | 'sessions';
 
 const database = new Database({
+  isWork: true,
   name: () => storageKey('kubarium-exams'),
   stores: { results: {}, sessions: {} },
   // A busy computer can take many seconds.

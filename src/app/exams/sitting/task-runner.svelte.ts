@@ -10,7 +10,6 @@ import { openLesson } from '../../state/sessions/lesson-sessions.ts';
 import { keeper } from '../../state/sessions/saver.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { inTurn } from '../../state/navigation.svelte.ts';
-import { removeDrafts } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';
 import { offersAids } from '../../workspace/guide.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';
@@ -20,8 +19,6 @@ import { baseRelease } from '../../../lib/kubernetes/releases.ts';
 
 /** An input is stored at once. The simulated time and the session's record are stored this often. */
 const SAVE_EVERY_MS = 5_000;
-/** A worker that has stalled must not delay the hand-in for longer. */
-const EXPORT_LIMIT_MS = 5_000;
 
 export class TaskRunner {
   /** The task whose console takes input. */
@@ -145,7 +142,6 @@ export class TaskRunner {
     const saved = isReset ? undefined : await loadTaskSession(attempt, task.id);
     if (saved === undefined) {
       if (!isReset && attempt.opened.includes(task.id)) return undefined;
-      await deleteDrafts(id);
       await openLesson(id, { isAnew: true, world: this.worldOf(task) });
     } else {
       // A resumed session may already have the commands that were typed during its replay.
@@ -175,12 +171,9 @@ export class TaskRunner {
   }
 }
 
-function exportSession(isQuick: boolean): Promise<SessionFile | undefined> {
-  const late = new Promise<undefined>((resolve) => {
-    setTimeout(() => resolve(undefined), EXPORT_LIMIT_MS);
-  });
-  return Promise.race([world.director?.export(isQuick).catch(() => undefined), late]);
-}
+/** Has no time limit, or a busy computer would lose the last commands. The learner can stop a stalled worker. */
+const exportSession = async (isQuick: boolean): Promise<SessionFile | undefined> =>
+  world.director?.export(isQuick).catch(() => undefined);
 
 /** Whether the open session is the saved one, and shows its present. */
 function isSameWork(open: SessionFile | undefined, saved: SessionFile): boolean {
@@ -188,9 +181,4 @@ function isSameWork(open: SessionFile | undefined, saved: SessionFile): boolean 
   return (
     JSON.stringify([open.inputs, open.lesson]) === JSON.stringify([saved.inputs, saved.lesson])
   );
-}
-
-/** Deletes the editor's unsaved texts from an earlier try of a task. */
-async function deleteDrafts(lessonId: string): Promise<void> {
-  await removeDrafts((key) => key.includes(`:${lessonId}:`)).catch(() => undefined);
 }

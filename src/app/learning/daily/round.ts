@@ -3,7 +3,6 @@ import { type DrillEntry, drillSet, lessonIdOfTask } from '../../../worker/for-l
 import { addressOfLesson } from '../../route/address.ts';
 import { can } from '../../route/capabilities.ts';
 import { goToLesson, showCatalogue } from '../../state/navigation.svelte.ts';
-import { removeDrafts } from '../../session/drafts.ts';
 import { LESSON_KEY_PREFIX } from '../../session/session-keys.ts';
 import { removeSessions } from '../../session/store.ts';
 import type { Attempt } from './attempt.ts';
@@ -30,7 +29,6 @@ export function startRound(drills: readonly DrillEntry[]): void {
 
 async function removeStoredDrills(): Promise<void> {
   await removeSessions((key) => key.startsWith(`${LESSON_KEY_PREFIX}${drillSet}.`));
-  await removeDrafts((key) => key.startsWith(`lesson:${drillSet}.`));
 }
 
 /** Opens the round's next drill, or after the last one the summary. */

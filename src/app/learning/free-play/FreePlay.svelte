@@ -17,8 +17,7 @@
   import { minorOf } from '../../../lib/kubernetes/releases.ts';
   import VisitorsSuggestion from './VisitorsSuggestion.svelte';
   import { currentStart } from '../../state/current-start.ts';
-  import { isSameWorld } from '../../../lib/kubernetes/world-name.ts';
-  import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
+  import { defaultWorld, isSameWorld } from '../../../lib/kubernetes/world-name.ts';
   import StartingPoints from '../starting-points/StartingPoints.svelte';
   import StartSuggestion from '../starting-points/StartSuggestion.svelte';
   import { messages as experimentMessages } from '../../workspace/experiments/messages.ts';
@@ -77,7 +76,7 @@
     isUntouched &&
       can.openSessions &&
       can.navigate &&
-      isSameWorld(world.playback.world ?? '', DEFAULT_WORLD),
+      isSameWorld(world.playback.world ?? '', defaultWorld),
   );
 </script>
 

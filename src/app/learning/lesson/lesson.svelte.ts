@@ -23,6 +23,7 @@ import {
 } from '../../../worker/for-lessons.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { lifecycle, PLAYING_LAG_MS } from '../../state/lifecycle.svelte.ts';
+import { foldersIn } from '../../workspace/console/from-home.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { CoursePlan } from '../../../worker/for-plans.ts';
 import { navigate } from '../../route/address.ts';
@@ -182,6 +183,11 @@ class OpenLesson {
   get isNextStepNew(): boolean {
     const next = this.steps[this.stepIndex + 1];
     return next !== undefined && next.id === this.newSteps[0];
+  }
+
+  /** The folders that the lesson's text leads to with `cd`. There, its buttons run as they are written. */
+  get folders(): string[] {
+    return foldersIn(JSON.stringify(this.words ?? {}).replaceAll('\\n', ' '));
   }
 
   get words(): LessonWords | undefined {

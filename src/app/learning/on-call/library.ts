@@ -3,8 +3,6 @@ import { parseIncidentId } from '../../../lib/incident-name.ts';
 import type { Incident } from '../../../worker/for-lessons.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 
-const PARSE_LIMIT_MS = 120_000;
-
 const texts = import.meta.glob<string>('../../../../lessons/incidents/**/*.yaml', {
   query: '?raw',
   import: 'default',
@@ -24,7 +22,7 @@ export async function loadIncident(id: string): Promise<Incident> {
   if (known !== undefined) return known;
   const name = parseIncidentId(id);
   if (name === undefined) throw new Error(`there is no incident "${id}"`);
-  const incident = queue.then(() => runTask('openIncident', [files, name], PARSE_LIMIT_MS));
+  const incident = queue.then(() => runTask('openIncident', [files, name]));
   opened.set(id, incident);
   queue = incident.catch(() => opened.delete(id));
   return incident;

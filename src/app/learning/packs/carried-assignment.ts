@@ -3,8 +3,6 @@ import { runTask } from '../../state/connection/run-task.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
 import { library } from './library.svelte.ts';
 
-const timeoutMs = 20_000;
-
 /** Whether a lesson was made on the page, so that its id vouches for its files. */
 export const isMadeOnPage = (id: string): boolean => /^assignment-[\da-f]{12}$/.test(id);
 
@@ -25,6 +23,6 @@ export async function openCarried(id: string, readResult: () => Promise<string>)
   if (!isMadeOnPage(id) || (await fetchLesson(id)) !== undefined) return;
   const text = await readResult().catch(() => '');
   if (!text.includes('"assignment"')) return;
-  const pack = await runTask('carriedPack', [text, id], timeoutMs).catch(() => undefined);
+  const pack = await runTask('carriedPack', [text, id]).catch(() => undefined);
   if (pack !== undefined) await library.openLessons(id, pack);
 }

@@ -16,11 +16,11 @@ export interface OpenPack {
   readonly file?: string | undefined;
 }
 
-/** The largest pack takes a few seconds. */
+/** The limit for a new pack. The largest takes a few seconds. One that marks depend on has no limit. */
 const parseTimeoutMs = 60_000;
 
-export const parsePack = (text: string): Promise<PackContents<PackedLesson>> =>
-  runTask('unpack', [text], parseTimeoutMs).catch((problem: unknown) => ({
+export const parsePack = (text: string, isNew = true): Promise<PackContents<PackedLesson>> =>
+  runTask('unpack', [text], isNew ? parseTimeoutMs : undefined).catch((problem: unknown) => ({
     problem: problem instanceof Error ? problem.message : String(problem),
   }));
 
@@ -66,7 +66,7 @@ class PackLibrary {
   openLessons(name: string, text: string): Promise<void> {
     const last = this.#unlistedRequests.get(name);
     if (last?.text === text) return last.done;
-    const done = Promise.all([parsePack(text), last?.done]).then(([contents]) => {
+    const done = Promise.all([parsePack(text, false), last?.done]).then(([contents]) => {
       if ('lessons' in contents) this.#unlisted = { ...this.#unlisted, [name]: contents.lessons };
     });
     this.#unlistedRequests.set(name, { text, done });
@@ -150,7 +150,7 @@ class PackLibrary {
   }
 
   async #open(text: string, isNew: boolean, file?: string): Promise<PackContents<PackedLesson>> {
-    const contents = await parsePack(text);
+    const contents = await parsePack(text, isNew);
     if ('problem' in contents) return contents;
     const { lessons, plan } = contents;
     const known = this.packOfPlan(plan?.id);

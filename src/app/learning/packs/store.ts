@@ -12,6 +12,7 @@ export interface StoredPack {
 }
 
 const database = new Database({
+  isWork: true,
   name: () => 'kubarium-packs',
   stores: { packs: { keyPath: 'key' } },
   // A busy computer can take many seconds.

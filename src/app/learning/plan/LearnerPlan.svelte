@@ -12,7 +12,7 @@
   import { library } from '../packs/library.svelte.ts';
   import StorageWarning from '../progress/StorageWarning.svelte';
   import { addressOfPlan, followPlan } from './followed-plan.ts';
-  import { formatDue, formatTime, roundPoints } from './format.ts';
+  import { formatDemand, formatTime, roundPoints } from './format.ts';
   import { messages } from './messages.ts';
   import { openPlanHandIn } from './open-hand-in.ts';
   import { PlanProgress } from './plan-progress.svelte.ts';
@@ -91,11 +91,10 @@
     {:else}
       {#if next}
         {@const { title, about, minutes, href } = factsOf(next.task)}
-        {@const { due } = next.week}
         <Feature
           subject={{ title, about }}
           label={words.next}
-          note={[next.week.title, due && formatDue(due, progress.today), words.minutes(minutes)]
+          note={[next.week.title, formatDemand(next, progress.today), words.minutes(minutes)]
             .filter((part) => part)
             .join(' · ')}
         >

@@ -23,7 +23,11 @@
   {#if !can.navigate}<p>{words.useMenu}</p>
   {:else if progress.work && facts?.href !== undefined}
     <Button variant="strong" size="big" href={facts.href}>
-      <small>{words.nextInPlan} · {words.minutes(facts.minutes)}</small>
+      <small>
+        {words.nextInPlan} · {words.minutes(
+          facts.minutes,
+        )}{#if next?.task.points === 0}{' · '}{words.optional}{/if}
+      </small>
       <b>{facts.title}</b>
     </Button>
   {:else if progress.work}

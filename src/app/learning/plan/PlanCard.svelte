@@ -5,7 +5,7 @@
   import CatalogueIcon from '../catalogue/CatalogueIcon.svelte';
   import Feature from '../catalogue/Feature.svelte';
   import { addressOfPlan } from './followed-plan.ts';
-  import { formatDue } from './format.ts';
+  import { formatDemand } from './format.ts';
   import { messages } from './messages.ts';
   import { PlanProgress } from './plan-progress.svelte.ts';
   import { factsOf } from './task-facts.ts';
@@ -18,7 +18,7 @@
   const about = $derived.by(() => {
     if (progress.work === undefined) return words.loading;
     if (next === undefined) return words.allDone;
-    const due = next.week.due && formatDue(next.week.due, progress.today);
+    const due = formatDemand(next, progress.today);
     return [words.nextIs(factsOf(next.task).title), due].filter((part) => part).join(' · ');
   });
 </script>

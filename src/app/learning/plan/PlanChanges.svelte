@@ -3,6 +3,7 @@
   import type { CoursePlan } from '../../../worker/for-plans.ts';
   import Button from '../../ui/Button.svelte';
   import { localDay } from '../daily/days.ts';
+  import { rewordingBetween } from '../packs/assignment-versions.ts';
   import { formatDay } from './format.ts';
   import { messages } from './messages.ts';
   import { changesBetween, type PlanChange } from './plan-changes.ts';
@@ -17,6 +18,9 @@
   $effect(() => {
     if (seen === undefined) planHistory.markSeen(plan);
   });
+
+  const isReworded = (from: string, to: string): boolean =>
+    rewordingBetween(from, to) !== undefined;
 
   function describe(change: PlanChange): string {
     const { changes } = words;
@@ -42,7 +46,9 @@
     <div>
       <p><b>{words.changed}</b> {words.workIsKept}</p>
       <ul>
-        {#each changesBetween(seen, plan) as change, index (index)}<li>{describe(change)}</li>
+        {#each changesBetween(seen, plan, isReworded) as change, index (index)}<li>
+            {describe(change)}
+          </li>
         {:else}<li>{words.changes.texts}</li>{/each}
       </ul>
     </div>

@@ -28,7 +28,7 @@
     const points = tasks.reduce((sum, task) => sum + task.points, 0);
     const earned = roundPoints(progress?.pointsOf(tasks) ?? 0);
     return [
-      due && formatDue(due, today),
+      points > 0 && due && formatDue(due, today),
       minutes > 0 && words.minutes(minutes),
       points > 0 && (earned > 0 ? words.pointsOf(earned, points) : words.points(points)),
     ]

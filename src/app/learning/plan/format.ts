@@ -2,6 +2,7 @@
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { type Day, daysBetween } from '../daily/days.ts';
 import { messages } from './messages.ts';
+import { dueOf, type PlacedTask } from './schedule.ts';
 
 /** Names the year only if it is not that of `today`. */
 export const formatDay = (day: Day, today: Day): string =>
@@ -20,3 +21,9 @@ export const formatTime = (at: string): string =>
   new Date(at).toLocaleString(i18n.tag, { dateStyle: 'medium', timeStyle: 'short' });
 
 export const roundPoints = (points: number): number => Math.round(100 * points) / 100;
+
+/** Returns when a task is due, or that it is optional. */
+export function formatDemand(placed: PlacedTask, today: Day): string | undefined {
+  const due = dueOf(placed);
+  return placed.task.points === 0 ? messages.current.optional : due && formatDue(due, today);
+}

@@ -4,14 +4,18 @@ import { placedTasksOf } from './schedule.ts';
 
 export type PlanChange =
   | { readonly is: 'added' | 'moved'; readonly task: PlanTask; readonly week: PlanWeek }
-  | { readonly is: 'removed' | 'replaced'; readonly task: PlanTask }
+  | { readonly is: 'removed' | 'replaced' | 'reworded'; readonly task: PlanTask }
   | { readonly is: 'points'; readonly task: PlanTask; readonly before: number }
   | { readonly is: 'due'; readonly week: PlanWeek };
 
 const lessonOf = (task: PlanTask): string => (task.kind === 'exam' ? task.exam : task.lesson);
 
 /** Returns no change if only texts or the order within a week differ. */
-export function changesBetween(before: CoursePlan, after: CoursePlan): PlanChange[] {
+export function changesBetween(
+  before: CoursePlan,
+  after: CoursePlan,
+  isReworded: (from: string, to: string) => boolean,
+): PlanChange[] {
   const earlier = new Map(placedTasksOf(before).map((placed) => [placed.task.id, placed]));
   const changes: PlanChange[] = [];
   for (const week of after.weeks) {
@@ -25,7 +29,8 @@ export function changesBetween(before: CoursePlan, after: CoursePlan): PlanChang
         continue;
       }
       if (known.week.id !== week.id) changes.push({ is: 'moved', task, week });
-      if (lessonOf(known.task) !== lessonOf(task)) changes.push({ is: 'replaced', task });
+      const [from, to] = [lessonOf(known.task), lessonOf(task)];
+      if (from !== to) changes.push({ is: isReworded(from, to) ? 'reworded' : 'replaced', task });
       if (known.task.points !== task.points)
         changes.push({ is: 'points', task, before: known.task.points });
     }

@@ -39,6 +39,7 @@ function parsePlanHistory(json: unknown): PlanHistory | undefined {
 }
 
 const stored = new StoredValue<PlanHistory>({
+  isWork: true,
   key: () => storageKey('kubarium.plan-history'),
   empty: { learnerId: '', seen: {}, handIns: {} },
   parse: parsePlanHistory,

@@ -2,6 +2,7 @@
 import { type CoursePlan, type PlanTask, tasksOf } from '../../../worker/for-plans.ts';
 import { saver } from '../../state/sessions/saver.ts';
 import { localDay } from '../daily/days.ts';
+import { adoptOutsideVersions } from '../packs/assignment-versions.ts';
 import { learningParts } from '../parts.ts';
 import { watchBestResults } from '../progress/best-results.ts';
 import { planHistory } from './plan-history.ts';
@@ -59,7 +60,10 @@ export class PlanProgress {
       clearTimeout(timer);
       timer = setTimeout(() => void load(), reloadDelayMs);
     };
-    void saver.saveNow().then(load);
+    void saver
+      .saveNow()
+      .then(() => adoptOutsideVersions(plan))
+      .then(load, load);
     const stopSessions = watchBestResults(loadSoon);
     const hasExams = tasksOf(plan).some(({ kind }) => kind === 'exam');
     const examStore = hasExams ? learningParts.current.examStore() : undefined;

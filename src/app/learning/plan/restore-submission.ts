@@ -1,4 +1,5 @@
 /** Adds the work of a learner's own submission to this browser, as on a new computer. */
+import { markTimeIn } from '../../session/mark-time.ts';
 import { resultOf } from '../../../worker/for-lessons.ts';
 import type { ReadSubmission } from '../../../worker/for-plans.ts';
 import type { ResultFile } from '../../../worker/protocol.ts';
@@ -39,7 +40,15 @@ async function restoreResult(lesson: string, json: unknown): Promise<boolean> {
   if (isRefusal(session) || result === undefined) return false;
   const { reached, grade, edition, stepCounts, release, help } = result;
   const savedAt = Math.min(Date.parse(result.at) || 0, Date.now());
-  const counted = { session, reached, grade, edition, stepCounts, release };
+  const counted = {
+    session,
+    reached,
+    grade,
+    edition,
+    stepCounts,
+    release,
+    earned: markTimeIn(result),
+  };
   await addSessions(
     new Map([[LESSON_KEY_PREFIX + lesson, { ...counted, savedAt, workedAt: savedAt }]]),
   );

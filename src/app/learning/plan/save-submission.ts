@@ -12,6 +12,7 @@ import { createResult, fileNameParts } from '../progress/result-file.ts';
 import { fitSubmission } from './fit-submission.ts';
 import { planHistory } from './plan-history.ts';
 import { earnedPoints, loadPlanWork } from './task-work.ts';
+import { withNeededFiles } from '../../state/sharing/shared-files.ts';
 
 export interface SavedSubmission {
   readonly fileName: string;
@@ -36,12 +37,12 @@ export async function saveSubmission(
   for (const task of tasks) {
     const { results = [], attempts = [] } = work.get(task.id) ?? {};
     for (const best of results) {
-      const result = await createResult(name, best, new Date(best.savedAt));
+      const result = await createResult(name, best);
       if (result === undefined) unloaded.add(task);
       else pieces.push({ task, text: result.text });
     }
     for (const { file } of firstAndBest(attempts))
-      pieces.push({ task, text: JSON.stringify({ ...file, name }) });
+      pieces.push({ task, text: JSON.stringify(await withNeededFiles({ ...file, name })) });
   }
   const at = new Date().toISOString();
   const { id, revision, title } = plan;

@@ -10,7 +10,7 @@ export interface PlacedTask {
 }
 
 export interface Schedule {
-  /** Undefined if every task is done, or is optional and was passed over. */
+  /** A task with points, unless the plan has only optional ones. Undefined if all such tasks are done. */
   readonly next: PlacedTask | undefined;
   /** The unfinished tasks with points whose day has passed. */
   readonly overdue: readonly PlacedTask[];
@@ -19,11 +19,21 @@ export interface Schedule {
 export const placedTasksOf = ({ weeks }: CoursePlan): PlacedTask[] =>
   weeks.flatMap((week) => week.tasks.map((task) => ({ task, week })));
 
-const isPast = ({ due }: PlanWeek, today: Day): boolean => due !== undefined && due < today;
+const isPast = (placed: PlacedTask, today: Day): boolean => (dueOf(placed) ?? today) < today;
+
+/** Returns the tasks with points. A plan without any, such as a workshop's, leads through all its tasks. */
+function tasksToOffer(all: readonly PlacedTask[]): readonly PlacedTask[] {
+  const required = all.filter(({ task }) => task.points > 0);
+  return required.length > 0 ? required : all;
+}
+
+/** Returns the day by which a task must be done. An optional task has none. */
+export const dueOf = ({ task, week }: PlacedTask): Day | undefined =>
+  task.points > 0 ? week.due : undefined;
 
 /**
- * The next task is the first open one that can still be on time. A task that is optional or partly
- * solved does not hold up a learner who has gone on to a later one.
+ * The next task is the first open one that can still be on time. A task that is partly solved
+ * does not hold up a learner who has gone on to a later one.
  */
 export function scheduleOf(
   plan: CoursePlan,
@@ -32,27 +42,24 @@ export function scheduleOf(
 ): Schedule {
   const all = placedTasksOf(plan);
   const furthest = all.findLastIndex(({ task }) => stateOf(task) !== 'new');
-  const open = all.filter(({ task }) => stateOf(task) !== 'done');
-  const required = open.filter(({ task }) => task.points > 0);
+  const open = tasksToOffer(all).filter(({ task }) => stateOf(task) !== 'done');
   const isPassedOver = (placed: PlacedTask): boolean =>
-    all.indexOf(placed) < furthest && (placed.task.points === 0 || stateOf(placed.task) !== 'new');
-  const inTime = open.find((placed) => !isPast(placed.week, today) && !isPassedOver(placed));
+    all.indexOf(placed) < furthest && stateOf(placed.task) !== 'new';
+  const inTime = open.find((placed) => !isPast(placed, today) && !isPassedOver(placed));
   return {
-    next: inTime ?? required[0],
-    overdue: required.filter(({ week }) => isPast(week, today)),
+    next: inTime ?? open[0],
+    overdue: open.filter((placed) => isPast(placed, today)),
   };
 }
 
-/** Returns the task to offer at the end of another: the next open one, or else an earlier one with points. */
+/** Returns the task to offer at the end of another: the next open one, or else an earlier one. */
 export function taskAfter(
   plan: CoursePlan,
   isCurrent: (task: PlanTask) => boolean,
   stateOf: (task: PlanTask) => TaskState,
 ): PlacedTask | undefined {
   const all = placedTasksOf(plan);
-  const isOpen = ({ task }: PlacedTask): boolean => !isCurrent(task) && stateOf(task) !== 'done';
-  return (
-    all.slice(all.findIndex(({ task }) => isCurrent(task)) + 1).find(isOpen) ??
-    all.find((placed) => isOpen(placed) && placed.task.points > 0)
-  );
+  const place = all.findIndex(({ task }) => isCurrent(task));
+  const open = tasksToOffer(all).filter(({ task }) => !isCurrent(task) && stateOf(task) !== 'done');
+  return open.find((placed) => all.indexOf(placed) > place) ?? open[0];
 }

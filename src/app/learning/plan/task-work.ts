@@ -12,7 +12,8 @@ import {
 import { checkSession, isRefusal } from '../../session/check.ts';
 import { isBestKey, LESSON_KEY_PREFIX, lessonOfKey } from '../../session/session-keys.ts';
 import { loadSessions } from '../../session/store.ts';
-import { hasWork, workOf } from '../../session/work.ts';
+import { hasWork, isSameWork, workOf } from '../../session/work.ts';
+import { sessionInVersion } from '../packs/assignment-versions.ts';
 import { type ExamAttempt, learningParts } from '../parts.ts';
 import { type BestResult, bestResults } from '../progress/best-results.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
@@ -53,8 +54,8 @@ async function loadResults(): Promise<ReadonlyMap<string, BestResult>> {
     const lesson = lessonOfKey(key) ?? '';
     if (results.has(lesson) || isBestKey(key) || !hasWork(stored.session)) continue;
     if (isRefusal(checkSession(stored.session))) continue;
-    const { reached = [], edition = 1, workedAt: savedAt } = stored;
-    results.set(lesson, { ...stored, lesson, reached, edition, savedAt });
+    const { reached = [], edition = 1 } = stored;
+    results.set(lesson, { ...stored, lesson, reached, edition });
   }
   return results;
 }
@@ -70,7 +71,13 @@ function workOnLesson(
   const isDone = share === 1 || results.some(({ lesson }) => isFinished(lesson));
   const state = isDone ? 'done' : 'started';
   if (task.kind === 'demo') return { state, share, results: [], attempts: [], stamp: undefined };
-  const stamp = fnv1a(JSON.stringify([share, results.map(({ session }) => workOf(session))]));
+  // Opening a reworded version copies the work to it, which is no new work.
+  const isCopy = ({ session }: BestResult, index: number): boolean =>
+    results
+      .slice(0, index)
+      .some((earlier) => isSameWork(sessionInVersion(session, earlier.lesson), earlier.session));
+  const works = results.filter((result, index) => !isCopy(result, index));
+  const stamp = fnv1a(JSON.stringify([share, works.map(({ session }) => workOf(session))]));
   return { state, share, results, attempts: [], stamp };
 }
 

@@ -3,7 +3,6 @@ import type { Task, TaskScore } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { TaskWorker } from '../../state/connection/task-worker.ts';
 
-const JUDGE_LIMIT_SECONDS = 120;
 /** Real ms for which an idle worker waits for another task, which it replays faster than a new one. */
 const IDLE_MS = 10_000;
 
@@ -17,7 +16,7 @@ const earlyScores = new Map<string, { key: string; score: Promise<TaskScore | un
 const keyOf = (task: Task, session: SessionFile): string => JSON.stringify([task, session]);
 
 /**
- * Rejects if the replay fails or takes too long. Both arguments are copied to the worker, so they
+ * Rejects if the replay fails. Both arguments are copied to the worker, so they
  * must be plain objects (`$state.raw`, not `$state`).
  */
 export async function judgeTask(task: Task, session: SessionFile): Promise<TaskScore> {
@@ -46,7 +45,7 @@ export function keepJudgeWorker(): () => void {
 
 async function replay(task: Task, session: SessionFile): Promise<TaskScore> {
   const worker = idleWorkers.pop() ?? new TaskWorker();
-  const score = await worker.call((marker) => marker.judge(session, task), JUDGE_LIMIT_SECONDS);
+  const score = await worker.call((marker) => marker.judge(session, task));
   idleWorkers.push(worker);
   stopIdleWorkersSoon();
   return score;

@@ -13,8 +13,6 @@ import {
 import { runTask } from '../../state/connection/run-task.ts';
 import { cachedExam } from './cached-exam.ts';
 
-const PARSE_LIMIT_MS = 120_000;
-
 const entries = import.meta.glob<ExamEntry>('../../../../lessons/practice/exams/*.yaml', {
   query: '?list',
   import: 'default',
@@ -62,7 +60,7 @@ async function parseExam(id: string, seed: number, stored?: StoredPaper): Promis
   if (own === undefined) throw new Error(`there is no exam "${id}"`);
   // The worker does not need a result's sessions.
   const asked = stored && { paper: stored.paper, isRunning: stored.isRunning === true };
-  return runTask('openExam', [{ ...own, ...tasks }, id, seed, asked], PARSE_LIMIT_MS);
+  return runTask('openExam', [{ ...own, ...tasks }, id, seed, asked]);
 }
 
 function addTasks(exam: Exam): Exam {
@@ -87,7 +85,7 @@ async function loadDrills(names: readonly TaskName[]): Promise<readonly Task[]> 
   const missing = names.filter((name) => !drills.has(keyOf(name)));
   if (missing.length > 0) {
     const { drillFiles } = await import('./drill-files.ts');
-    const tasks = await runTask('openTasks', [drillFiles, missing], PARSE_LIMIT_MS);
+    const tasks = await runTask('openTasks', [drillFiles, missing]);
     for (const [i, name] of missing.entries()) drills.set(keyOf(name), tasks[i] as Task);
   }
   return names.map((name) => drills.get(keyOf(name)) as Task);
@@ -107,11 +105,7 @@ export async function loadTask(lessonId: string): Promise<Task> {
   if (name === undefined) throw new Error(`there is no task "${lessonId}"`);
   if (name.set === drillSet) return (await loadDrills([name]))[0] as Task;
   if (!examTasks.has(lessonId)) {
-    const [task] = await runTask(
-      'openTasks',
-      [await taskFilesOf(name.set), [name]],
-      PARSE_LIMIT_MS,
-    );
+    const [task] = await runTask('openTasks', [await taskFilesOf(name.set), [name]]);
     examTasks.set(lessonId, task as Task);
   }
   return examTasks.get(lessonId) as Task;

@@ -15,7 +15,7 @@
   const canAsk = problem === undefined && navigator.storage?.persist !== undefined;
   let answer = $state<'unasked' | 'granted' | 'refused'>('unasked');
 
-  /** Firefox shows a permission prompt for this, so only a button calls it. */
+  /** Firefox is asked only here, because it shows a prompt. Other browsers may agree to a later request. */
   async function requestPersistence(): Promise<void> {
     answer = (await navigator.storage.persist().catch(() => false)) ? 'granted' : 'refused';
     announcer.say(words.persistence[answer]);

@@ -12,13 +12,8 @@ import type { CountedSession, Lesson, ResultFile, SessionFile } from '../../../w
 import { checkSession, isRefusal } from '../../session/check.ts';
 import { isBestKey, LESSON_KEY_PREFIX, lessonOfKey } from '../../session/session-keys.ts';
 import { sessionsOfLesson } from '../../session/session-slots.ts';
-import {
-  database,
-  isUncounted,
-  loadSessions,
-  saveCount,
-  type StoredSession,
-} from '../../session/store.ts';
+import { database } from '../../session/database.ts';
+import { isUncounted, loadSessions, saveCount, type StoredSession } from '../../session/store.ts';
 import { continues } from '../../session/work.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
@@ -35,11 +30,7 @@ export interface BestResult {
   readonly edition: number;
   /** The release that counted them. */
   readonly release?: string | undefined;
-  /** When its work last changed, in real ms since 1970. */
-  readonly savedAt: number;
 }
-
-const REPLAY_TIMEOUT_MS = 180_000;
 
 /** The replays that this page has started, by the session's key. */
 const replays = new Map<string, Promise<void>>();
@@ -94,17 +85,17 @@ async function findResults(load: () => Promise<[string, StoredSession][]>): Prom
     await replay;
   }
   return (uncounted.length > 0 ? await load() : found).flatMap(([key, stored]) => {
-    const { session, reached, grade, edition = 1, release, workedAt: savedAt } = stored;
+    const { session, reached, grade, edition = 1, release } = stored;
     const lesson = lessonOfKey(key);
     const isResult = lesson && reached && isBestKey(key) && !isRefusal(checkSession(session));
-    return isResult ? [{ lesson, session, reached, grade, edition, release, savedAt }] : [];
+    return isResult ? [{ lesson, session, reached, grade, edition, release }] : [];
   });
 }
 
 async function countSteps(key: string, stored: StoredSession): Promise<void> {
   const { lesson } = (await fetchLesson(lessonOfKey(key) ?? '')) ?? {};
   if (lesson === undefined) return;
-  const reached = await runTask('solvedSteps', [stored.session, lesson], REPLAY_TIMEOUT_MS);
+  const reached = await runTask('solvedSteps', [stored.session, lesson]);
   await saveCount(key, {
     ...stored,
     reached,

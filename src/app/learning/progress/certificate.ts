@@ -7,7 +7,6 @@ import {
   type MarkComparison,
   markNotes,
   marksDiffer,
-  maxReplaySeconds,
   markStatusOf,
   solvedStepsOf,
   resultOf,
@@ -108,9 +107,7 @@ async function compareWithReplay(
   // The page may have restored objects from the file, and only the worker checks an incident's setup.
   const isAsSaved = (await world.director?.differences())?.length === 0;
   if (isAsSaved && !marksDiffer(shown) && !parseIncidentId(taken.id)) return shown;
-  const bytes = new TextEncoder().encode(JSON.stringify(session));
-  const mark = await runTask('verify', [bytes, taken], maxReplaySeconds * 1000).catch(
-    () => undefined,
-  );
-  return mark?.comparison ?? { ...shown, hasReplayFailed: true };
+  const text = JSON.stringify(session);
+  const replayed = await runTask('verify', ['', text, { lesson: taken }]).catch(() => undefined);
+  return replayed?.mark?.comparison ?? { ...shown, hasReplayFailed: true };
 }

@@ -26,6 +26,18 @@ export const firstAnswers = {
     stored.update((all) => (all.has(key) ? all : new Map([...all, [key, [...answer]]])));
   },
 
+  /** Gives another version of an assignment the answers that it lacks. */
+  copy(
+    from: string,
+    to: string,
+    convert: (question: string, answer: readonly string[]) => readonly string[],
+  ): void {
+    for (const [key, answer] of stored.read()) {
+      const [lesson, step, question = ''] = key.split('/');
+      if (lesson === from) firstAnswers.add(`${to}/${step}/${question}`, convert(question, answer));
+    }
+  },
+
   /** Forgets the answers of one lesson, or of all. Returns a function that restores them. */
   reset(lesson?: string): () => void {
     const before = stored.read();

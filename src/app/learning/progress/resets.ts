@@ -5,6 +5,7 @@ import { addSessions, removeSessions } from '../../session/store.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { openLesson } from '../../state/sessions/lesson-sessions.ts';
+import { openDrafts } from '../../state/sessions/open-drafts.svelte.ts';
 import { keeper, saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { showNotice } from '../../ui/notices.svelte.ts';
@@ -30,11 +31,15 @@ export async function resetStep(): Promise<void> {
 /** Starts the open lesson with a new cluster. Returns a function that reopens the learner's session. */
 async function startAnew(id: string): Promise<() => Promise<void>> {
   await saver.saveNow();
-  const { stored } = await slotOfLesson(id);
-  const session = lifecycle.isForeign ? stored?.session : await world.director?.export();
+  const slot = await slotOfLesson(id);
+  const drafts = lifecycle.isForeign ? {} : openDrafts.current.all;
+  const session = lifecycle.isForeign ? slot.stored?.session : await world.director?.export();
   lesson.reset();
   await openLesson(id, { isAnew: true });
-  return () => openLesson(id, { saved: session });
+  return async () => {
+    await openLesson(id, { saved: session });
+    if (lifecycle.lessonId === id) await openDrafts.add(drafts);
+  };
 }
 
 /** Starts the open lesson again, for practice. Its progress and its best result stay. */

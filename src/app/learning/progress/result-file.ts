@@ -1,12 +1,19 @@
 /** The result file that a learner hands in, at any step. Anyone can replay it to verify it. */
+import type { MarkTime } from '../../session/mark-time.ts';
+import { compareMarks, pointsIn } from '../../../lib/step-score.ts';
 import { resultVersions, solvedStepsOf } from '../../../worker/for-lessons.ts';
 import type { CountedSession, ResultFile } from '../../../worker/protocol.ts';
+import { markTimeOf } from '../../session/best-session.ts';
+import { sessionsOfLesson } from '../../session/session-slots.ts';
+import { isBestKey } from '../../session/session-keys.ts';
+import { isSameWork } from '../../session/work.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { world } from '../../state/world.svelte.ts';
 import { usedHelp } from '../help/used-help.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
 import { bestResultOf, isBetter } from './best-results.ts';
+import { withNeededFiles } from '../../state/sharing/shared-files.ts';
 
 export interface SavedResult {
   readonly lesson: string;
@@ -52,7 +59,6 @@ export async function workToHandIn(): Promise<CountedSession | undefined> {
 export async function createResult(
   name: string,
   work: CountedSession | undefined,
-  at = new Date(),
 ): Promise<SavedResult | undefined> {
   const module = work?.session.lesson && (await fetchLesson(work.session.lesson.id));
   if (work === undefined || module === undefined) return undefined;
@@ -64,13 +70,15 @@ export async function createResult(
   const assignment = lesson.id.startsWith('assignment-')
     ? (await import('../packs/carried-assignment.ts')).filesToCarry(lesson.id)
     : undefined;
+  const { at, isExact } = await findMarkTime(lesson.id, work);
   const file = {
     ...history,
     ...(savedState === undefined ? {} : { record: kept as typeof savedState }),
     assignment,
     result: {
       name: name.trim(),
-      at: at.toISOString(),
+      at: new Date(at).toISOString(),
+      ...(isExact && { isTimeExact: true }),
       reached,
       ...(grade && { grade }),
       ...resultVersions(session, lesson),
@@ -80,7 +88,22 @@ export async function createResult(
     },
   } satisfies ResultFile;
   const fileName = `${[lesson.id, ...fileNameParts(name)].join('-')}.json`;
-  return { lesson: lesson.id, fileName, text: JSON.stringify(file) };
+  return {
+    lesson: lesson.id,
+    fileName,
+    text: JSON.stringify(await withNeededFiles(file, session)),
+  };
+}
+
+/** Returns when the learner first had the work's mark. Work without one has the time of its last change. */
+async function findMarkTime(lesson: string, work: CountedSession): Promise<MarkTime> {
+  const [, stored] =
+    (await sessionsOfLesson(lesson)).find(([key, each]) =>
+      pointsIn(work) > 0
+        ? isBestKey(key) && compareMarks(work, each) <= 0
+        : each.workedAt > 0 && isSameWork(work.session, each.session),
+    ) ?? [];
+  return stored ? markTimeOf(stored) : { at: Date.now(), isExact: true };
 }
 
 /** Returns the parts of a name that are safe in a file name on any system. */

@@ -7,6 +7,7 @@ import { i18n } from '../../locales/i18n.svelte.ts';
 import { changedFields } from '../../storage/stored-value.ts';
 import { type OwnAssignment, ownAssignments } from './own-assignments.ts';
 import { type DraftFields, emptyDraft, type StepTexts, storedDraft } from './stored-draft.ts';
+import { askWhichFiles, withNeededFiles } from '../../state/sharing/shared-files.ts';
 
 const timeoutMs = 180_000;
 
@@ -23,6 +24,12 @@ const keyOf = ({ at, label }: RecordedAction): string => `${at} ${label.slice(0,
 export const isLeftOut = ({ repeat }: RecordedAction): boolean =>
   repeat === 'reads' || repeat === 'failed' || repeat === 'visitors';
 const isBlank = (text: string): boolean => !/[^\s\p{C}`]/u.test(text);
+
+/** Returns the open session with the imported files that the learners will get. */
+async function sessionToGiveOut(): Promise<SessionFile | undefined> {
+  const whole = await world.director?.export();
+  return (await askWhichFiles(whole, i18n.current.makeAssignment)) ?? withNeededFiles(whole);
+}
 
 /** A part of the solution. */
 export interface DraftStep {
@@ -217,7 +224,7 @@ export class AssignmentDraft {
     await this.#attempt(async () => {
       const kept = this.saved.isReopened ? this.replaced : undefined;
       this.saved.isReopened = kept !== undefined;
-      const session = (this.#session = kept?.session ?? (await world.director?.export()));
+      const session = (this.#session = kept?.session ?? (await sessionToGiveOut()));
       if (session === undefined) return;
       const actions = await runTask('listActions', [session], timeoutMs);
       if (session === this.#session) this.actions = actions;

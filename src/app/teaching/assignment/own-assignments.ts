@@ -42,6 +42,7 @@ export function parseOwnAssignment(json: unknown): OwnAssignment | undefined {
 }
 
 const stored = new StoredValue<readonly OwnAssignment[]>({
+  isWork: true,
   key: () => storageKey('kubarium-assignments'),
   empty: [],
   parse(json) {

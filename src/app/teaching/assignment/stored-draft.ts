@@ -89,6 +89,7 @@ export const parseDraft = (json: unknown): Partial<DraftFields> | undefined =>
     : undefined;
 
 export const storedDraft = new StoredValue<Partial<DraftFields>>({
+  isWork: true,
   key: () => storageKey('kubarium-assignment'),
   empty: {},
   parse: parseDraft,

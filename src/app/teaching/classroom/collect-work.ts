@@ -21,8 +21,8 @@ export async function downloadWork(learners: readonly BoardRow[]): Promise<void>
 export async function markWork(learners: readonly BoardRow[]): Promise<void> {
   const { replaceBoardFiles } = await import('../marks/add-files.svelte.ts');
   const files = (await collect(learners)).map(({ path, kind, text }) => {
-    const file = new File([text], path, { lastModified: 0 });
-    return { path, kind, file, size: file.size };
+    const source = strToU8(text);
+    return { path, kind, source, size: source.length, depth: 2 };
   });
   await replaceBoardFiles(files);
 }

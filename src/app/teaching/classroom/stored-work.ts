@@ -18,6 +18,7 @@ import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { keeper } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { WorkFile } from './sender.ts';
+import { withNeededFiles } from '../../state/sharing/shared-files.ts';
 
 /** The keys of the exams that this page has started to judge. */
 const judged = new Set<string>();
@@ -27,7 +28,7 @@ export async function openSessionFile(key: string, name: string): Promise<WorkFi
   const { slot } = keeper;
   const work = await world.director?.exportCounted(true).catch(() => undefined);
   if (work === undefined || slot !== keeper.slot || lifecycle.isOpening) return undefined;
-  return { ...sessionFile(key, name, { ...work, savedAt: Date.now() }), kind: 'sessions' };
+  return { ...sessionFile(key, name, work), kind: 'sessions' };
 }
 
 /** Returns the handed-in exams, and each started lesson's best result or else its latest session. */
@@ -57,15 +58,16 @@ export async function hasStoredWork(): Promise<boolean> {
   );
 }
 
-function sessionFile(
-  key: string,
-  name: string,
-  work: CountedSession & { readonly savedAt: number },
-): WorkFile {
+function sessionFile(key: string, name: string, work: CountedSession): WorkFile {
   if (!isLessonKey(key))
-    return { kind: 'sessions', key, progress: 0, text: () => JSON.stringify(work.session) };
+    return {
+      kind: 'sessions',
+      key,
+      progress: 0,
+      text: async () => JSON.stringify(await withNeededFiles(work.session)),
+    };
   const text = async (): Promise<string | undefined> =>
-    (await createResult(name, work, new Date(work.savedAt)).catch(() => undefined))?.text;
+    (await createResult(name, work).catch(() => undefined))?.text;
   return { kind: 'best', key, progress: pointsIn(work), text };
 }
 

@@ -117,7 +117,7 @@
         closeCatalogue();
         return undefined;
       case 'run':
-        onact({ id: 'embed', text: asked.command, command: asked.command });
+        onact({ id: 'embed', text: asked.command, command: asked.command, runsIn: 'anywhere' });
         return undefined;
       case 'look':
         settings.language = asked.language ?? settings.language;
@@ -167,8 +167,15 @@
 
   /** Continues a lesson from the text of a file. Returns the reason if it is refused. */
   async function openSaved(lesson: string, text: string): Promise<string | undefined> {
-    const session = parseSession(text);
-    if (isRefusal(session)) return `the session cannot be opened: ${session.detail}`;
+    const parsed = parseSession(text);
+    if (isRefusal(parsed)) return `the session cannot be opened: ${parsed.detail}`;
+    const session =
+      lessonOf(parsed) === lesson
+        ? parsed
+        : (await import('../../learning/packs/assignment-versions.ts')).sessionInVersion(
+            parsed,
+            lesson,
+          );
     if (lessonOf(session) !== lesson) return 'the session is from another lesson';
     usedHelp.add(lesson, resultOf(session)?.help);
     await openLesson(lesson, { saved: session });

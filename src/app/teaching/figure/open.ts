@@ -7,6 +7,8 @@ import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import FigureDialog from './FigureDialog.svelte';
 import { messages } from './messages.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
+import { askWhichFiles } from '../../state/sharing/shared-files.ts';
 
 export async function openFigureDialog(): Promise<void> {
   await lifecycle.started;
@@ -14,7 +16,8 @@ export async function openFigureDialog(): Promise<void> {
   // A figure has no lesson, and it is the lesson that hides its setup.
   if (parseIncidentId(lessonId) || parseTaskName(lessonId))
     return notify(messages.current.notFromTask, 'bad');
-  const session = await world.director?.export();
+  const whole = await world.director?.export();
+  const session = whole && (await askWhichFiles(whole, i18n.current.makeFigure));
   if (session === undefined || document.querySelector('dialog.make-figure') !== null) return;
   // The preview needs the CPU, and the next figure can then start from the same moment.
   const { isPlaying } = world.playback;

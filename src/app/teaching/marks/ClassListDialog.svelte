@@ -2,6 +2,7 @@
   /** Takes a class list from a file or from pasted cells, and shows what was read before it is used. */
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import EncodingSelect from '../../workspace/encodings/EncodingSelect.svelte';
   import { findAgain, type ListedLearner, shortList } from '../../../worker/for-gradebook.ts';
   import { books } from './books.svelte.ts';
   import { chooseFiles } from './choose-files.ts';
@@ -18,7 +19,9 @@
   const list = $derived(outcome && 'learners' in outcome ? outcome : undefined);
   const before = $derived(books.open.learners);
   const leaving = $derived(list ? before.filter((each) => !findAgain(each, list.learners)) : []);
-  const shown = $derived(list?.learners ?? (outcome || draft.text.trim() ? [] : before));
+  const shown = $derived(
+    list?.learners ?? (outcome || draft.encoding || draft.text.trim() ? [] : before),
+  );
 
   function type(): void {
     draft.outcome = undefined;
@@ -54,6 +57,10 @@
     <textarea rows="3" spellcheck="false" data-focus bind:value={draft.text} oninput={type}
     ></textarea>
   </label>
+  {#if draft.encoding}
+    <p>{words.chooseEncoding}</p>
+    <EncodingSelect value={draft.encoding} onchoose={(chosen) => draft.chooseEncoding(chosen)} />
+  {/if}
   <div role="status">
     {#if outcome && 'problem' in outcome}<p class="warning">
         {words.problems[outcome.problem]}

@@ -25,9 +25,9 @@
   const { learners, owners } = $derived(markBook.roster);
 
   async function remove(): Promise<void> {
-    const [book, { stored }] = [markBook.id, entry];
+    const [book, { files }] = [markBook.id, entry];
     if (await askToConfirm(words.removeFile, words.confirmRemoveFile))
-      await deleteFiles(book, [stored]);
+      await deleteFiles(book, files);
   }
 </script>
 
@@ -56,7 +56,9 @@
       action={words.assign}
       {learners}
       selected={owners.get(entry.id)}
-      onchoose={(learner) => markBook.assign(entry.id, learner)}
+      onchoose={(learner) => {
+        for (const { id } of entry.files) markBook.assign(id, learner);
+      }}
     />
     <Button variant="danger" onclick={remove}>{words.removeFile}</Button>
   </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The notes on one file's mark. */
-  import { copyNote, domainsOf, minutesUsed } from '../../../worker/for-lessons.ts';
+  import { copyNote, domainsOf, duplicateNote, minutesUsed } from '../../../worker/for-lessons.ts';
   import MarkNotes from '../../learning/marking/MarkNotes.svelte';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
   import { reviewWords } from '../../learning/review/messages.ts';
@@ -24,6 +24,7 @@
   );
   const comparison = $derived((mark ?? exam)?.comparison);
   const copies = $derived(copyNote(entry.row, noteMessages.current));
+  const duplicates = $derived(duplicateNote(entry.row, noteMessages.current));
 
   /** A step of an earlier edition keeps its id. */
   const numberOfStep = (step: string): number | string =>
@@ -33,6 +34,7 @@
 {#if entry.problem}<p class="warning">{explainProblem(entry.problem)}</p>{/if}
 {#if comparison}<MarkNotes {comparison} />{/if}
 {#if copies}<p class="warning">{copies}</p>{/if}
+{#if duplicates}<p>{duplicates}</p>{/if}
 {#if mark?.isGivenUp}<p class="warning">{words.gaveUp}</p>
 {:else if mark?.missing.length && !(hasDetails && mark.missed.length > 0)}<p>
     {words.missing(mark.missing.map(numberOfStep).join(', '))}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The table with a row for each result that learners handed in. */
-  import { marksCsv, setGroupsOf } from '../../../worker/for-lessons.ts';
+  import { marksCsv } from '../../../worker/for-marks.ts';
+  import { setGroupsOf } from '../../../worker/for-lessons.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { download } from '../../ui/download.ts';

@@ -1,13 +1,8 @@
 <script lang="ts">
   /** One file in the marks table. On a narrow screen it is a card. */
   import { isSelecting } from '../../ui/focus.ts';
-  import {
-    minuteOf,
-    oneLine,
-    sanitize,
-    type SetGroups,
-    statusOfRow,
-  } from '../../../worker/for-lessons.ts';
+  import { minuteOf, oneLine, sanitize, type SetGroups } from '../../../worker/for-lessons.ts';
+  import { isVerified } from '../../../worker/for-gradebook.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
   import FileNotes from './FileNotes.svelte';
@@ -30,7 +25,7 @@
   const { mark, exam } = $derived(
     entry.state === 'done' ? row : { mark: undefined, exam: undefined },
   );
-  const isUnverified = $derived(statusOfRow(row) === 'unverified');
+  const isUnverified = $derived((mark ?? exam) !== undefined && !isVerified(entry));
   const otherSet = $derived(sets.noteOn(exam?.setCode, noteMessages.current));
   const title = $derived(
     module?.words[i18n.lessonLanguage].title ?? entry.exam?.title[i18n.lessonLanguage],

@@ -2,7 +2,7 @@
   /** The marks page: a gradebook of learners by tasks, with the files that it is made from. */
   import './marks.css';
   import { onMount } from 'svelte';
-  import { gradebookCsv } from '../../../worker/for-gradebook.ts';
+  import { gradebookCsv, gradebookRows } from '../../../worker/for-gradebook.ts';
   import { setGroupsOf } from '../../../worker/for-lessons.ts';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
   import StorageWarning from '../../learning/progress/StorageWarning.svelte';
@@ -66,9 +66,15 @@
   const choose = (webkitdirectory: boolean): void =>
     chooseFiles({ multiple: true, webkitdirectory }, (files) => markFiles(files, true));
 
+  const fileName = (): string => books.titleOf(books.open).replaceAll(/[^\p{L}\p{N}]+/gu, '-');
+
   function downloadCsv(): void {
-    const name = books.titleOf(books.open).replaceAll(/[^\p{L}\p{N}]+/gu, '-');
-    download(`${name}.csv`, gradebookCsv(table, words.table), 'text/csv');
+    download(`${fileName()}.csv`, gradebookCsv(table, words.table), 'text/csv');
+  }
+
+  async function downloadForExcel(): Promise<void> {
+    const { downloadWorkbook } = await import('./download-workbook.ts');
+    await downloadWorkbook(`${fileName()}.xlsx`, gradebookRows(table, words.table));
   }
 
   /** Cells that are pasted outside a field are a class list. */
@@ -118,6 +124,9 @@
         <VerificationStatus />
         {#if !isEmpty}
           {@render choosers()}
+          <Button variant="outlined" size="medium" onclick={downloadForExcel}>
+            {words.downloadWorkbook}
+          </Button>
           <Button variant="strong" size="medium" onclick={downloadCsv}>{words.download}</Button>
         {/if}
       </div>
@@ -158,6 +167,7 @@
                   row: { ...entry.row, name: markBook.nameOf(entry) },
                   learner: roster.owners.get(entry.id),
                 }))}
+                plan={markBook.plan}
                 onopen={(entry, at, task) => (reviewed = { entry, at, task })}
               />
             {:else}<FileTable onreplay={(entry) => (reviewed = { entry })} />{/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A learner's session, in a frame of its own that stores nothing. The teacher's session stays as it is. */
-  import { sanitize, statusOfRow } from '../../../worker/for-lessons.ts';
+  import { isVerified } from '../../../worker/for-gradebook.ts';
+  import { sanitize } from '../../../worker/for-lessons.ts';
   import { learnersPackOf } from '../../../worker/for-plans.ts';
   import { usedHelp } from '../../learning/help/used-help.ts';
   import { noteMessages } from '../../learning/marking/note-messages.ts';
@@ -83,7 +84,7 @@
     {#if row.mark}<span class="mark">
         {words.count(row.mark.score.points, row.mark.score.maxPoints)}
       </span>{/if}
-    {#if statusOfRow(row) === 'unverified'}<span class="mark">
+    {#if entry.isDone && (row.mark ?? row.exam) && !isVerified(entry)}<span class="mark">
         {noteMessages.current.notVerified}
       </span>{/if}
     <span class="about">{words.notSaved}</span>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Says how far reading and verification are, and pauses or continues the verification. */
-  import { statusOfRow } from '../../../worker/for-lessons.ts';
+  import { isVerified } from '../../../worker/for-gradebook.ts';
   import Button from '../../ui/Button.svelte';
   import { reading } from './add-files.svelte.ts';
   import { books } from './books.svelte.ts';
@@ -14,7 +14,7 @@
   const isPaused = $derived(books.open.isPaused === true);
   const marked = $derived(entries.filter(({ row }) => row.mark ?? row.exam).length);
   const unverified = $derived(
-    entries.filter(({ row }) => statusOfRow(row) === 'unverified').length,
+    entries.filter((entry) => (entry.row.mark ?? entry.row.exam) && !isVerified(entry)).length,
   );
   const isReading = $derived(reading.total > 0);
   const isDone = $derived(!isReading && done === total);

@@ -1,5 +1,14 @@
 /** Adds handed-in files to the gradebook of their class, and takes the packs and the class list among them. */
-import { keyOfSender, matchLearner, nameInPath } from '../../../worker/for-gradebook.ts';
+import {
+  groupByWork,
+  type HandedInFile,
+  isTeachersFile,
+  keyOfSender,
+  matchLearner,
+  rosterOfRecords,
+  shortList,
+} from '../../../worker/for-gradebook.ts';
+import { type ClassFile, maxClassFiles } from '../../../lib/import/class-files.ts';
 import { groupFiles } from '../../../lib/import/listing.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { packMessages } from '../../learning/packs/messages.ts';
@@ -7,10 +16,10 @@ import { i18n } from '../../locales/i18n.svelte.ts';
 import { readFileText } from '../../session/read-file.ts';
 import { notify, showNotice } from '../../ui/notices.svelte.ts';
 import { boardBook, books, newBook } from './books.svelte.ts';
-import { type ClassFile, maxFiles } from './class-files.ts';
+import { type ClassFiles, contentOf } from './class-files.ts';
 import { classListDraft } from './class-list-draft.svelte.ts';
 import { markMessages } from './messages.ts';
-import { type ReadFile, readFiles } from './read-files.ts';
+import { addWorkIds, readFiles } from './read-files.ts';
 import { type Book, deleteFiles, saveFiles, type StoredFile, stores, valuesIn } from './store.ts';
 
 /** How many of the files that are being added have been read. */
@@ -25,29 +34,27 @@ function inTurn(add: () => Promise<void>): Promise<void> {
   return added;
 }
 
-async function read(files: readonly ClassFile[]): Promise<ReadFile[]> {
+async function read(files: readonly ClassFile<File>[]): Promise<HandedInFile[]> {
   reading.total = files.length;
   const all = await readFiles(files, (done) => (reading.done = done));
   reading.total = 0;
   return all;
 }
 
-export const addFiles = (files: readonly ClassFile[]): Promise<void> =>
+export const addFiles = ({ files, leftOut, isCut }: ClassFiles): Promise<void> =>
   inTurn(async () => {
-    // A pack in a learner's folder could replace the lessons that mark everyone.
-    const own = files.filter(
-      ({ kind, path }) => (kind === 'pack' || kind === 'list') && nameInPath(path) === undefined,
-    );
-    for (const file of own) if (file.kind === 'pack') await addPack(file);
-    const all = await read(files.filter((file) => !own.includes(file)));
-    await addToBooks(all);
-    if (files.length >= maxFiles) notify(markMessages.current.tooMany(maxFiles), 'bad');
+    const own = files.filter(isTeachersFile);
+    const packs = own.filter(({ kind }) => kind === 'pack');
     const list = own.find(({ kind }) => kind === 'list');
-    if (list !== undefined) await classListDraft.openFile(list.file);
+    for (const pack of packs) await addPack(pack);
+    const all = await read(files.filter((file) => file !== list && !packs.includes(file)));
+    await addToBooks(all, [...leftOut]);
+    if (isCut) notify(markMessages.current.tooMany(maxClassFiles), 'bad');
+    if (list !== undefined) await classListDraft.openFile(contentOf(list));
   });
 
 /** Replaces the work that a live class's server sent before. Marks of unchanged work stay. */
-export const replaceBoardFiles = (files: readonly ClassFile[]): Promise<void> =>
+export const replaceBoardFiles = (files: readonly ClassFile<File>[]): Promise<void> =>
   inTurn(async () => {
     await books.save(stores.books.all.get(boardBook) ?? newBook({ id: boardBook }));
     const all = await read(files);
@@ -62,11 +69,12 @@ export const replaceBoardFiles = (files: readonly ClassFile[]): Promise<void> =>
     );
   });
 
-const textsOf = (files: readonly ReadFile[]): Map<string, string> =>
+const textsOf = (files: readonly HandedInFile[]): Map<string, string> =>
   new Map(files.flatMap(({ texts }) => [...texts]));
 
-async function addPack({ path, file }: ClassFile): Promise<void> {
-  const text = await readFileText(file);
+async function addPack(file: ClassFile<File>): Promise<void> {
+  const { path } = file;
+  const text = await readFileText(contentOf(file));
   if (text === undefined) return;
   const contents = await library.add(text);
   const words = packMessages.current;
@@ -79,34 +87,45 @@ async function addPack({ path, file }: ClassFile): Promise<void> {
 }
 
 /** Files that name no plan go with most of those that do. */
-async function addToBooks(files: readonly ReadFile[]): Promise<void> {
-  if (files.length === 0) return;
+async function addToBooks(
+  files: readonly HandedInFile[],
+  leftOut: readonly string[],
+): Promise<void> {
+  if (files.length === 0 && leftOut.length === 0) return;
   const byPlan = [...groupFiles(files, ({ plan }) => (plan ? [plan.id] : [])).values()];
   const [most = [], ...others] = byPlan.toSorted((a, b) => b.length - a.length);
   const groups = [[...most, ...files.filter(({ plan }) => !plan)], ...others];
-  const added: { book: Book; records: StoredFile[] }[] = [];
+  const added: { book: Book; records: StoredFile[]; count: number }[] = [];
   for (const group of groups) {
     const all = group.flatMap(({ records }) => records);
     const plan = group[0]?.plan;
     const book = plan ? bookFor({ id: plan.id, title: plan.title }, all) : books.open;
     await books.save(book);
+    await addWorkIds(book.id);
+    const countBefore = countWork(book);
     const known = new Map(valuesIn(stores.files, book.id).map((file) => [file.id, file]));
     // Of equal work, the oldest stays: it may be the one that was on time.
     const records = all.filter((record) => {
       const before = known.get(record.id);
-      const isKept = before === undefined || (record.at ?? '') < (before.at ?? '');
+      const isKept = before === undefined || (record.at || '~') < (before.at || '~');
       if (isKept) known.set(record.id, record);
       return isKept;
     });
     const isNew = ({ id }: StoredFile): boolean => !stores.files.all.has(`${book.id}/${id}`);
-    added.push({ book, records: records.filter(isNew) });
+    const fresh = records.filter(isNew);
     await saveFiles(book.id, records, textsOf(group));
+    added.push({ book, records: fresh, count: countWork(book) - countBefore });
   }
   books.select(added[0]?.book.id ?? '');
   const words = markMessages.current;
-  const sentences = added.map(({ book, records }) =>
-    words.added(records.length, books.titleOf(book)),
-  );
+  const refused = files.flatMap(({ records }) => records).filter(({ problem }) => problem);
+  const sentences = [
+    ...added.flatMap(({ book, count }) =>
+      files.some(({ texts }) => texts.size > 0) ? words.added(count, books.titleOf(book)) : [],
+    ),
+    ...(refused.length > 0 ? [words.refused(refused.length)] : []),
+    ...(leftOut.length > 0 ? [words.leftOut(shortList(leftOut))] : []),
+  ];
   const undo = (): void => {
     for (const { book, records } of added) void deleteFiles(book.id, records);
   };
@@ -116,6 +135,16 @@ async function addToBooks(files: readonly ReadFile[]): Promise<void> {
     kind: 'good',
     ...(hasNew && { offer: { text: i18n.current.undo, run: undo } }),
   });
+}
+
+/** Returns the number of results in a gradebook. A learner's repeated work is one. */
+function countWork({ id, learners }: Book): number {
+  const files = valuesIn(stores.files, id);
+  const roster = rosterOfRecords(files, learners, valuesIn(stores.owners, id));
+  return groupByWork(
+    files.filter(({ digest }) => digest),
+    roster,
+  ).length;
 }
 
 /**

@@ -24,7 +24,7 @@ it.each([
   ['yaml yaml', false],
 ])('files (%s) are marked: %s', async (kinds, isMarked) => {
   const files = kinds.split(' ').map((kind, index) => new File([contents[kind]], `${index}.json`));
-  expect(areHandedIn(await listFiles(files))).toBe(isMarked);
+  expect(areHandedIn((await listFiles(files)).files)).toBe(isMarked);
 });
 
 it('unpacks the sessions in a zip, except hidden and huge files', async () => {
@@ -36,11 +36,11 @@ it('unpacks the sessions in a zip, except hidden and huge files', async () => {
   // Sets the size in the directory's last entry.
   const entry = Buffer.from(zip).lastIndexOf('PK\x01\x02');
   new DataView(zip.buffer).setUint32(entry + 24, 33 * 2 ** 20, true);
-  const files = await listFiles([new File([zip], 'class.zip'), new File(['x'], 'damaged.zip')]);
-  expect(files.map(({ path, kind, size, file }) => [path, kind, size, file.size])).toEqual([
-    ['class.zip/huge.json', 'other', 33 * 2 ** 20, 0],
-    ['class.zip/小明/a.json', 'session', session.length, session.length],
-    ['damaged.zip', 'other', 1, 1],
+  const { files } = await listFiles([new File([zip], 'class.zip'), new File(['x'], 'damaged.zip')]);
+  expect(files.map(({ path, kind, problem }) => [path, kind, problem])).toEqual([
+    ['class.zip/huge.json', 'other', 'tooLarge'],
+    ['class.zip/小明/a.json', 'session', undefined],
+    ['damaged.zip', 'other', 'notUnpacked'],
   ]);
 });
 
@@ -51,7 +51,7 @@ it("unpacks the learners' zips in a platform's zip, and leaves out its receipts"
     'Week 1_bo_attempt_2027-03-01-09-30-00.txt': strToU8('Name: Bo'),
     'marks.csv': strToU8('Name'),
   });
-  const files = await listFiles([new File([zip], 'class.zip')]);
+  const { files } = await listFiles([new File([zip], 'class.zip')]);
   expect(files.map(({ path, kind }) => [path, kind])).toEqual([
     ['Ada_1_assignsubmission_file/own.zip/work.json', 'result'],
     ['marks.csv', 'other'],
@@ -61,7 +61,7 @@ it("unpacks the learners' zips in a platform's zip, and leaves out its receipts"
 it('does not search a repository for results, unless it is given for marking', async () => {
   const filesOf = (type: string) =>
     Array.from({ length: 101 }, (_, index) => new File([session], `${index}.${type}`));
-  expect(await listFiles(filesOf('yaml'), false)).toEqual([]);
-  expect(await listFiles(filesOf('yaml'), true)).toHaveLength(101);
-  expect(await listFiles(filesOf('json'), false)).toHaveLength(101);
+  expect((await listFiles(filesOf('yaml'), false)).files).toEqual([]);
+  expect((await listFiles(filesOf('yaml'), true)).files).toHaveLength(101);
+  expect((await listFiles(filesOf('json'), false)).files).toHaveLength(101);
 });

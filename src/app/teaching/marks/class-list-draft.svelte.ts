@@ -1,19 +1,21 @@
 /** A class list that the teacher has chosen, dropped or pasted, until they accept it. */
-import {
-  type ClassList,
-  classListLimits,
-  type ClassListProblem,
-} from '../../../worker/for-gradebook.ts';
+import { type Encoding, windowsEncodings } from '../../../lib/text/encodings.ts';
+import { classListLimits, type ClassListOutcome } from '../../../worker/for-gradebook.ts';
+import ClassListWorker from '../../../worker/spreadsheet/class-list.worker.ts?worker';
+import { i18n } from '../../locales/i18n.svelte.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 
 const readTimeoutMs = 30_000;
 
-type Outcome = ClassList | { readonly problem: ClassListProblem | 'failed' };
+type Outcome = ClassListOutcome | { readonly problem: 'failed' };
 
 class ClassListDraft {
   isOpen = $state(false);
   text = $state('');
   outcome = $state.raw<Outcome>();
+  /** The encoding that the user can change, if the file declares none. */
+  encoding = $state<Encoding>();
+  #file: File | undefined;
   #latest: unknown;
 
   open(text = ''): void {
@@ -23,26 +25,48 @@ class ClassListDraft {
   }
 
   async readText(): Promise<void> {
+    this.#file = this.encoding = undefined;
     await this.#read(this.text.trim() === '' ? undefined : new Blob([this.text]));
   }
 
   async openFile(file: File): Promise<void> {
     this.isOpen = true;
     this.text = '';
-    await this.#read(file);
+    this.#file = file;
+    this.encoding = undefined;
+    const outcome = await this.#read(file);
+    if (!outcome || !('isEncodingOpen' in outcome) || !outcome.isEncodingOpen) return;
+    this.encoding = 'utf-8';
+    // The choice then starts at what Excel writes in the page's language.
+    if ('problem' in outcome && outcome.problem === 'encoding')
+      await this.chooseEncoding(windowsEncodings(i18n.language).text);
   }
 
-  async #read(source: Blob | undefined): Promise<void> {
-    this.#latest = source;
+  async chooseEncoding(encoding: Encoding): Promise<void> {
+    this.encoding = encoding;
+    await this.#read(this.#file);
+  }
+
+  /** Returns undefined if a later reading has started. */
+  async #read(source: Blob | undefined): Promise<Outcome | undefined> {
+    const file = { name: this.#file?.name, encoding: this.encoding };
+    this.#latest = file;
     this.outcome = undefined;
-    if (source === undefined) return;
+    if (source === undefined) return undefined;
     // One more byte than the limit is enough to refuse it.
     const outcome = await source
       .slice(0, classListLimits.bytes + 1)
       .arrayBuffer()
-      .then((bytes) => runTask('readClassList', [new Uint8Array(bytes)], readTimeoutMs))
+      .then((bytes) =>
+        runTask(
+          'readClassList',
+          [{ ...file, bytes: new Uint8Array(bytes) }],
+          readTimeoutMs,
+          new ClassListWorker(),
+        ),
+      )
       .catch((): Outcome => ({ problem: 'failed' }));
-    if (this.#latest === source) this.outcome = outcome;
+    return this.#latest === file ? (this.outcome = outcome) : undefined;
   }
 }
 

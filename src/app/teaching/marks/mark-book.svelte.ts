@@ -2,23 +2,21 @@
 import {
   buildTable,
   type Cell,
-  type GradedFile,
+  copiesOf,
+  countedEntry,
+  entryOf,
+  groupByWork,
   type ListedLearner,
-  rosterOf,
+  localDayOf,
+  problemOf,
+  rosterOfRecords,
+  type WorkEntry,
 } from '../../../worker/for-gradebook.ts';
-import {
-  CopyGroups,
-  type ExamEntry,
-  type ResultRow,
-  sanitize,
-  withFailedReplay,
-} from '../../../worker/for-lessons.ts';
+import { type ExamEntry, sanitize } from '../../../worker/for-lessons.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
 import { books, findPlan } from './books.svelte.ts';
-import { problemOf } from './problems.ts';
 import {
   ownMarks,
-  type Problem,
   readText,
   type StoredFile,
   type StoredMark,
@@ -28,8 +26,9 @@ import {
 } from './store.ts';
 import { subjects } from './subjects.svelte.ts';
 
-export interface MarkEntry extends GradedFile {
-  readonly stored: StoredFile;
+export interface MarkEntry extends WorkEntry {
+  /** Its record, and the learner's duplicates of it. */
+  readonly files: readonly StoredFile[];
   /** Its stored mark, unless that is from another release or version of the lesson. */
   readonly current: StoredMark | undefined;
   /** `new`: its mark is not read yet. `read`: the mark is only the file's claim. */
@@ -37,18 +36,8 @@ export interface MarkEntry extends GradedFile {
   readonly module: LessonModule | undefined;
   /** Set instead of `module` for the file of an exam. */
   readonly exam: ExamEntry | undefined;
-  readonly problem: Problem | undefined;
   /** Returns the work as a file of its own. Rejects if there is none. */
   readonly readText: () => Promise<string>;
-}
-
-const twoDigits = (number: number): string => String(number).padStart(2, '0');
-
-/** The class is taken to be in the teacher's time zone. An invalid time has no day. */
-function dayOf(at: string | number): string {
-  const date = new Date(at);
-  if (Number.isNaN(date.getTime())) return '';
-  return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
 }
 
 class MarkBook {
@@ -63,53 +52,36 @@ class MarkBook {
     ),
   );
 
+  readonly #overrides = $derived(
+    valuesIn(stores.overrides, this.id).toSorted((a, b) => a.changedAt - b.changedAt),
+  );
+
   readonly roster = $derived(
-    rosterOf(
-      this.files.map(({ id, sender, lesson }) => ({
-        id,
-        sender,
-        isUnreadable: !lesson && !sender.name,
-      })),
+    rosterOfRecords(
+      this.files,
       this.#list,
       valuesIn(stores.owners, this.id),
+      this.#overrides.map(({ learner }) => learner),
     ),
   );
 
-  readonly #groups = $derived.by(() => {
-    const groups = new Map<string | undefined, CopyGroups<StoredFile>>();
-    for (const file of this.files) {
-      if (!groups.has(file.lesson)) groups.set(file.lesson, new CopyGroups());
-      if (file.lines) groups.get(file.lesson)?.add(file, '', file.lines);
-    }
-    return groups;
-  });
+  readonly #copies = $derived(copiesOf(this.files, this.roster));
+  readonly #work = $derived(groupByWork(this.files, this.roster));
 
-  /** The paths of each file's copies. A learner's later work continues their own history, and is none. */
-  readonly #copies = $derived(
-    new Map(
-      this.files.flatMap((file) => {
-        const group = this.#groups.get(file.lesson)?.groupOf(file) ?? [];
-        const learners = new Set(group.map(({ id }) => this.roster.owners.get(id)));
-        const paths = group.map(
-          ({ id, sender }) =>
-            [`${this.roster.owners.get(id)} ${sender.path}`, sender.path] as const,
-        );
-        return learners.size > 1 ? [[file.id, [...new Map(paths).values()]] as const] : [];
-      }),
-    ),
+  /** One for each piece of a learner's work, and for each file without any. */
+  readonly entries: readonly MarkEntry[] = $derived(
+    this.#work.map((same) => countedEntry(same.map((file) => this.#entryOf(file, same)))),
   );
-
-  readonly entries: readonly MarkEntry[] = $derived(this.files.map((file) => this.#entryOf(file)));
 
   readonly table = $derived(
     buildTable({
       plan: this.plan,
       roster: this.roster,
       files: this.entries,
-      overrides: valuesIn(stores.overrides, this.id).toSorted((a, b) => a.changedAt - b.changedAt),
+      overrides: this.#overrides,
       titleOf: (lesson) => subjects.titleOf(lesson) ?? sanitize(lesson),
-      dayOf,
-      today: dayOf(Date.now()),
+      dayOf: localDayOf,
+      today: localDayOf(Date.now()),
     }),
   );
 
@@ -141,8 +113,8 @@ class MarkBook {
     ]);
   }
 
-  #entryOf(stored: StoredFile): MarkEntry {
-    const { id, sender, lesson, seed, attempt, at, digest = '' } = stored;
+  #entryOf(stored: StoredFile, files: readonly StoredFile[]): MarkEntry {
+    const { id, sender, lesson, seed, digest = '' } = stored;
     const book = this.id;
     const subject = lesson && digest ? subjects.find(lesson, seed !== undefined) : undefined;
     const { module, exam } = subject ?? {};
@@ -153,19 +125,15 @@ class MarkBook {
         (each) => subject && each?.markedBy === subject.version,
       );
     const unknown = seed === undefined ? 'unknownLesson' : 'unknownExam';
-    const problem =
+    const outcome =
       subject && !module && !exam
-        ? problemOf(unknown, sender.path, sanitize(lesson ?? ''))
-        : (stored.problem ?? current?.problem);
-    const row: ResultRow = {
-      ...{ file: sender.path, name: sender.name, at, copies: this.#copies.get(id) ?? [] },
-      ...{ mark: current?.mark, exam: current?.exam },
-      ...(lesson && { lesson, title: subjects.titleOf(lesson) }),
-    };
+        ? { problem: problemOf(unknown, sender.path, sanitize(lesson ?? '')) }
+        : (current ?? {});
+    const title = subjects.titleOf(lesson ?? '');
+    const entry = entryOf(stored, outcome, { title, copies: this.#copies.get(id) ?? [] });
     return {
-      ...{ id, seed, attempt, stored, current, module, exam, problem },
-      row: problem ? withFailedReplay(row, problem.message) : row,
-      state: problem || current?.isDone ? 'done' : current ? 'read' : 'new',
+      ...{ ...entry, files, current, module, exam },
+      state: entry.isDone ? 'done' : current ? 'read' : 'new',
       earlierScore: saved && (current ? current.earlierScore : verifiedScoreOf(saved)),
       readText: () => readText(book, digest),
     };

@@ -4,13 +4,11 @@ import {
   type ListedLearner,
   type Override,
   type Owner,
-  type Refusal,
   type Score,
   scoreOf,
-  type Sender,
-  type TypedLines,
+  type WorkMark,
+  type HandIn,
 } from '../../../worker/for-gradebook.ts';
-import type { ResultRow } from '../../../worker/for-lessons.ts';
 import { Database, keysWithPrefix } from '../../storage/database.ts';
 import { storageKey } from '../../storage/profile.ts';
 import { StoredMap } from '../../storage/stored-map.svelte.ts';
@@ -26,50 +24,19 @@ export interface Book {
   readonly isPaused?: boolean;
 }
 
-/** A result that somebody handed in, or a file that holds none. */
-export interface StoredFile {
-  readonly id: string;
-  readonly sender: Sender;
-  readonly lesson?: string | undefined;
-  /** Set for an exam. */
-  readonly seed?: number | undefined;
-  readonly attempt?: number | undefined;
-  readonly at?: string | undefined;
-  /** The key of its text and its mark, which equal work shares. Absent with a `problem`. */
-  readonly digest?: string | undefined;
-  readonly lines?: TypedLines | undefined;
-  readonly problem?: Problem | undefined;
+export interface StoredFile extends HandIn {
   /** Whether a live class's server sent it. The next collection replaces it. */
   readonly isFromBoard?: boolean | undefined;
 }
 
-/** Why a file has no mark. The message is in English, for the CSV file. */
-export type Problem = { readonly message: string } & (
-  | { readonly is: 'refused'; readonly refusal: Refusal['refusal'] }
-  | { readonly is: 'failed'; readonly detail: string }
-  | { readonly is: (typeof plainProblems)[number] }
-);
-
-export const plainProblems = [
-  'tooLarge',
-  'notUnpacked',
-  'tooSlow',
-  'noLesson',
-  'noWork',
-  'learnersPack',
-  'unknownLesson',
-  'unknownExam',
-] as const;
-
 /** The mark of one piece of work, and the state of its verification. */
-export interface StoredMark extends Pick<ResultRow, 'mark' | 'exam'> {
+export interface StoredMark extends WorkMark {
   /** The release and the lesson's version that gave it. With others, the work is marked again. */
   readonly markedBy: string;
   /** Until the replay has ended, the mark is the file's own claim. */
   readonly isDone: boolean;
-  /** How many replays were started. One that crashes the tab must not block the others. */
+  /** How many replays were started. One that is slow, or crashes the tab, must not block the others. */
   readonly starts?: number;
-  readonly problem?: Problem | undefined;
   /** The real seconds that the replay took. */
   readonly seconds?: number;
   readonly earlierScore?: Score | undefined;
@@ -88,6 +55,7 @@ export interface StoredOverride extends Override {
 }
 
 const database = new Database({
+  isWork: true,
   name: () => storageKey('kubarium-gradebooks'),
   stores: { books: {}, files: {}, texts: {}, marks: {}, owners: {}, overrides: {} },
   // A busy computer can take many seconds.

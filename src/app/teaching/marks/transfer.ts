@@ -1,13 +1,17 @@
 /** Exports the gradebooks for the progress file, and merges imported ones. Imported marks are verified again. */
 import { isObject, type JsonObject } from '../../../lib/json.ts';
-import { classListLimits, type ListedLearner, type Score } from '../../../worker/for-gradebook.ts';
+import {
+  classListLimits,
+  isPlainProblem,
+  type ListedLearner,
+  type Problem,
+  type Score,
+} from '../../../worker/for-gradebook.ts';
 import { TaskWorker } from '../../state/connection/task-worker.ts';
 import {
   type Book,
   isUnsaved,
   loadStores,
-  plainProblems,
-  type Problem,
   readText,
   saveFiles,
   type StoredFile,
@@ -29,7 +33,7 @@ export async function exportBooks(onError: () => void): Promise<unknown> {
     }
     return {
       ...book,
-      files: files.map(({ lines: _, ...file }) => file),
+      files: files.map(({ lines: _lines, workId: _workId, ...file }) => file),
       work,
       owners: valuesIn(stores.owners, book.id),
       overrides: valuesIn(stores.overrides, book.id),
@@ -61,9 +65,8 @@ const isScore = (value: unknown): value is Score =>
 /** A refusal's details are left out: its message has them. */
 function readProblem({ is, message }: JsonObject): Problem {
   const text = isText(message) ? message : '';
-  const plain = plainProblems.find((each) => each === is);
-  return plain
-    ? { is: plain, message: text }
+  return isPlainProblem(is)
+    ? { is, message: text }
     : { is: 'refused', refusal: { error: 'damaged', detail: text }, message: text };
 }
 
@@ -135,14 +138,14 @@ async function importFiles(book: string, listed: unknown[], work: unknown[]): Pr
     const read = await worker
       .call(async (marker) => await marker.read('', bytes))
       .catch(() => undefined);
-    const [found] = read?.work ?? [];
-    if (file === undefined || found === undefined || 'refusal' in found || !found.lesson) {
+    const [found] = read?.records ?? [];
+    if (file === undefined || found?.digest === undefined) {
       isComplete = false;
       continue;
     }
-    const { digest, lesson, seed, lines } = found;
-    files.push({ ...file, digest, lesson, seed, lines });
-    texts.set(digest, found.text);
+    const { digest, workId, lesson, seed, lines } = found;
+    files.push({ ...file, digest, workId, lesson, seed, lines });
+    texts.set(digest, text as string);
     const key = `${book}/${digest}`;
     if (isScore(score) && !stores.marks.all.has(key))
       scores.set(key, { points: score.points, maxPoints: score.maxPoints });

@@ -1,18 +1,18 @@
 /** Replays the open gradebook's files in workers, and stores each mark, so that a reload loses none. */
 import { SvelteSet } from 'svelte/reactivity';
 import { groupFiles } from '../../../lib/import/listing.ts';
-import { examMarkOf, type TaskScore } from '../../../worker/for-lessons.ts';
-import type { Mark } from '../../../worker/for-marks.ts';
+import { problemOfError, type WorkMark } from '../../../worker/for-gradebook.ts';
+import type { Exam } from '../../../worker/for-lessons.ts';
+import { type Mark, reviewedStepOf } from '../../../worker/for-marks.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
 import { tasksOf } from '../../../worker/for-plans.ts';
+import { loadSolutions } from '../../learning/library/lessons.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { loadExam } from '../../learning/practice/library.ts';
-import { TaskWorker } from '../../state/connection/task-worker.ts';
+import { TaskWorker, TimeLimitError } from '../../state/connection/task-worker.ts';
 import { ownPlans } from '../plan/own-plans.ts';
 import { books } from './books.svelte.ts';
 import { markBook, type MarkEntry } from './mark-book.svelte.ts';
-import { problemOfError } from './problems.ts';
-import { needsReview, withReview } from './review-mark.ts';
 import { ownMarks, type StoredMark, stores, verifiedScoreOf } from './store.ts';
 import { subjects } from './subjects.svelte.ts';
 
@@ -20,12 +20,14 @@ import { subjects } from './subjects.svelte.ts';
 const maxWorkers = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
 /** Claims are quick to read. They are stored in batches of this duration, since each draws the table. */
 const batchMs = 700;
+/** For so long, the replay of a lesson may keep other files waiting. */
+const firstTrySeconds = 60;
 
-const keyOf = ({ stored }: MarkEntry): string => `${markBook.id}/${stored.digest}`;
+const keyOf = ({ record }: MarkEntry): string => `${markBook.id}/${record.digest}`;
 
 /** Returns one entry for each piece of work. */
 const distinct = (entries: readonly MarkEntry[]): MarkEntry[] => [
-  ...new Map(entries.map((entry) => [entry.stored.digest, entry])).values(),
+  ...new Map(entries.map((entry) => [entry.record.digest, entry])).values(),
 ];
 
 /** The work for one gradebook, until it is done or stopped. */
@@ -61,7 +63,7 @@ class Run {
     worker.stop();
   }
 
-  /** First come the files that decide a total, then the other files, the reviews, and last what was interrupted twice. */
+  /** First come the files that decide a total, then the other files, the reviews, and last what was slow or interrupted twice. */
   #nextReplay(): MarkEntry | undefined {
     const deciding = new Map(
       markBook.table.rows.flatMap(({ cells }) =>
@@ -87,8 +89,8 @@ class Run {
       const key = keyOf(entry);
       const before = stores.marks.all.get(key);
       const markedBy = subjectOf(entry)?.version ?? '';
-      const claim = await markEntry(entry, worker, false);
-      if (this.#isStopped) return;
+      const claim = await markEntry(entry, worker, 'readClaim', () => this.#isStopped);
+      if (this.#isStopped || claim === undefined) return;
       const earlierScore = before && verifiedScoreOf(before);
       claims.push([key, { ...claim, markedBy, earlierScore, isDone: claim.problem !== undefined }]);
       if (performance.now() > end) break;
@@ -102,38 +104,61 @@ class Run {
     this.#replaying.add(key);
     await save([[key, { ...claim, starts: (claim.starts ?? 0) + 1 }]]);
     const start = performance.now();
+    // A long replay only moves behind the others. There it has no time limit.
+    const hasOthers = markBook.entries.some(
+      (other) => other.state === 'read' && !this.#replaying.has(keyOf(other)),
+    );
+    const limit = hasOthers && (claim.starts ?? 0) < 2 && !entry.exam ? firstTrySeconds : undefined;
     const outcome = claim.isDone
-      ? await reviewEntry(entry, worker)
-      : await markEntry(entry, worker, true, () => this.#isStopped);
+      ? await reviewEntry(entry, worker, () => this.#isStopped)
+      : await markEntry(entry, worker, 'verify', () => this.#isStopped, limit);
     const seconds = claim.seconds ?? (performance.now() - start) / 1000;
+    const next = outcome
+      ? { ...claim, ...outcome, isDone: true, starts: 0, seconds }
+      : { ...claim, starts: 2 };
     // A new version of the lesson may have come meanwhile.
     if (stores.marks.all.get(key)?.markedBy === claim.markedBy)
-      await save([
-        [key, this.#isStopped ? claim : { ...claim, ...outcome, isDone: true, starts: 0, seconds }],
-      ]);
+      await save([[key, this.#isStopped ? claim : next]]);
     this.#replaying.delete(key);
   }
 }
 
-const subjectOf = ({ stored }: MarkEntry) =>
-  subjects.find(stored.lesson ?? '', stored.seed !== undefined);
+const subjectOf = ({ record }: MarkEntry) =>
+  subjects.find(record.lesson ?? '', record.seed !== undefined);
 
 const isUnread = (entry: MarkEntry): boolean =>
   entry.state === 'new' && subjectOf(entry) !== undefined;
 
 /** Whether a mark still needs its verification, or after that its review. */
-const needsReplay = ({ state, row, module, problem }: MarkEntry): boolean =>
-  state === 'read' || (state === 'done' && !problem && needsReview(row.mark, module));
+const needsReplay = (entry: MarkEntry): boolean =>
+  entry.state === 'read' || (entry.state === 'done' && !entry.problem && needsReview(entry));
 
-async function reviewEntry(entry: MarkEntry, worker: TaskWorker): Promise<{ mark: Mark }> {
-  const bytes = new TextEncoder().encode(await entry.readText().catch(() => ''));
-  const mark = await withReview(
-    entry.row.mark as Mark,
-    bytes,
-    entry.module as LessonModule,
-    worker,
-  );
-  return { mark: { ...mark, review: mark.review ?? 'failed' } };
+const needsReview = ({ row: { mark }, module }: MarkEntry): boolean =>
+  mark !== undefined &&
+  module !== undefined &&
+  mark.review === undefined &&
+  reviewedStepOf(mark, module.lesson) !== undefined;
+
+/** A review that fails leaves the mark as it is, and says so. */
+async function reviewEntry(
+  entry: MarkEntry,
+  worker: TaskWorker,
+  isStopped: () => boolean,
+): Promise<WorkMark | undefined> {
+  const [mark, module] = [entry.row.mark as Mark, entry.module as LessonModule];
+  try {
+    const [text, solutions] = await Promise.all([
+      entry.readText(),
+      loadSolutions(module.lesson.id),
+    ]);
+    if (isStopped()) return undefined;
+    const review = await worker.call(
+      async (marker) => await marker.reviewResult(text, mark, { module, solutions }),
+    );
+    return { mark: { ...mark, review: review ?? 'failed' } };
+  } catch {
+    return { mark: { ...mark, review: 'failed' } };
+  }
 }
 
 /** Stores marks, except those of files that were removed meanwhile. */
@@ -145,44 +170,38 @@ async function save(marks: readonly [string, StoredMark][]): Promise<void> {
   await stores.marks.set(marks.filter(([key]) => present.has(key)));
 }
 
-/** Returns a file's claim, or the mark of its replay. Each task of an exam has the time limit for itself. */
+/** Returns a file's claim, or the outcome of its replay. Returns undefined if it was stopped. */
 async function markEntry(
   entry: MarkEntry,
   worker: TaskWorker,
-  isReplay: boolean,
-  isStopped: () => boolean = () => false,
-): Promise<Pick<StoredMark, 'mark' | 'exam' | 'problem'>> {
+  method: 'readClaim' | 'verify',
+  isStopped: () => boolean,
+  limitSeconds?: number,
+): Promise<WorkMark | undefined> {
+  const { file } = entry.row;
   try {
-    const bytes = new TextEncoder().encode(await entry.readText());
-    const lesson = entry.module?.lesson;
-    if (isStopped()) return {};
-    if (lesson !== undefined) {
-      const mark = await worker.call((marker) =>
-        isReplay ? marker.verify(bytes, lesson) : marker.readMark(bytes, lesson),
-      );
-      return { mark };
-    }
-    const file = await worker.call(async (marker) => await marker.readExam(bytes));
-    if (file === undefined || 'error' in file) throw new Error('the file has changed');
-    const exam = await loadExam(file.exam, file.seed, file);
-    if (!isReplay) return { exam: examMarkOf(file, exam) };
-    const scores: Record<string, TaskScore> = {};
-    for (const task of exam.tasks) {
-      const session = file.sessions[task.id];
-      if (isStopped()) return {};
-      if (session) scores[task.id] = await worker.call((marker) => marker.judge(session, task));
-    }
-    return { exam: examMarkOf(file, exam, scores) };
+    const text = await entry.readText();
+    const by = entry.module
+      ? { lesson: entry.module.lesson }
+      : { exam: await examOf(text, worker) };
+    if (isStopped()) return undefined;
+    return await worker.call((marker) => marker[method](file, text, by), limitSeconds);
   } catch (error) {
-    return { problem: problemOfError(entry.row.file, error) };
+    return error instanceof TimeLimitError ? undefined : { problem: problemOfError(file, error) };
   }
+}
+
+async function examOf(text: string, worker: TaskWorker): Promise<Exam> {
+  const file = await worker.call(async (marker) => await marker.readExam(text));
+  if (file === undefined || 'error' in file) throw new Error('the file has changed');
+  return loadExam(file.exam, file.seed, file);
 }
 
 class Verifier {
   readonly #replaying = new SvelteSet<string>();
   /** Ends when the last run has stored what it had. */
   #ended: Promise<unknown> = Promise.resolve();
-  readonly #work = $derived(distinct(markBook.entries.filter(({ stored }) => stored.digest)));
+  readonly #work = $derived(distinct(markBook.entries.filter(({ record }) => record.digest)));
   readonly #waiting = $derived(this.#work.filter(({ state }) => state !== 'done'));
   readonly #hasWork = $derived(
     this.#work.some((entry) => isUnread(entry) || (needsReplay(entry) && !books.open.isPaused)),
@@ -197,10 +216,8 @@ class Verifier {
     this.#work.filter((entry) => entry.state === 'done' && needsReplay(entry)).length,
   );
 
-  /** The replays that failed or took too long, as they may on a busy computer. */
-  readonly failed = $derived(
-    this.#work.filter(({ problem }) => problem?.is === 'tooSlow' || problem?.is === 'failed'),
-  );
+  /** The replays that failed, as they may if memory is short or a download breaks. */
+  readonly failed = $derived(this.#work.filter(({ problem }) => problem?.is === 'failed'));
 
   /** An estimate from the replays so far, by lesson. Undefined before the first. */
   readonly secondsLeft = $derived.by(() => {

@@ -13,6 +13,7 @@ import { storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
 
 const stored = new StoredValue<readonly OwnPlan[]>({
+  isWork: true,
   key: () => storageKey('kubarium-plans'),
   empty: [],
   parse(json) {

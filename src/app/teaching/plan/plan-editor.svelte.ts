@@ -7,6 +7,7 @@ import {
   withEdit,
 } from '../../../worker/for-plans.ts';
 import { notify } from '../../ui/notices.svelte.ts';
+import { ownAssignments } from '../assignment/own-assignments.ts';
 import * as edits from './edits.ts';
 import { editorMessages } from './messages.ts';
 import { ownPlans } from './own-plans.ts';
@@ -48,7 +49,11 @@ export class PlanEditor {
       return false;
     }
     ownPlans.update(this.#id, (own) => {
-      const edited = withEdit(own, edit(own.plan));
+      const edited = withEdit(
+        own,
+        edit(own.plan),
+        (id) => ownAssignments.find(id)?.earlierIds ?? [],
+      );
       return { ...edited, sources: usedSources(edited.plan, { ...own.sources, ...added }) };
     });
     return true;

@@ -12,6 +12,7 @@
     struggleCsv,
     strugglesOf,
   } from '../../../worker/for-marks.ts';
+  import type { CoursePlan } from '../../../worker/for-plans.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { download } from '../../ui/download.ts';
@@ -20,18 +21,19 @@
 
   interface Props {
     entries: readonly Work[];
+    plan?: CoursePlan | undefined;
     /** Opens a learner's session at a simulated time, or else at its end. In an exam, it is that of a task. */
     onopen: (entry: Work, at: number | undefined, task: string | undefined) => void;
   }
 
-  let { entries, onopen }: Props = $props();
+  let { entries, plan, onopen }: Props = $props();
 
   const MAX_HARDEST = 3;
   const COLUMNS = ['reached', 'solved', 'helped', 'mistaken'] as const;
 
   const uid = $props.id();
   const words = $derived(struggleMessages.current);
-  const lessons = $derived(strugglesOf(entries));
+  const lessons = $derived(strugglesOf(entries, plan));
   const hardest = $derived(
     lessons
       .flatMap((lesson) => lesson.steps.filter(isTrouble).map((step) => ({ lesson, step })))

@@ -39,7 +39,7 @@
     // A double click runs it once.
     if (isWaiting || detail > 1) return;
     isClicked = true;
-    onact({ id: 'lesson', text: filled, command: filled, terminal });
+    onact({ id: 'lesson', text: filled, command: filled, terminal, runsIn: lesson.folders });
   }
 </script>
 

@@ -47,7 +47,7 @@
     empty?.focus();
     if (empty || isWaiting) return;
     for (const at of entries.keys()) writeDraft(draftKey(at), '');
-    onact({ id: 'lesson', text: command, command, terminal: end.terminal });
+    onact({ id: 'lesson', text: command, command, terminal: end.terminal, runsIn: lesson.folders });
   }
 </script>
 

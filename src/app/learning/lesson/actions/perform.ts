@@ -75,12 +75,12 @@ export async function performAction(
   else if ('visitors' in action) await world.act(visitorsInput(action.visitors));
   else if (action.inVim && isWatched) {
     const command = lesson.fillNames(action.inVim.command);
-    act({ id: 'lesson', text: command, command });
+    act({ id: 'lesson', text: command, command, runsIn: 'anywhere' });
     await pressInVim(action.inVim.keys, isCurrent);
   } else {
     const { text: written, terminal } = parseTerminalComment(text);
     const { text: command, afterMs = Infinity } = parseInterruption(written);
-    act({ id: 'lesson', text, command, terminal });
+    act({ id: 'lesson', text, command, terminal, runsIn: 'anywhere' });
     await sleep(isWatched || terminal > 1 ? TYPED_MS : POLL_MS);
     const end = world.now + (terminal > 1 ? betweenCommandsMs : afterMs);
     await waitUntil(() => !isCurrent() || (terminal === 1 && shell.isIdle) || world.now >= end);
@@ -127,7 +127,7 @@ export async function typeLines(
     const before = world.transcript;
     const due = world.now + betweenCommandsMs;
     // Only the laptop's own prompt takes a command as a click, which also shows the console.
-    if (shell.isIdle) act({ id: 'lesson', text, command: text });
+    if (shell.isIdle) act({ id: 'lesson', text, command: text, runsIn: 'anywhere' });
     else await world.act({ type: 'line', terminal: world.terminal, text });
     // An editor that is still open after a moment waits for its next ex command.
     const isEditing = (): boolean => world.openFiles.length > 0 && world.now >= due;

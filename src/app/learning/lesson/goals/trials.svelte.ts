@@ -7,8 +7,6 @@ import { TaskWorker } from '../../../state/connection/task-worker.ts';
 import { upTo } from '../../../../worker/for-lessons.ts';
 import { lesson } from '../lesson.svelte.ts';
 
-const LIMIT_SECONDS = 300;
-
 class Trials {
   /** Names the state that is due for a test. The past already has its result, further on. */
   readonly due = $derived.by(() => {
@@ -19,7 +17,7 @@ class Trials {
   });
   #failed = $state<string>();
 
-  /** Whether the worker could not be loaded, or took too long. */
+  /** Whether the worker could not be loaded, or the test failed. */
   get hasFailed(): boolean {
     return this.due !== undefined && this.#failed === this.due;
   }
@@ -37,10 +35,7 @@ class Trials {
       if (whole === undefined || module === undefined || due !== this.due) return;
       const session = upTo(whole, world.now);
       const tried = { step, earlierEdition };
-      const result = await worker.call(
-        (marker) => marker.runTrials(session, module.lesson, tried),
-        LIMIT_SECONDS,
-      );
+      const result = await worker.call((marker) => marker.runTrials(session, module.lesson, tried));
       if (due === this.due) await world.move(result);
     } catch {
       if (due === this.due) this.#failed = due;
