@@ -11,14 +11,12 @@ const parse = (line: string) => parseArguments(usage, line.split(' '));
 it.each([
   ['--seed 3', { seed: '3' }],
   ['--seed=3', { seed: '3' }],
-  ['-seed 3', { seed: '3' }],
-  ['-seed=3', { seed: '3' }],
   ['--seed=', { seed: '' }],
   ['--user=a=b', { user: 'a=b' }],
   ['--seed -1', { seed: '-1' }],
   ['--user -json', { user: '-json' }],
   ['--user -- -i', { user: '--', i: true }],
-  ['-json --i', { json: true, i: true }],
+  ['--json -i', { json: true, i: true }],
 ])('parses the flags of "%s"', (line, flags) => {
   expect(parse(line)).toMatchObject({ positional: [], rest: [] });
   expect(parse(line).flags).toEqual(flags);
@@ -35,6 +33,7 @@ it('keeps positional arguments, repeated flags and everything after --', () => {
 
 it.each([
   ['-frob=1', 'unknown flag -frob=1\nusage: kubarium try [FILE]'],
+  ['-seed 3', 'unknown flag -seed\nusage: kubarium try [FILE]'],
   ['--constructor', 'unknown flag --constructor\nusage: kubarium try [FILE]'],
   ['--seed', '--seed needs a value: a whole number'],
 ])('rejects "%s"', (line, message) => {

@@ -41,7 +41,7 @@ export class UsageError extends Error {
 }
 
 /**
- * Parses flags (`--name value`, `--name=value`, `--switch`, each also with one dash) and arguments.
+ * Parses flags (`--name value`, `--name=value`, `--switch`, `-i`) and arguments.
  * @throws UsageError for an unknown flag or a missing value.
  */
 export function parseArguments(
@@ -52,10 +52,8 @@ export function parseArguments(
   for (const [name, kind] of Object.entries(known)) {
     options[name] = { type: kind === true ? 'boolean' : 'string' };
   }
-  // parseArgs would read `-seed` as four one-letter flags. Values are taken from `argv` below.
-  const args = argv.map((arg) => arg.replace(/^-(?=[^-])/, '--'));
   // Strict mode rejects values that start with a dash, and its errors do not show the usage.
-  const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
+  const { tokens } = parseArgs({ args: [...argv], options, strict: false, tokens: true });
 
   const positional: string[] = [];
   const flags: Record<string, string | true> = {};
@@ -68,7 +66,7 @@ export function parseArguments(
       positional.push(token.value);
       continue;
     }
-    const { name, index } = token;
+    const { name, index, value } = token;
     if (!Object.hasOwn(known, name)) {
       throw new UsageError(`unknown flag ${argv[index]}\nusage: kubarium ${usage}`);
     }
@@ -76,7 +74,6 @@ export function parseArguments(
       flags[name] = true;
       continue;
     }
-    const value = token.inlineValue === true ? token.value : argv[index + 1];
     if (value === undefined) throw new UsageError(`--${name} needs a value: ${known[name]}`);
     flags[name] = value;
     (values[name] ??= []).push(value);

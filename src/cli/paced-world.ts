@@ -41,7 +41,7 @@ interface ClientConnection {
 
 export class PacedWorld implements ApiLink {
   /** All inputs in order; empty unless `keepsInputs` is set. */
-  readonly inputs: TimedInput[] = [];
+  readonly inputs: TimedInput[];
   private readonly world: Simulation;
   private readonly keepsInputs: boolean;
   /** The inputs to enter before the first new one. */
@@ -72,7 +72,7 @@ export class PacedWorld implements ApiLink {
     this.world = world;
     this.keepsInputs = keepsInputs;
     this.rate = speed;
-    if (keepsInputs) this.inputs.push(...past);
+    this.inputs = keepsInputs ? [...past] : [];
     this.disconnectPastClients(past);
   }
 

@@ -12,6 +12,11 @@ const slicesPerDay = 86_400_000 / sliceMs;
 
 /** Throws a UsageError if the script cannot end within the limit of a session. */
 export function runScriptToEnd(world: World, hasEnded: () => boolean): void {
+  for (const _ of runScriptInSlices(world, hasEnded));
+}
+
+/** Does the same, and yields after each slice. */
+export function* runScriptInSlices(world: World, hasEnded: () => boolean): Generator<void> {
   const before = new Set(processesOfLaptop(world));
   for (let slices = 1; !hasEnded(); slices++) {
     const own = slices % slicesPerCheck === 0 ? processesOfLaptop(world) : [];
@@ -22,6 +27,7 @@ export function runScriptToEnd(world: World, hasEnded: () => boolean): void {
     if (slices === slicesPerDay)
       process.stderr.write('kubarium: the script has run for a simulated day. Ctrl-C stops it.\n');
     world.runUntil(world.now + sliceMs);
+    yield;
   }
 }
 

@@ -2,9 +2,9 @@
 import type { Usage } from './command.ts';
 import { experimentKinds } from '../lib/experiments/report.ts';
 import { languageCodes } from '../lib/languages.ts';
-import { baseRelease, minorOf, minors } from '../lib/kubernetes/releases.ts';
+import { minors } from '../lib/kubernetes/releases.ts';
 
-const versionHelp = `W@VERSION selects Kubernetes ${minors[0]} to ${minors.at(-1)}, as in three-nodes@latest; without one it is ${minorOf(baseRelease)}.`;
+const versionHelp = `W@VERSION selects Kubernetes ${minors[0]} to ${minors.at(-1)}, as in three-nodes@${minors[0]}; without one it is the newest.`;
 
 const benchDetails = `Without --only, all benchmarks run, which takes an hour or more. These print the median of --runs (3):
   boot *        booting the default world
@@ -34,7 +34,8 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
 An unknown name lists the other benchmarks.
 
 * With --baseline, also measures that checkout, and prints the ratio. The commands run side by side
-on one core, or in turn without taskset. To build 1.1.0 for this:
+on one core, or in turn without taskset. Each build runs its own default release of Kubernetes.
+To build 1.1.0 for this:
   git worktree add ../baseline 681b9d90
   (cd ../baseline && npm ci && npm run build && node bin/kubarium.js --help)
   npx kubarium bench --baseline ../baseline --only boot,replay,reopen
@@ -54,7 +55,7 @@ const lessonDetails = `  new        create a small lesson that works
   freeze     record today's goals, so that later edits do not change stored marks
   pack       write lessons into one file for a class
   scorm      write lessons, exams or a course plan into a package for a learning platform
-  results    list the marks in learners' files; --verify replays them
+  results    mark learners' files, folders and zips by replaying them; with a plan, print its totals
 docs/lesson-recipes.md has examples, and explains the usual findings of check.
 lessons/FORMAT.md describes every option.
 `;
@@ -70,7 +71,8 @@ that Kubarium lacks. Then it runs experiments on copies of the cluster, while vi
   --json             print the report as one JSON document
   --sessions DIR     save each finding's session here, not in kubarium-findings/NAME; --no-sessions saves none
   --chapter FOLDER   copy only these folders of a large repository
-  --world W          use another world than cloud@latest
+  --zip-encoding E   read a zip's names in this encoding, such as gb18030, if it declares none
+  --world W          use another world than cloud
 Progress goes to stderr, and the report to stdout, in the language of --lang or else of your locale.
 
 Exit code: 0 without findings, 1 with findings, and 2 if the application or a part of it could not be tested.
@@ -82,13 +84,14 @@ const bugAddressHelp = 'an https:// address, an e-mail address, or none';
 export const usages = {
   run: {
     usage:
-      'run [FILE|-] [--files DIR|ZIP] [--chapter FOLDER]... [--stand-ins] [--online] [--url URL=FILE]... [--world W] [--seed N] [--save FILE] [--lang L]',
+      'run [FILE|-] [--files DIR|ZIP] [--chapter FOLDER]... [--zip-encoding E] [--stand-ins] [--online] [--url URL=FILE]... [--world W] [--seed N] [--save FILE] [--lang L]',
     about: `Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR or ZIP to the home folder. W is three-nodes (the default), one-node, desktop, ha, two-clusters, federation or another world of docs/worlds.md. ${versionHelp}`,
     details:
-      '--files copies up to 2000 files and 4 MB whole. From a larger repository it keeps the manifests, charts, scripts and sources, up to 20 MB. If those are too large too, it lists the folders: choose some with --chapter.\n\nWith --stand-ins, each image that Kubarium lacks gets a stand-in at its first pull, as after "standin --auto". A misspelt well-known image still fails.\n\nWith --online, download the files that the script asks for and Kubarium lacks: raw GitHub files, k8s.io/examples and GitHub Pages, each up to 8 MB and 30 seconds. With --url, serve your own FILE at any URL. A saved session contains these files.\n\nNotes on what is not simulated go to stderr, in the language of --lang (en or zh) or else of your locale.\n',
+      '--files copies up to 2000 files and 4 MB whole. From a larger repository it keeps the manifests, charts, scripts and sources, up to 20 MB. If those are too large too, it lists the folders: choose some with --chapter. If a zip does not declare the encoding of its names, --zip-encoding gives it, such as gb18030.\n\nWith --stand-ins, each image that Kubarium lacks gets a stand-in at its first pull, as after "standin --auto". A misspelt well-known image still fails.\n\nWith --online, download the files that the script asks for and Kubarium lacks: raw GitHub files, k8s.io/examples and GitHub Pages, each up to 8 MB and 30 seconds. With --url, serve your own FILE at any URL. A saved session contains these files.\n\nWith --save, save the session every few seconds, and when the script ends or is stopped. Other content of FILE is kept in a copy with a date in its name.\n\nNotes on what is not simulated go to stderr, in the language of --lang (en or zh) or else of your locale.\n',
     flags: {
       files: 'a folder or a zip',
       chapter: 'a folder of the repository',
+      'zip-encoding': 'an encoding',
       'stand-ins': true,
       online: true,
       url: 'URL=FILE',
@@ -101,7 +104,7 @@ export const usages = {
   try: {
     usage:
       'try DIR|ZIP|FILE [--deploy PATH | --script FILE] [--values FILE]... [--set KEY=VALUE]... [--images FILE]... [--visit TARGET]... ' +
-      '[--only NAME,...] [--json] [--sessions DIR | --no-sessions] [--chapter FOLDER]... [--world W] [--seed N] [--lang L]',
+      '[--only NAME,...] [--json] [--sessions DIR | --no-sessions] [--chapter FOLDER]... [--zip-encoding E] [--world W] [--seed N] [--lang L]',
     about:
       'Deploy your application in a simulated cluster, and report what would break it: a deleted Pod, a rollout, a drain, a lost node or zone, or more load.',
     details: tryDetails,
@@ -117,6 +120,7 @@ export const usages = {
       sessions: 'a folder',
       'no-sessions': true,
       chapter: 'a folder of the repository',
+      'zip-encoding': 'an encoding',
       world: 'a world name',
       seed: 'a whole number',
       lang: languageCodes.join(' or '),
@@ -141,12 +145,12 @@ export const usages = {
       'serve [FILE [--new-cluster]] [--port P] [--api-port P] [--host ADDRESS] [--http] [--certs DIR] [--kubeconfig FILE] ' +
       '[--user NAME[:GROUP,...]]... [--world W | --rig] [--speed X] [--seed N] [--save FILE]',
     about: `Serve a simulated cluster's API on localhost for kubectl and other clients, along with the web app. With FILE, resume that session. In a world with several clusters (two-clusters, federation), each gets a context and a port, counting up from --api-port. ${versionHelp}`,
-    details: `${newClusterHelp}With --rig, run only the API and the controllers. docs/teaching.md has examples of the other options.\n`,
+    details: `With --save, continue the session in that file if there is one, and save every few seconds.\n${newClusterHelp}With --rig, run only the API and the controllers. docs/teaching.md has examples of the other options.\n`,
     flags: {
       'new-cluster': true,
       port: 'a port',
       'api-port': 'a port',
-      host: 'an address to listen on; except on 127.0.0.1, anyone with the token can connect',
+      host: 'an address to listen on; anyone who reaches it and has the token can connect',
       http: true,
       certs: 'a folder that keeps the certificate authority between runs',
       kubeconfig: 'a file to write',
@@ -182,7 +186,7 @@ export const usages = {
       `lesson scorm ID...|PLAN.json [--out FILE] [--seed N] [--lang ${languageCodes.join('|')}] [--bug-reports ADDRESS]`,
       'lesson record SESSION',
       'lesson sync [ID...] [--accept]',
-      'lesson results FILE... [--verify] [--csv [NAME.csv]] [--struggles NAME.csv]',
+      'lesson results FILE|FOLDER|ZIP... [--csv [NAME.csv]] [--gradebook NAME.csv] [--struggles NAME.csv] [--zip-encoding E]',
     ].join('\n  kubarium '),
     about:
       'Create, check and preview lessons (see docs/lessons.md), or summarize the result files that learners submit.',
@@ -196,8 +200,11 @@ export const usages = {
       messages: true,
       mistakes: 'how many mistakes to make in each lesson',
       accept: true,
+      // Results are always verified.
       verify: true,
       csv: true,
+      'zip-encoding': 'an encoding',
+      gradebook: 'a CSV file for the table of learners by tasks',
       struggles: 'a CSV file for the counts of each step, without names',
       out: 'a file to write',
       lang: languageCodes.join(' or '),

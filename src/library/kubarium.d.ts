@@ -5,7 +5,7 @@
 export function createCluster(options?: ClusterOptions): Promise<Cluster>;
 
 export interface ClusterOptions {
-  /** As `--world`, such as `three-nodes@1.37`. Defaults to `three-nodes`. No version means 1.33. */
+  /** As `--world`, such as `ha@1.36`. Defaults to `three-nodes`. No version means the newest. */
   world?: string | undefined;
   /** As `--seed`: a whole number from 0. Defaults to 1. */
   seed?: number | undefined;
@@ -102,7 +102,7 @@ export type Fault =
 export interface ServeOptions {
   /** Defaults to a free port. */
   port?: number | undefined;
-  /** Serves plain HTTP, where a request without credentials is the administrator's. */
+  /** Serves plain HTTP, with the administrator's token at the end of `url`. */
   http?: boolean | undefined;
   /** Simulated ms per real ms. Defaults to 1. At 0, time passes only for calls and requests. */
   speed?: number | undefined;

@@ -3,10 +3,14 @@ import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { type ApiOptions, serveApi } from '../cli/bridge/serve-api.ts';
 import { execPaths } from '../cli/bridge/serve-exec.ts';
+import { newToken } from '../cli/bridge/users.ts';
 import { PacedWorld, type Simulation } from '../cli/paced-world.ts';
 import type { ScriptWorld } from '../cli/script-world.ts';
 import type { Clock } from './clock.ts';
 import type { ServeOptions, Server } from './kubarium.d.ts';
+
+/** A cluster keeps its token, so that a client can reconnect when it is served again. */
+const tokens = new WeakMap<ScriptWorld, string>();
 
 export async function serve(
   booted: ScriptWorld,
@@ -24,7 +28,10 @@ export async function serve(
   };
   const paced = new PacedWorld(simulation, speed, false, inputs);
   booted.answer = (client, message) => paced.answer(client, message);
+  const token = tokens.get(booted) ?? newToken();
+  tokens.set(booted, token);
   const options: ApiOptions = {
+    token,
     host: '127.0.0.1',
     port,
     isHttp: http,

@@ -1,16 +1,12 @@
 /**
  * Tests the API with the official client: objects, patches, errors, watches, informers and Leases.
  */
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import {
   ApiException,
   AppsV1Api,
   CoordinationV1Api,
   CoreV1Api,
   CustomObjectsApi,
-  KubeConfig,
   type KubernetesListObject,
   KubernetesObjectApi,
   makeInformer,
@@ -21,7 +17,6 @@ import {
   Watch,
 } from '@kubernetes/client-node';
 import { afterAll, expect, test, vi } from 'vitest';
-import { saveKubeconfig } from '../../src/cli/bridge/kubeconfig.ts';
 import { serveCluster, until } from './rig.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
@@ -46,21 +41,9 @@ async function apiErrorOf(call: Promise<unknown>): Promise<ApiException<string>>
   throw new Error('it was not refused');
 }
 
-test('the client loads the kubeconfig that `serve` writes', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'kubarium-'));
-  try {
-    const users = [{ name: 'kubernetes-admin', token: 'secret' }] as never;
-    const file = await saveKubeconfig(path.join(folder, 'config'), {
-      clusters: [{ server: world.server.url }],
-      users,
-    });
-    const config = new KubeConfig();
-    config.loadFromFile(file);
-    expect(config.getCurrentCluster()?.server).toBe(world.server.url);
-    expect(config.getCurrentUser()?.name).toBe('kubernetes-admin');
-  } finally {
-    await rm(folder, { recursive: true });
-  }
+test('the client loads the kubeconfig that `serve` writes', () => {
+  expect(world.config.getCurrentCluster()?.server).toBe(world.server.url);
+  expect(world.config.getCurrentUser()?.name).toBe('kubernetes-admin');
 });
 
 test('the typed API creates, reads, replaces, lists and deletes an object', async () => {

@@ -18,6 +18,7 @@ async function serve(speed: number) {
     {
       host: '127.0.0.1',
       port: 0,
+      token: 'secret',
       isHttp: true,
       certs: undefined,
       kubeconfig: path.join(folder, 'config'),

@@ -20,7 +20,7 @@ test('each context of the kubeconfig reaches its own cluster', { timeout: 120_00
   world.runUntil(15_000);
   const folder = await mkdtemp(path.join(tmpdir(), 'kubarium-test-'));
   const options = {
-    ...{ host: '127.0.0.1', port: 0, isHttp: true, certs: undefined },
+    ...{ host: '127.0.0.1', port: 0, token: 'secret', isHttp: true, certs: undefined },
     kubeconfig: path.join(folder, 'config'),
     users: [{ commonName: 'jane', organizations: [] }],
   };

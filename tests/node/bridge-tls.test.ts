@@ -42,9 +42,14 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
+const token = 'administrators-token';
+/** The administrator's path, below which the world's own tokens count. */
+const admitted = `/${token}`;
+
 const defaultOptions: ApiOptions = {
   host: '127.0.0.1',
   port: 0,
+  token,
   isHttp: false,
   certs: undefined,
   kubeconfig: undefined,
@@ -183,7 +188,7 @@ describe('on loopback', () => {
     });
     const watch = async (namespace: string, protocols: string[]) =>
       await new Promise((resolve) => {
-        const url = `${api.url}/api/v1/namespaces/${namespace}/pods?watch=true`;
+        const url = `${api.url}${admitted}/api/v1/namespaces/${namespace}/pods?watch=true`;
         const socket = new WebSocket(url, protocols, { ca: access.ca });
         socket.on('open', () => (resolve(socket.protocol), socket.terminate()));
         socket.on('error', ({ message }) => resolve(Number(message.slice(-3))));
@@ -222,27 +227,14 @@ describe('on loopback', () => {
     });
   });
 
-  test('a client without credentials is system:anonymous', async () => {
-    expect(await sendRequest(api, '/api/v1/pods')).toMatchObject({
-      status: 403,
-      body: {
-        message:
-          'pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" ' +
-          'at the cluster scope',
-      },
-    });
-    expect(await sendRequest(api, '/livez')).toEqual({ status: 200, body: 'ok' });
-    expect((await sendRequest(api, '/whose')).body).toBeNull();
-  });
-
-  test('bearer tokens are checked by the simulated API server', async () => {
+  test("below the administrator's path, the simulated API server checks bearer tokens", async () => {
     const tokens = '/api/v1/namespaces/default/serviceaccounts/default/token';
     const admin = await readAccess(api.kubeconfig);
     const request = { method: 'POST', body: { spec: {} } };
     const { body } = await sendRequest(api, tokens, admin, request);
-    const mine = await sendRequest(api, reviews, { token: body.status.token }, review);
+    const mine = await sendRequest(api, admitted + reviews, { token: body.status.token }, review);
     expect(mine.body.status.userInfo.username).toBe('system:serviceaccount:default:default');
-    expect(await sendRequest(api, '/api/v1/pods', { token: 'invented' })).toMatchObject({
+    expect(await sendRequest(api, `${admitted}/api/v1/pods`, { token: 'invented' })).toMatchObject({
       status: 401,
       body: { reason: 'Unauthorized', message: 'Unauthorized' },
     });
@@ -282,19 +274,27 @@ describe('on loopback', () => {
 });
 
 describe('plain HTTP', () => {
-  test('a client without credentials is the administrator, and other users have tokens', async () => {
+  test("each user's address has their token, since kubectl sends none over plain HTTP", async () => {
     const api = await serve({ isHttp: true, users: [readUser('jane:class')] });
-    expect(api.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+$/);
-    expect((await sendRequest(api, '/whose')).body).toMatchObject({
+    expect(api.url).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/administrators-token$/);
+    expect((await readAccess(api.kubeconfig)).server).toBe(api.url);
+    expect((await sendRequest(api, `${api.url}/whose`)).body).toMatchObject({
       commonName: 'kubernetes-admin',
     });
-    const jane = await as(api, 'jane');
-    const { body } = await sendRequest(api, reviews, jane, review);
+    const { server } = await as(api, 'jane');
+    const { body } = await sendRequest(api, server + reviews, {}, review);
     expect(body.status.userInfo).toMatchObject({
       username: 'jane',
       groups: ['class', 'system:authenticated'],
     });
-    expect((await sendRequest(api, '/api/v1/pods', { token: 'x' })).status).toBe(401);
+    // She could forge a ServiceAccount's token.
+    expect((await sendRequest(api, `${server}/whose`, { token: 'forged' })).status).toBe(401);
+  });
+
+  test('a request whose upgrade is ignored keeps its token', async () => {
+    const api = await serve({ isHttp: true });
+    const headers = { connection: 'upgrade', upgrade: 'h2c' };
+    expect((await sendRequest(api, `${api.url}/version`, {}, { headers })).status).toBe(200);
   });
 
   test('is allowed only on loopback addresses', () => {
@@ -308,26 +308,33 @@ describe('plain HTTP', () => {
   });
 });
 
-describe('on a non-loopback address', () => {
+describe.each([{}, { isHttp: true }, { host: '0.0.0.0' }])('with the options %j', (options) => {
   let api: ServedApi;
   beforeAll(async () => {
-    api = await serve({ host: '0.0.0.0' });
+    api = await serve(options);
   });
 
   test('every request needs a certificate or the access token', async () => {
     const access = await readAccess(api.kubeconfig);
     const here = { ...api, url: api.url.replace(/\/\/.*:/, '//127.0.0.1:') };
-    for (const path of ['/', '/livez', '/version', '/api/v1/pods', '/whose']) {
+    for (const path of [
+      '/',
+      '/livez',
+      '/version',
+      '/api/v1/pods',
+      '/whose',
+      `${admitted}x/whose`,
+    ]) {
       expect(await sendRequest(here, path)).toMatchObject({
         status: 401,
         body: { reason: 'Unauthorized' },
       });
     }
-    expect((await sendRequest(here, '/whose', access)).body).toMatchObject({
+    expect((await sendRequest(here, `${access.server}/whose`, access)).body).toMatchObject({
       commonName: 'kubernetes-admin',
     });
-    expect((await sendRequest(here, '/whose', { token: api.token! })).status).toBe(200);
-    expect((await sendRequest(here, '/version', { token: `${api.token}x` })).status).toBe(401);
+    expect((await sendRequest(here, '/whose', { token })).status).toBe(200);
+    expect((await sendRequest(here, '/version', { token: `${token}x` })).status).toBe(401);
   });
 
   test('simulated ServiceAccount tokens are rejected, because their keys are not secret', async () => {
@@ -336,9 +343,9 @@ describe('on a non-loopback address', () => {
     expect((await sendRequest(api, '/version', { token: status.token })).status).toBe(401);
   });
 
-  test('the server certificate is valid for the address in the kubeconfig', async () => {
+  test('the address in the kubeconfig works with its credentials', async () => {
     const access = await readAccess(api.kubeconfig);
-    expect((await sendRequest(api, '/version', access)).status).toBe(200);
+    expect((await sendRequest(api, `${access.server}/version`, access)).status).toBe(200);
   });
 });
 
@@ -365,9 +372,10 @@ describe.skipIf(process.platform === 'win32')('saved files', () => {
     expect(await readFile(foreign, 'utf8')).toBe('apiVersion: v1\nkind: Config\n');
     const ours = path.join(folder, 'ours');
     const users = [{ name: 'a: "b"', token: 't' }];
-    await saveKubeconfig(ours, { clusters: [{ server: 'https://a' }], users });
-    await saveKubeconfig(ours, { clusters: [{ server: 'https://b' }], users });
-    expect(await readAccess(ours)).toEqual({ server: 'https://b', token: 't' });
+    await writeFile(ours, '', { mode: 0o644 });
+    await saveKubeconfig(ours, { clusters: [{ server: 'http://a' }], users });
+    await saveKubeconfig(ours, { clusters: [{ server: 'http://b' }], users });
+    expect(await readAccess(ours)).toEqual({ server: 'http://b/t' });
     expect((await stat(ours)).mode & 0o077).toBe(0);
   });
 });

@@ -1,15 +1,27 @@
 /** Tests the kubarium command as a child process. */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { cachedSnapshot } from '../../src/cli/snapshot/cache.ts';
 import { defaultEpoch } from '../../src/world/definition.ts';
-import { World, type WorldDefinition, defaultWorld, worldByName } from '../../src/world/index.ts';
+import { latestRelease } from '../../src/lib/kubernetes/releases.ts';
+import { defaultWorld, worldAt } from '../../src/lib/kubernetes/world-name.ts';
+import { World, type WorldDefinition, worldByName } from '../../src/world/index.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const bin = path.join(root, 'bin/kubarium.js');
@@ -192,6 +204,30 @@ describe('run', { timeout: 180_000 }, () => {
     expect((await kubarium([...replay, '--new-cluster'])).stderr).toContain('needs --then');
   });
 
+  test('a world without a version is the newest, with or without the snapshot', async () => {
+    const commands = `set -e; kubectl create deployment web --image=nginx
+      kubectl autoscale deployment web --cpu=50% --max=3; sleep 5; kubectl get pods -o kyaml`;
+    const runs = [[], ['--world', 'three-nodes'], ['--world', 'three-nodes@latest', '--seed', '1']];
+    const saved: string[] = [];
+    for (const [i, flags] of runs.entries()) {
+      const ended = await kubarium(['run', ...flags, '--save', `newest-${i}.json`], commands);
+      expect(ended).toMatchObject({ code: 0, stderr: '' });
+      saved.push(readFileSync(inFolder(`newest-${i}.json`), 'utf8'));
+    }
+    expect(new Set(saved).size).toBe(1);
+    expect(JSON.parse(saved[0] ?? '').world).toBe(worldAt('three-nodes', latestRelease));
+  });
+
+  test('@1.33 runs that release, and its session replays the same', async () => {
+    const args = ['run', '--world', 'three-nodes@1.33', '--save', 'base.json'];
+    expect((await kubarium(args, 'kubectl version')).stdout).toContain('Server Version: v1.33.1');
+    expect(readFileSync(inFolder('base.json'), 'utf8')).toContain('"world":"three-nodes@1.33.1"');
+    expect(await kubarium(['replay', 'base.json'])).toMatchObject({
+      stdout: expect.stringContaining(recordedHash('base.json')),
+      stderr: '',
+    });
+  });
+
   test('a different seed gives a different history', async () => {
     await kubarium(['run', 'script.sh', '--seed', '2', '--save', 'other.json']);
     expect(recordedHash('other.json')).not.toBe(recordedHash('session.json'));
@@ -246,11 +282,7 @@ describe('errors have a readable message and no stack trace', { timeout: 180_000
       'kubarium: unknown world "ha@1.32.0": Kubarium does not simulate Kubernetes 1.32.0',
     ],
     [['run', '-', '--seed', 'x'], 2, 'kubarium: --seed must be a number, not "x"'],
-    [
-      ['run', 'true.sh', '--save', 'no/s.json'],
-      1,
-      'kubarium: cannot write no/s.json: no such file',
-    ],
+    [['run', 'true.sh', '--save', 'true.sh/s.json'], 1, 'kubarium: cannot write true.sh/s.json: '],
     [['replay', 'damaged.json'], 1, 'kubarium: damaged.json is damaged: invalid JSON'],
     [['replay', 'newer.json'], 1, 'kubarium: newer.json has an unsupported version'],
     [['replay', 'elsewhere.json'], 1, 'kubarium: elsewhere.json uses the unknown world "moon"'],
@@ -329,6 +361,10 @@ describe.skipIf(isWindows)('serve and exec', { timeout: 180_000 }, () => {
     expect(readFileSync(config, 'utf8')).toContain(`server: ${server}`);
   });
 
+  test('serve names the release that it runs', () => {
+    expect(printed).toContain(`${worldAt('three-nodes', latestRelease)}, seed 1`);
+  });
+
   test('the simulated clock matches the real time', async () => {
     const { stdout } = await exec('--', 'date', '-u', '+%s');
     expect(Math.abs(Number(stdout) - Date.now() / 1_000)).toBeLessThan(20);
@@ -368,6 +404,7 @@ describe.skipIf(isWindows)('serve and exec', { timeout: 180_000 }, () => {
       const saved = path.resolve(import.meta.dirname, '../sessions/37c7164/served.json');
       const again = await serve(saved, '--save', 'again.json');
       config = again.config;
+      expect(again.printed).toContain('@1.33.1, seed');
       const { stdout } = await exec('--', 'kubectl delete pod $(cat notes.txt)');
       expect(stdout).toMatch(/^pod "api-[\w-]+" deleted/);
       await stop(again.served);
@@ -379,13 +416,89 @@ describe.skipIf(isWindows)('serve and exec', { timeout: 180_000 }, () => {
   );
 
   test('a session is saved elsewhere if the --save path is not writable', async () => {
-    const { served } = await serve('--rig', '--save', 'no/served.json');
+    const { served } = await serve('--rig', '--save', 'served.json/in.json');
     let stderr = '';
     served.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
     await stop(served);
     const [, file = ''] =
-      /^kubarium: cannot write no\/served.json: .*; saved to (.*) instead$/m.exec(stderr) ?? [];
-    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ world: 'rig' });
+      /^kubarium: cannot write served.json\/in.json: .*; saved to (.*) instead$/m.exec(stderr) ??
+      [];
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({
+      world: worldAt('rig', latestRelease),
+    });
+  });
+});
+
+describe.skipIf(isWindows)('--save', { timeout: 180_000 }, () => {
+  const has = async (file: string, text: string) =>
+    await expect
+      .poll(() => existsSync(inFolder(file)) && readFileSync(inFolder(file), 'utf8'), {
+        timeout: 120_000,
+      })
+      .toContain(text);
+  const kill = async (child: ChildProcess, signal: NodeJS.Signals) => {
+    child.removeAllListeners('close');
+    child.kill(signal);
+    return await once(child, 'close');
+  };
+
+  test('serve keeps the work of a closed terminal and of a kill, and continues it', async () => {
+    const args = ['--world', 'one-node', '--save', 'days.json'];
+    const create = (config: string, name: string) =>
+      kubarium(['exec', '--kubeconfig', config, '--', `kubectl create configmap ${name}`]);
+    const first = await serve(...args);
+    await create(first.config, 'monday');
+    await kill(first.served, 'SIGHUP');
+    expect(statSync(inFolder('days.json')).mode & 0o077).toBe(0);
+    const second = await serve(...args);
+    await create(second.config, 'tuesday');
+    await has('days.json', '"name":"tuesday"');
+    await kill(second.served, 'SIGKILL');
+    expect(
+      await kubarium(['replay', 'days.json', '--then', 'kubectl get cm monday tuesday -o name']),
+    ).toEqual({
+      code: 0,
+      stdout: 'configmap/monday\nconfigmap/tuesday\n',
+      stderr: '',
+    });
+    expect(readdirSync(folder).filter((name) => /^days\.\d/.test(name))).toEqual([]);
+    const other = await kubarium(['serve', '--world', 'ha', '--save', 'days.json']);
+    expect(other.code).toBe(2);
+    expect(other.stderr).toContain('days.json has a session of one-node');
+  });
+
+  test('run saves an ignored file only if the script needs it', async () => {
+    mkdirSync(inFolder('shop'));
+    const files = {
+      '.gitignore': '*.local',
+      'a.local': 'unread-value',
+      'b.local': 'read-value',
+      'task.yaml': 'for-learners',
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(inFolder(`shop/${name}`), text);
+    const { stderr } = await kubarium(
+      ['run', '--files', 'shop', '--save', 'shop.json'],
+      'kubectl create configmap b --from-file=b.local',
+    );
+    expect(stderr).toMatch(/not saved: a.local\n.*needs them: b.local\n$/);
+    expect(readFileSync(inFolder('shop.json'), 'utf8')).not.toContain('unread-value');
+    const look = 'cat task.yaml; kubectl get configmap b -o jsonpath={.data.*}';
+    expect(await kubarium(['replay', 'shop.json', '--then', look])).toEqual({
+      code: 0,
+      stdout: 'for-learnersread-value',
+      stderr: '',
+    });
+  });
+
+  test('run saves while its script runs, and when its terminal closes', async () => {
+    const running = start(['run', '--save', 'endless.json']);
+    running.stdin.end('kubectl create configmap early; while true; do sleep 1; done');
+    await has('endless.json', '"name":"early"');
+    const untilOf = () => JSON.parse(readFileSync(inFolder('endless.json'), 'utf8')).until;
+    const before = untilOf();
+    await setTimeout(300);
+    expect(await kill(running, 'SIGHUP')).toEqual([null, 'SIGHUP']);
+    expect(untilOf()).toBeGreaterThan(before);
   });
 });
 

@@ -24,6 +24,9 @@ import { worldByName } from '../../src/world/index.ts';
 const dist = mkdtempSync(path.join(tmpdir(), 'kubarium-dist-'));
 beforeAll(() => writeFileSync(path.join(dist, 'index.html'), '<title>the page</title>'));
 
+const token = 's3cret';
+const cookieFor = (address: string) => ({ cookie: `kubarium-${address.split(':')[1]}=${token}` });
+
 let cleanups: (() => void)[] = [];
 afterEach(() => {
   for (const end of cleanups) end();
@@ -31,7 +34,7 @@ afterEach(() => {
 });
 
 /** Serves a one-node cluster on a free port, at ten times real speed. */
-async function served(token?: string): Promise<{ address: string; world: SharedWorld }> {
+async function served(): Promise<{ address: string; world: SharedWorld }> {
   const definition = worldByName('one-node');
   if (definition === undefined) throw new Error('no world');
   const nobody = { sink: () => undefined, answer: () => undefined };
@@ -40,7 +43,7 @@ async function served(token?: string): Promise<{ address: string; world: SharedW
   const paced = new PacedWorld(world, 10);
   const live = new LivePlayback(world, paced, 10);
   const host = '127.0.0.1';
-  const options = { host, port: 0, live, ...(token === undefined ? {} : { token }) };
+  const options = { host, port: 0, live, token };
   const server: Server = appServer(dist, options);
   await new Promise<void>((resolve) => server.listen(0, host, resolve));
   paced.start();
@@ -65,7 +68,9 @@ class Page {
   private lastId = 0;
 
   constructor(address: string, headers: Record<string, string> = {}) {
-    this.socket = new WebSocket(`ws://${address}/live`, { headers });
+    this.socket = new WebSocket(`ws://${address}/live`, {
+      headers: { ...cookieFor(address), ...headers },
+    });
     this.socket.on('message', (data) => this.onMessage(JSON.parse(String(data)) as ServedMessage));
     this.socket.on('close', (code) => (this.closed = code));
     this.socket.on('error', () => (this.closed = 0));
@@ -213,32 +218,40 @@ describe('a served simulation', () => {
     const { address } = await served();
     const stranger = new Page(address, { origin: 'https://elsewhere.example' });
     await until(() => stranger.closed !== undefined);
-    const rebound = await fetch(`http://${address}/`, { redirect: 'manual' });
+    const headers = cookieFor(address);
+    const rebound = await fetch(`http://${address}/`, { headers, redirect: 'manual' });
     expect(rebound.headers.get('location')).toBe('/?served');
-    expect(await (await fetch(`http://${address}/?served`)).text()).toContain('the page');
+    expect(await (await fetch(`http://${address}/?served`, { headers })).text()).toContain(
+      'the page',
+    );
   });
 
   it.each(['//', '///?served', '/%zz', '//[', '/live/..//'])(
     'keeps running after a request for %s',
     async (typed) => {
       const { address, world } = await served();
-      expect((await fetch(`http://${address}${typed}`)).status).toBeLessThan(500);
+      const headers = cookieFor(address);
+      expect((await fetch(`http://${address}${typed}`, { headers })).status).toBeLessThan(500);
       const { now } = world;
       await until(() => world.now > now);
     },
   );
 
-  it('requires the token if one is set', async () => {
-    const { address } = await served('s3cret');
+  it('requires the token, also on loopback', async () => {
+    const { address } = await served();
     expect((await fetch(`http://${address}/?served`)).status).toBe(403);
     expect((await fetch(`http://${address}/?token=wrong`)).status).toBe(403);
-    const moved = await fetch(`http://${address}/?token=s3cret`, { redirect: 'manual' });
+    const moved = await fetch(`http://${address}/?token=s3cret&lang=zh`, { redirect: 'manual' });
+    expect(moved.headers.get('location')).toBe('/?served&lang=zh');
     // The link must also work when it is clicked on another site.
     expect(moved.headers.get('set-cookie')).toContain('SameSite=Lax');
     const cookie = (moved.headers.get('set-cookie') ?? '').split(';')[0] ?? '';
     const page = new Page(address, { cookie });
     await until(() => page.pods.size > 0);
-    const nobody = new Page(address);
+    const nobody = new Page(address, { cookie: '' });
     await until(() => nobody.closed !== undefined);
+    expect(nobody.pods.size).toBe(0);
+    // An earlier site's service worker must be able to remove itself.
+    expect(await (await fetch(`http://${address}/sw.js`)).text()).toContain('unregister');
   });
 });

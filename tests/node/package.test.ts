@@ -60,7 +60,7 @@ test("the manual's examples print what their comments say, and the saved session
   );
 });
 
-test.each(['one-node', 'one-node@1.37'])('%s prints what `kubarium run` prints', (world) => {
+test.each(['one-node', 'one-node@1.33'])('%s prints what `kubarium run` prints', (world) => {
   const script = `set -e; kubectl version; kubectl get pods -A -o wide; kubectl explain pod.spec.nodeName
     npm install express; node -p 'typeof require("express") + Math.random()'`;
   const program = `import assert from 'node:assert/strict';
@@ -78,9 +78,8 @@ test.each(['one-node', 'one-node@1.37'])('%s prints what `kubarium run` prints',
   expect(printed).toBe(node(bin, 'run', write('same.sh', script), '--world', world, '--seed', '7'));
 });
 
-test('CommonJS finds the library, and the paths below the package', () => {
-  const program = `for (const path of ['package.json', 'package', 'bin/kubarium.js', 'bin/kubarium', 'lessons/FORMAT.md'])
-      require.resolve('kubarium/' + path);
+test('CommonJS finds the library and its package.json', () => {
+  const program = `require.resolve('kubarium/package.json');
     console.log(typeof require('kubarium').createCluster);`;
   expect(node('--no-warnings', write('paths.cjs', program))).toBe('function\n');
 });

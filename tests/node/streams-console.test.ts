@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { createCluster } from '../../src/library/index.ts';
 
-const cluster = await createCluster();
+const cluster = await createCluster({ world: 'three-nodes@1.37' });
 const every = Uint8Array.from({ length: 70_000 }, (_, i) => (i * 7 + (i >> 8)) % 256);
 
 beforeAll(async () => {
@@ -125,6 +125,6 @@ test('proxy serves the API on a port of the laptop', async () => {
   expect(stdout).toContain('"name": "box"');
   expect(stdout).toContain('\n403\n');
   expect(stdout).toContain('"message": "pods \\"nobody\\" not found"');
-  expect(stdout).toContain('"minor": "33"');
+  expect(stdout).toContain('"minor": "37"');
   expect(stdout).toMatch(/404 page not found\n$/);
 });

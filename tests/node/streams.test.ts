@@ -6,7 +6,8 @@ import { WebSocket } from 'ws';
 import { createCluster } from '../../src/library/index.ts';
 
 const cluster = await createCluster();
-let port = 0;
+/** The host, the port and the token's path. */
+let address = '';
 
 beforeAll(async () => {
   await cluster.run(
@@ -17,7 +18,7 @@ beforeAll(async () => {
     'kubectl run echo --image=registry.k8s.io/e2e-test-images/agnhost:2.39 -- netexec',
   );
   await cluster.advance(20_000);
-  port = Number(new URL((await cluster.serve({ http: true })).url).port);
+  address = (await cluster.serve({ http: true })).url.replace('http://', '');
 });
 afterAll(() => cluster.close());
 
@@ -35,7 +36,7 @@ async function execOverWebSocket(
   protocols: string[],
   toSend: Buffer[] = [],
 ): Promise<ExecResult> {
-  const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/exec?${query}`, protocols);
+  const socket = new WebSocket(`ws://${address}${pod}/exec?${query}`, protocols);
   const heard: Record<number, string> = {};
   socket.on('open', () => toSend.forEach((frame) => socket.send(frame)));
   socket.on('message', (frame: Buffer) => {
@@ -68,7 +69,7 @@ test('exec uses separate channels for stdout, stderr and the exit status', async
 
 /** Returns all WebSocket messages, prefixed with `b:` for binary or `t:` for text. */
 async function messagesOf(path: string, protocols: string[], toSend: (Buffer | string)[] = []) {
-  const socket = new WebSocket(`ws://127.0.0.1:${port}${path}`, protocols);
+  const socket = new WebSocket(`ws://${address}${path}`, protocols);
   const messages: string[] = [];
   socket.on('open', () => toSend.forEach((message) => socket.send(message)));
   socket.on('message', (data, isBinary) =>
@@ -118,7 +119,7 @@ test('logs over WebSocket are sent as bytes or as base64', async () => {
 test.each([[[]], [['base64.binary.k8s.io']]])(
   'a watch over WebSocket sends one message per event, with protocols %j',
   async (protocols: string[]) => {
-    const url = `ws://127.0.0.1:${port}/api/v1/namespaces/default/pods?watch=true`;
+    const url = `ws://${address}/api/v1/namespaces/default/pods?watch=true`;
     const socket = new WebSocket(`${url}&fieldSelector=metadata.name%3Dbox`, protocols);
     const event = await new Promise<string>((resolve, reject) =>
       socket.on('message', (data) => resolve(String(data))).on('error', reject),
@@ -130,7 +131,7 @@ test.each([[[]], [['base64.binary.k8s.io']]])(
 );
 
 test('exec without an upgrade is rejected before the command runs', async () => {
-  const url = `http://127.0.0.1:${port}${pod}/exec?stdout=true&command=touch&command=/ran`;
+  const url = `http://${address}${pod}/exec?stdout=true&command=touch&command=/ran`;
   for (const method of ['GET', 'POST']) {
     const answer = await fetch(url, { method });
     expect([answer.status, await answer.json()]).toMatchObject([
@@ -157,10 +158,7 @@ test('exec reads stdin that is split inside a character, until its channel close
 test('exec passes binary data, and reports a container that is not running', async () => {
   const bytes = Buffer.from(Array.from({ length: 512 }, (_, i) => i & 255));
   const toSend = [Buffer.concat([Buffer.from([0]), bytes]), Buffer.from([255, 0])];
-  const socket = new WebSocket(
-    `ws://127.0.0.1:${port}${pod}/exec?stdin=true&stdout=true&command=cat`,
-    v5,
-  );
+  const socket = new WebSocket(`ws://${address}${pod}/exec?stdin=true&stdout=true&command=cat`, v5);
   const pieces: Buffer[] = [];
   socket.on('open', () => toSend.forEach((frame) => socket.send(frame)));
   socket.on('message', (frame: Buffer) => frame[0] === 1 && pieces.push(frame.subarray(1)));
@@ -168,7 +166,7 @@ test('exec passes binary data, and reports a container that is not running', asy
   expect(Buffer.concat(pieces).equals(bytes)).toBe(true);
   // A v5 client gets the error on its stream. Other clients get an HTTP error.
   const gone = pod.replace('/box', '/gone');
-  const url = `127.0.0.1:${port}${gone}/exec?stdout=true&command=ls`;
+  const url = `${address}${gone}/exec?stdout=true&command=ls`;
   const execSocket = new WebSocket(`ws://${url}`, v5);
   const verdict = await new Promise<string>((resolve) =>
     execSocket.on(
@@ -186,18 +184,18 @@ test('exec passes binary data, and reports a container that is not running', asy
 });
 
 test('exec closes the connection even if the client does not answer the close frame', async () => {
-  const request = http.request({
-    port,
-    host: '127.0.0.1',
-    path: `${pod}/exec?stdout=true&command=echo&command=bye`,
-    headers: {
-      connection: 'Upgrade',
-      upgrade: 'websocket',
-      'sec-websocket-version': '13',
-      'sec-websocket-key': Buffer.alloc(16).toString('base64'),
-      'sec-websocket-protocol': 'v4.channel.k8s.io',
+  const request = http.request(
+    `http://${address}${pod}/exec?stdout=true&command=echo&command=bye`,
+    {
+      headers: {
+        connection: 'Upgrade',
+        upgrade: 'websocket',
+        'sec-websocket-version': '13',
+        'sec-websocket-key': Buffer.alloc(16).toString('base64'),
+        'sec-websocket-protocol': 'v4.channel.k8s.io',
+      },
     },
-  });
+  );
   const pieces: Buffer[] = [];
   await new Promise<void>((resolve) => {
     request.on('upgrade', (_, socket, head) => {
@@ -212,7 +210,7 @@ test('exec closes the connection even if the client does not answer the close fr
 });
 
 test('exec sends large output completely, in 32 KiB messages as Go does', async () => {
-  const url = `ws://127.0.0.1:${port}${pod}/exec?stdout=true&command=dd&command=if=/dev/zero&command=bs=1M&command=count=12`;
+  const url = `ws://${address}${pod}/exec?stdout=true&command=dd&command=if=/dev/zero&command=bs=1M&command=count=12`;
   const socket = new WebSocket(url, v5);
   let [sum, most] = [0, 0];
   socket.on('message', (frame: Buffer) => {
@@ -227,11 +225,8 @@ test('exec sends large output completely, in 32 KiB messages as Go does', async 
 /** Requests a SPDY upgrade, and returns the socket or the error response. */
 const spdy = (path: string, protocol = 'v4.channel.k8s.io') =>
   new Promise<{ status: number | undefined; body: string; socket?: net.Socket }>((resolve) => {
-    const request = http.request({
-      port,
-      host: '127.0.0.1',
+    const request = http.request(`http://${address}${path}`, {
       method: 'POST',
-      path,
       headers: {
         connection: 'Upgrade',
         upgrade: 'SPDY/3.1',
@@ -271,7 +266,7 @@ test.each([
   ['ports=0', 'port "0" must be > 0'],
 ])('port-forward over WebSocket rejects the query ?%s', async (query, text) => {
   const body = await new Promise<string>((resolve) => {
-    const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/portforward?${query}`, v5);
+    const socket = new WebSocket(`ws://${address}${pod}/portforward?${query}`, v5);
     socket.on('error', () => undefined);
     socket.on('unexpected-response', (_request, answer) => {
       let body = '';
@@ -285,7 +280,7 @@ test.each([
 test('exec in an unknown container is rejected with a Status', async () => {
   const query = 'stdout=true&container=nope&command=ls';
   const body = await new Promise<string>((resolve) => {
-    const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/exec?${query}`, v5);
+    const socket = new WebSocket(`ws://${address}${pod}/exec?${query}`, v5);
     socket.on('error', () => undefined);
     socket.on('unexpected-response', (_request, answer) => {
       let text = '';
@@ -301,14 +296,14 @@ test('exec in an unknown container is rejected with a Status', async () => {
 });
 
 test('logs are returned as plain text', async () => {
-  const answer = await fetch(`http://127.0.0.1:${port}${pod}/log`);
+  const answer = await fetch(`http://${address}${pod}/log`);
   expect(answer.headers.get('content-type')).toMatch(/^text\/plain/);
   expect(await answer.text()).toBe('one\ntwo\n');
 });
 
 test('followed logs are streamed', async () => {
   const gone = new AbortController();
-  const answer = await fetch(`http://127.0.0.1:${port}${pod}/log?follow=true`, {
+  const answer = await fetch(`http://${address}${pod}/log?follow=true`, {
     signal: gone.signal,
   });
   const reader = answer.body?.getReader();
@@ -319,7 +314,7 @@ test('followed logs are streamed', async () => {
 
 test('a watch whose client does not read is closed', { timeout: 60_000 }, async () => {
   const maps = '/api/v1/namespaces/default/configmaps';
-  const request = http.get({ port, host: '127.0.0.1', path: `${maps}?watch=true` });
+  const request = http.get(`http://${address}${maps}?watch=true`);
   const answer = await new Promise<http.IncomingMessage>((resolve) =>
     request.on('response', resolve),
   );
@@ -327,7 +322,7 @@ test('a watch whose client does not read is closed', { timeout: 60_000 }, async 
   const ended = new Promise<void>((resolve) => answer.on('close', resolve));
   const data = { big: 'x'.repeat(900_000) };
   for (let i = 0; i < 14; i += 1) {
-    const made = await fetch(`http://127.0.0.1:${port}${maps}`, {
+    const made = await fetch(`http://${address}${maps}`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ metadata: { name: `big-${i}` }, data }),
@@ -352,7 +347,7 @@ test('exec starts with an empty message, also in version 5', async () => {
 
 test('a shell on a terminal completes paths in its container, and has a history', async () => {
   const query = 'stdin=true&stdout=true&tty=true&command=sh';
-  const socket = new WebSocket(`ws://127.0.0.1:${port}${pod}/exec?${query}`, v5);
+  const socket = new WebSocket(`ws://${address}${pod}/exec?${query}`, v5);
   const lines = ['cd /etc\r', 'cat hostn\t\r', '\x1b[A\r', 'exit\r'];
   let shown = '';
   socket.on('message', (frame: Buffer) => {
@@ -367,7 +362,7 @@ test('a shell on a terminal completes paths in its container, and has a history'
 test('a request that is proxied to a Pod keeps its headers', async () => {
   const headers = { cookie: 'a=1' };
   const answer = await fetch(
-    `http://127.0.0.1:${port}${pod.replace('box', 'echo:8080')}/proxy/header?key=Cookie`,
+    `http://${address}${pod.replace('box', 'echo:8080')}/proxy/header?key=Cookie`,
     { headers },
   );
   expect(await answer.text()).toBe('a=1');

@@ -16,7 +16,7 @@ import type { KeyPair } from './certificates.ts';
 import { answerClientErrors } from './client-errors.ts';
 import { parseRequestTarget } from './http-head.ts';
 import { listen } from './listen.ts';
-import { isOwnHost, hostInUrl } from './host-names.ts';
+import { hostInUrl } from './host-names.ts';
 import { isSameOrigin, isSameToken, unregisteringWorker } from './page-guards.ts';
 import { sendFile } from './static-files.ts';
 
@@ -24,10 +24,10 @@ export interface AppOptions {
   readonly host: string;
   readonly port: number;
   readonly live: LivePlayback;
-  /** Required beyond loopback. It comes in the URL, and is then stored in a cookie. */
-  readonly token?: string;
+  /** The page's credential, which comes in the URL and is then stored in a cookie. */
+  readonly token: string;
   /** Required beyond loopback. */
-  readonly tls?: KeyPair;
+  readonly tls?: KeyPair | undefined;
 }
 
 /** The maximum size of a message from a page, which is a command, a file or an import. */
@@ -40,30 +40,29 @@ export async function serveApp(options: AppOptions): Promise<string> {
   const { host, port, token, tls } = options;
   const got = await listen(appServer(root, options), { host, port, flag: 'port' });
   const address = `${tls === undefined ? 'http' : 'https'}://${hostInUrl(host)}:${got}/`;
-  return token === undefined ? address : `${address}?token=${token}`;
+  return `${address}?token=${token}`;
 }
 
 /** Creates the server for the built page in `root` and for the served world. */
-export function appServer(root: string, { live, token, host, tls }: AppOptions): Server {
+export function appServer(root: string, { live, token, tls }: AppOptions): Server {
   const sockets = new WebSocketServer({ noServer: true, maxPayload: maxMessageBytes });
-  const isAllowed = (message: IncomingMessage): boolean =>
-    (token !== undefined || isOwnHost(message, host)) &&
-    (token === undefined || isSameToken(cookieOf(message), token));
+  const isAllowed = (message: IncomingMessage): boolean => isSameToken(cookieOf(message), token);
   const server = tls === undefined ? http.createServer() : https.createServer(tls);
   answerClientErrors(server);
   server.on('request', (message, out) => {
     if (message.method !== 'GET' && message.method !== 'HEAD') return plain(out, 405, 'GET only');
     const url = parseRequestTarget(message.url);
     if (url === undefined) return plain(out, 400, 'this address cannot be read');
-    const shown = url.searchParams.get('token');
-    if (token !== undefined && shown !== null && isSameToken(shown, token)) {
+    // Without the token: an earlier page's worker would keep the printed address from arriving here.
+    if (url.pathname === '/sw.js') return script(out, unregisteringWorker);
+    if (isSameToken(url.searchParams.get('token') ?? '', token)) {
       // Not `Strict`: the cookie would not be sent after a click on a link from another site.
-      return redirect(out, [`kubarium=${token}; HttpOnly; SameSite=Lax; Path=/`]);
+      const rules = `HttpOnly; SameSite=Lax; Path=/${tls === undefined ? '' : '; Secure'}`;
+      return redirect(out, url, [`${cookieName(message)}=${token}; ${rules}`]);
     }
     if (!isAllowed(message)) return plain(out, 403, 'open the address that kubarium serve printed');
     // Not `/index.html`: a lesson runs there, in a cluster of its own.
-    if (url.pathname === '/' && !url.searchParams.has('served')) return redirect(out, []);
-    if (url.pathname === '/sw.js') return script(out, unregisteringWorker);
+    if (url.pathname === '/' && !url.searchParams.has('served')) return redirect(out, url, []);
     void sendFile(root, url.href, out);
   });
   server.on('upgrade', (message: IncomingMessage, socket: Duplex, head: Buffer) => {
@@ -77,11 +76,20 @@ export function appServer(root: string, { live, token, host, tls }: AppOptions):
   return server;
 }
 
-const cookieOf = ({ headers }: IncomingMessage): string =>
-  /(?:^|; *)kubarium=([^;]*)/.exec(headers.cookie ?? '')?.[1] ?? '';
+/** A host's ports share their cookies, so each server needs a name of its own. */
+const cookieName = ({ socket }: IncomingMessage): string => `kubarium-${socket.localPort}`;
 
-function redirect(out: ServerResponse, cookies: string[]): void {
-  out.writeHead(302, { location: '/?served', 'cache-control': 'no-store', 'set-cookie': cookies });
+const cookieOf = (message: IncomingMessage): string =>
+  new RegExp(`(?:^|; *)${cookieName(message)}=([^;]*)`).exec(message.headers.cookie ?? '')?.[1] ??
+  '';
+
+/** Redirects to the served page, with the address's other options. */
+function redirect(out: ServerResponse, { searchParams }: URL, cookies: string[]): void {
+  const others = new URLSearchParams(
+    [...searchParams].filter(([name]) => !/^(token|served)$/.test(name)),
+  );
+  const location = others.size === 0 ? '/?served' : `/?served&${others}`;
+  out.writeHead(302, { location, 'cache-control': 'no-store', 'set-cookie': cookies });
   out.end();
 }
 

@@ -1,6 +1,9 @@
 /**
- * Authenticates requests: by a certificate from our CA, by a token that `serve` issued, by a token
- * of the world itself, or anonymously.
+ * Authenticates requests, by a certificate from our CA or by a token that `serve` issued. A token is
+ * in a header, or is the first segment of the path, because kubectl sends no credentials over plain HTTP.
+ *
+ * Anyone can forge a token of the world itself, such as a ServiceAccount's, since the world's keys are
+ * public. So it counts only below the administrator's path.
  */
 import { isUtf8 } from 'node:buffer';
 import { createHash, timingSafeEqual } from 'node:crypto';
@@ -12,14 +15,10 @@ import { failureResponse, RequestError } from './status.ts';
 import { offeredProtocols } from './streams/negotiation.ts';
 
 export interface AuthenticatorOptions {
-  /**
-   * The credential of requests that have none. If undefined, the world treats them as anonymous.
-   */
-  readonly otherwise: Credential | undefined;
+  /** The credential of requests that have none. If undefined, they are refused. */
+  readonly otherwise?: Credential;
   /** The allowed values of the Host header. Undefined allows any. */
   readonly names?: readonly string[];
-  /** Set beyond loopback: requires a certificate or one of `tokens`. */
-  readonly isGuarded?: boolean;
   /** The tokens that `serve` issued. */
   readonly tokens?: ReadonlyMap<string, Credential>;
 }
@@ -43,23 +42,33 @@ export class Authenticator {
     this.tokens = [...(options.tokens ?? [])].map(([token, whose]) => [digest(token), whose]);
   }
 
-  /** Returns the request's credential. Throws `RequestError` if it is not allowed in. */
-  authenticate(message: IncomingMessage): Credential | undefined {
+  /**
+   * Returns the request's credential, and removes tokens from its path and subprotocols. Throws
+   * `RequestError` if it is not allowed in.
+   */
+  authenticate(message: IncomingMessage): Credential {
     if (!this.isTrustedOrigin(message)) throw new RequestError(foreign);
     const offered = takeProtocolTokens(message);
+    const admitted = this.takePathToken(message) ?? this.options.otherwise;
     const certified = this.certificateCredential(message.socket);
     if (certified !== undefined) return certified;
     const token = tokenOf(message.headers.authorization) ?? decodeProtocolToken(message, offered);
-    if (token === undefined) return this.unlessGuarded(this.options.otherwise);
-    const shown = digest(token);
-    const given = this.tokens.find(([known]) => timingSafeEqual(known, shown));
-    return given === undefined ? this.unlessGuarded({ type: 'token', token }) : given[1];
+    const credential = token === undefined ? admitted : this.ownerOf(token);
+    if (credential !== undefined) return credential;
+    if (token !== undefined && isAdmin(admitted)) return { type: 'token', token };
+    throw new RequestError(notAdmitted);
   }
 
-  /** Rejects credentials that only the world verifies when beyond loopback: its keys are public. */
-  private unlessGuarded(credential: Credential | undefined): Credential | undefined {
-    if (this.options.isGuarded === true) throw new RequestError(unauthorized);
-    return credential;
+  private ownerOf(token: string): Credential | undefined {
+    const shown = digest(token);
+    return this.tokens.find(([known]) => timingSafeEqual(known, shown))?.[1];
+  }
+
+  private takePathToken(message: IncomingMessage): Credential | undefined {
+    const [, first = '', rest = ''] = /^\/([^/?]*)\/?(.*)$/s.exec(message.url ?? '') ?? [];
+    const owner = this.ownerOf(first);
+    if (owner !== undefined) message.url = `/${rest}`;
+    return owner;
   }
 
   /** Returns the credential in the client's certificate, if it has one. */
@@ -150,6 +159,11 @@ function decodeProtocolToken(
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 const unauthorized = failureResponse(401, 'Unauthorized', 'Unauthorized');
+const notAdmitted = failureResponse(
+  401,
+  'Unauthorized',
+  'use the kubeconfig that kubarium serve wrote, or put its token before the path: /TOKEN/api',
+);
 const foreign = failureResponse(
   403,
   'Forbidden',

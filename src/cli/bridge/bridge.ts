@@ -37,7 +37,7 @@ export type ExtraPathHandler = (
 const noOthers: ExtraPathHandler = () => false;
 
 export interface BridgeOptions {
-  /** Defaults to allowing local clients, and treating anonymous ones as the administrator. */
+  /** The default is for tests and benchmarks: every local client is the administrator. */
   readonly authenticator?: Authenticator;
   /** The server's certificate, and the CA for client certificates. */
   readonly tls?: KeyPair & { readonly ca: string };
@@ -102,11 +102,12 @@ export function createBridge(
   });
   server.on('upgrade', (message, socket, head) => {
     try {
-      message.url = pathOf(message.url);
+      const pathWithToken = (message.url = pathOf(message.url));
       const request = readHead(message, authenticator.authenticate(message));
       const upgrade = { message, socket, head };
-      if (!handleUpgrade(clientOf(socket).caller, upgrade, request))
-        handleWithoutUpgrade(server, upgrade);
+      if (handleUpgrade(clientOf(socket).caller, upgrade, request)) return;
+      message.url = pathWithToken;
+      handleWithoutUpgrade(server, upgrade);
     } catch (problem) {
       if (!(problem instanceof RequestError)) throw problem;
       rejectUpgrade(socket, problem.response);

@@ -3,7 +3,8 @@ import { networkInterfaces, hostname } from 'node:os';
 import { isIP } from 'node:net';
 import type { IncomingMessage } from 'node:http';
 
-const wildcards = new Set(['0.0.0.0', '::']);
+/** Returns whether the address stands for all of this computer's. */
+export const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::';
 
 /** Returns whether only local programs can reach the address. */
 export const isLoopback = (host: string): boolean =>
@@ -11,17 +12,17 @@ export const isLoopback = (host: string): boolean =>
 
 /** Returns the host for a URL. For a wildcard, that is the first external address. */
 export function hostInUrl(host: string): string {
-  const shown = wildcards.has(host) ? (addresses()[0] ?? '127.0.0.1') : host;
+  const shown = isWildcard(host) ? (addresses()[0] ?? '127.0.0.1') : host;
   return isIP(shown) === 6 ? `[${shown}]` : shown;
 }
 
 /** Returns every host under which others can reach the address, for URLs. */
 export const hostsInUrl = (host: string): readonly string[] =>
-  wildcards.has(host) && addresses().length > 0 ? addresses() : [hostInUrl(host)];
+  isWildcard(host) && addresses().length > 0 ? addresses() : [hostInUrl(host)];
 
 /** Returns the names and addresses for the server's certificate: kubeadm's and this machine's. */
 export function certificateNames(host: string): readonly string[] {
-  const here = wildcards.has(host) ? [hostname(), ...addresses()] : [host];
+  const here = isWildcard(host) ? [hostname(), ...addresses()] : [host];
   const service = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc'];
   const inside = [...service, 'kubernetes.default.svc.cluster.local', '10.96.0.1'];
   return [...new Set(['localhost', '127.0.0.1', '::1', ...inside, ...here])];

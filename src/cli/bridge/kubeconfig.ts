@@ -1,14 +1,15 @@
 /** The kubeconfig that `serve` writes and `exec` reads: a context for each user and cluster. */
-import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
+import { chmod, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { readYaml } from '../../lib/yaml/index.ts';
 import { UsageError } from '../command.ts';
 import { readText, describeSystemError } from '../files.ts';
+import { ownerOnly } from '../replace-file.ts';
 import type { KeyPair } from './certificates.ts';
 
-/** A user and its credentials. With neither `pair` nor `token`, it is anonymous. */
+/** A user and its credentials. */
 export interface ConfigUser {
   readonly name: string;
   readonly pair?: KeyPair;
@@ -32,6 +33,10 @@ export interface ServedKubeconfig {
   readonly users: readonly ConfigUser[];
 }
 
+/** Returns a cluster's address for a user. Over plain HTTP it has their token, which kubectl would not send. */
+export const addressFor = ({ server }: ServedCluster, user: ConfigUser | undefined): string =>
+  server.startsWith('http:') && user?.token ? `${server}/${user.token}` : server;
+
 /** The first line, which marks the file as safe to overwrite. */
 const firstLine = '# Written by kubarium serve.';
 
@@ -49,7 +54,9 @@ export async function saveKubeconfig(
     );
   }
   try {
-    await writeFile(at, textOf(config), { mode: 0o600 });
+    await writeFile(at, textOf(config), { mode: ownerOnly });
+    // The mode above applies only to a new file.
+    await chmod(at, ownerOnly);
   } catch (problem) {
     throw new UsageError(`cannot write ${at}: ${describeSystemError(problem)}`, 1);
   }
@@ -58,19 +65,23 @@ export async function saveKubeconfig(
 
 function textOf({ clusters, ca, users }: ServedKubeconfig): string {
   // The administrator's contexts are named as on the laptop.
-  const contexts = clusters.flatMap(({ name }) =>
-    users.map(({ name: user }, i) => {
-      const cluster = name ?? 'kubarium';
-      return { name: name !== undefined && i === 0 ? name : `${user}@${cluster}`, cluster, user };
+  const contexts = clusters.flatMap((served) =>
+    users.map((user, i) => {
+      const base = served.name ?? 'kubarium';
+      const name = served.name !== undefined && i === 0 ? base : `${user.name}@${base}`;
+      const server = addressFor(served, user);
+      const cluster = server === addressFor(served, users[0]) ? base : name;
+      return { name, cluster, server, user: user.name };
     }),
   );
+  const servers = new Map(contexts.map(({ cluster, server }) => [cluster, server]));
   const lines = [
     firstLine,
     'apiVersion: v1',
     'kind: Config',
     'clusters:',
-    ...clusters.flatMap(({ name = 'kubarium', server }) => [
-      `- name: ${name}`,
+    ...[...servers].flatMap(([name, server]) => [
+      `- name: ${JSON.stringify(name)}`,
       '  cluster:',
       ...(ca === undefined ? [] : [`    certificate-authority-data: ${base64(ca)}`]),
       // The official JavaScript client uses plain HTTP only with this setting.
@@ -81,7 +92,7 @@ function textOf({ clusters, ca, users }: ServedKubeconfig): string {
     ...contexts.flatMap(({ name, cluster, user }) => [
       `- name: ${JSON.stringify(name)}`,
       '  context:',
-      `    cluster: ${cluster}`,
+      `    cluster: ${JSON.stringify(cluster)}`,
       `    user: ${JSON.stringify(user)}`,
     ]),
     `current-context: ${JSON.stringify(contexts[0]?.name ?? '')}`,
@@ -92,15 +103,13 @@ function textOf({ clusters, ca, users }: ServedKubeconfig): string {
   return `${lines.join('\n')}\n`;
 }
 
-function userLines({ pair, token }: ConfigUser): string[] {
-  if (pair !== undefined) {
-    return [
-      '  user:',
-      `    client-certificate-data: ${base64(pair.cert)}`,
-      `    client-key-data: ${base64(pair.key)}`,
-    ];
-  }
-  return token === undefined ? ['  user: {}'] : ['  user:', `    token: ${token}`];
+function userLines({ pair }: ConfigUser): string[] {
+  if (pair === undefined) return ['  user: {}'];
+  return [
+    '  user:',
+    `    client-certificate-data: ${base64(pair.cert)}`,
+    `    client-key-data: ${base64(pair.key)}`,
+  ];
 }
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');

@@ -5,12 +5,12 @@ import type { ApiLink } from './api-link.ts';
 import { clusterLinks } from './cluster-links.ts';
 import { createBridge, type ExtraPathHandler } from './bridge.ts';
 import type { Authority, KeyPair, Subject } from './certificates.ts';
-import { adminCredential, Authenticator, loopbackNames } from './authenticator.ts';
-import { saveKubeconfig, type ServedCluster } from './kubeconfig.ts';
+import { Authenticator, loopbackNames } from './authenticator.ts';
+import { addressFor, saveKubeconfig, type ServedCluster } from './kubeconfig.ts';
 import { listen } from './listen.ts';
 import { ApiPortMirror } from './api-port-mirror.ts';
 import { hostInUrl, isLoopback, certificateNames } from './host-names.ts';
-import { makeUsers, newToken } from './users.ts';
+import { makeUsers } from './users.ts';
 import { UsageError } from '../command.ts';
 
 export interface ApiOptions {
@@ -19,6 +19,8 @@ export interface ApiOptions {
   readonly port: number;
   /** The flag that sets the port, for the error if it is in use. */
   readonly portFlag?: string;
+  /** The administrator's token. */
+  readonly token: string;
   /** Plain HTTP: on loopback only. */
   readonly isHttp: boolean;
   /** The folder for the CA. Without it, a new CA is created each time. */
@@ -30,12 +32,10 @@ export interface ApiOptions {
 }
 
 export interface ServedApi {
-  /** The first cluster's address. */
+  /** The first cluster's address. Over plain HTTP, it ends with the token. */
   readonly url: string;
   readonly clusters: readonly ServedCluster[];
   readonly kubeconfig: string;
-  /** The token for the API and the page beyond loopback. */
-  readonly token: string | undefined;
   /** The server's own certificate. */
   readonly tls: KeyPair | undefined;
   /** Closes the ports and all connections. */
@@ -60,17 +60,12 @@ export async function serveApi(
   others: ExtraPathHandler,
   world?: WorldDefinition,
 ): Promise<ServedApi> {
-  const { host, isHttp } = options;
-  const isGuarded = !isLoopback(host);
+  const { host, isHttp, token } = options;
   const authority = isHttp ? undefined : await authorityOf(options.certs);
-  const users = await makeUsers([adminSubject, ...options.users], authority);
-  const token = isGuarded ? newToken() : undefined;
+  const users = await makeUsers([adminSubject, ...options.users], authority, token);
   const authenticator = new Authenticator({
-    otherwise: isHttp ? adminCredential : undefined,
-    isGuarded,
-    tokens:
-      token === undefined ? users.tokens : new Map([...users.tokens, [token, adminCredential]]),
-    ...(isGuarded ? {} : { names: [...loopbackNames, ...certificateNames(host)] }),
+    tokens: users.tokens,
+    ...(isLoopback(host) && { names: [...loopbackNames, ...certificateNames(host)] }),
   });
   const tls = await authority?.server(certificateNames(host));
   const trust = authority === undefined ? {} : { ca: authority.cert };
@@ -105,7 +100,8 @@ export async function serveApi(
     const mirror = new ApiPortMirror(bridge, link, { host, port });
     stops.push(() => mirror.stop());
   }
-  return { url: clusters[0]?.server ?? '', clusters, kubeconfig, token, tls, stop };
+  const forAdmin = clusters.map((one) => ({ ...one, server: addressFor(one, users.config[0]) }));
+  return { url: forAdmin[0]?.server ?? '', clusters: forAdmin, kubeconfig, tls, stop };
 }
 
 /** Returns a function that closes a server. Node's `closeAllConnections` leaves upgraded ones open. */

@@ -40,7 +40,6 @@ const types: Readonly<Record<string, string>> = {
   '.webp': 'image/webp',
   '.ttf': 'font/ttf',
   '.woff2': 'font/woff2',
-  '.webmanifest': 'application/manifest+json',
   '.map': 'application/json',
 };
 

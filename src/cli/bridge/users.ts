@@ -27,27 +27,24 @@ export interface Users {
 }
 
 /**
- * Creates certificates if there is a CA, or else tokens. The first subject is the administrator.
+ * Creates certificates if there is a CA, or else tokens. The first subject is the administrator, who
+ * always has a token.
  */
 export async function makeUsers(
   subjects: readonly Subject[],
   authority: Authority | undefined,
+  adminToken: string,
 ): Promise<Users> {
   const config: ConfigUser[] = [];
   const tokens = new Map<string, Credential>();
-  for (const subject of subjects) {
+  for (const [i, subject] of subjects.entries()) {
     const name = subject.commonName;
-    if (authority !== undefined) config.push({ name, pair: await authority.client(subject) });
-    // Over plain HTTP, anonymous requests are the administrator's.
-    else if (config.length === 0) config.push({ name });
-    else {
-      const token = newToken();
-      tokens.set(token, { type: 'certificate', ...subject });
-      config.push({ name, token });
-    }
+    const token = i === 0 ? adminToken : newToken();
+    tokens.set(token, { type: 'certificate', ...subject });
+    config.push(authority ? { name, pair: await authority.client(subject) } : { name, token });
   }
   return { config, tokens };
 }
 
-/** Returns a random token. */
-export const newToken = (): string => randomBytes(24).toString('base64url');
+/** Returns a random token. It has no dash, so it is never taken for a flag. */
+export const newToken = (): string => randomBytes(20).toString('hex');

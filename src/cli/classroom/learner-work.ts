@@ -19,7 +19,7 @@ import {
 import { compareScores, pointsIn, stepCountOf } from '../../lib/step-score.ts';
 import { readExamClaim, readSessionClaim, type SessionClaim } from './claims.ts';
 import { RefusalError } from './refusal.ts';
-import { replaceFile } from './replace-file.ts';
+import { replaceFile } from '../replace-file.ts';
 
 /** Calls of `store` and `read` must not overlap. */
 export class LearnerWork {

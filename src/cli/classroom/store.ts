@@ -16,7 +16,7 @@ import {
 } from '../../lib/classroom.ts';
 import { LearnerWork } from './learner-work.ts';
 import { RefusalError } from './refusal.ts';
-import { replaceFile } from './replace-file.ts';
+import { replaceFile } from '../replace-file.ts';
 
 interface StoredLearner {
   readonly version: 1;

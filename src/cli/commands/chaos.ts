@@ -1,5 +1,4 @@
 /** `kubarium chaos`: runs random commands and faults on a cluster, and checks its invariants. */
-import { writeFile } from 'node:fs/promises';
 import { parseDurationMs } from '../../shell/command.ts';
 import { type ChaosOptions, runChaos } from '../../verify/chaos/chaos.ts';
 import { cloudSetUpMs } from '../../verify/chaos/cloud.ts';
@@ -7,7 +6,8 @@ import type { Input } from '../../world/index.ts';
 import { formatViolation } from '../../verify/invariants/index.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
-import { worldOf } from '../open-world.ts';
+import { announceWorld, worldOf } from '../open-world.ts';
+import { SaveFile } from '../save-file.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
@@ -16,6 +16,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   const forMs = parseDurationMs(asked);
   if (forMs === undefined) throw new UsageError(`--for must be a duration, not "${asked}"`);
   const { definition, seed } = worldOf(args);
+  announceWorld({ definition, seed });
   const withFaults = args.flags['calm'] !== true;
   const options = { definition, seed, epoch: defaultEpoch, forMs, withFaults, isSwarm: true };
   if (textFlag(args, 'seeds') !== undefined) return sweep(args, options);
@@ -37,7 +38,7 @@ export async function run(args: ParsedArguments): Promise<number> {
     `${clock(world.now)}  ${isHealthy ? 'the cluster is healthy' : 'the cluster is unhealthy'}`,
   );
   const file = textFlag(args, 'save');
-  if (file !== undefined) await writeFile(file, `${JSON.stringify(session)}\n`);
+  if (file !== undefined) await new SaveFile(file).finish(session);
   console.log(hash);
   return isHealthy ? 0 : 1;
 }

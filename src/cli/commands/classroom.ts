@@ -1,6 +1,7 @@
 /** `kubarium classroom`: serves the page to a class, and a board to its teacher. */
+import { createServer, type Server } from 'node:net';
 import { resolve } from 'node:path';
-import { hostsInUrl, isLoopback } from '../bridge/host-names.ts';
+import { hostInUrl, hostsInUrl, isLoopback, isWildcard } from '../bridge/host-names.ts';
 import { listen } from '../bridge/listen.ts';
 import { bugAddressFlag } from '../bug-address-flag.ts';
 import { builtPage } from '../built-page.ts';
@@ -10,6 +11,7 @@ import { classroomServer } from '../classroom/server.ts';
 import { ClassStore } from '../classroom/store.ts';
 import { numberFlag, type ParsedArguments, textFlag, UsageError } from '../command.ts';
 import { describeSystemError } from '../files.ts';
+import { onStopSignal } from '../stop-signals.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
   const host = textFlag(args, 'host') ?? '127.0.0.1';
@@ -35,17 +37,18 @@ export async function run(args: ParsedArguments): Promise<number> {
   const server = classroomServer({ host, store, files, joinAddresses, now: Date.now, warn });
   const port = await listen(server, { host, port: wanted, flag: 'port' });
   addresses = hostsInUrl(host).map((name) => `http://${name}:${port}/`);
+  const boardAddress = await loopbackAddressOf(server, host, port);
 
   // Install the signal handlers before printing: a reader may send a signal at once.
-  const interrupted = new Promise((end) => process.once('SIGINT', end).once('SIGTERM', end));
+  const interrupted = new Promise(onStopSignal);
   const count = store.learners.length;
   const lines = [
     ...addresses.map((address) => `join   ${address}`),
-    `board  ${addresses[0]}?board#secret=${store.secret}`,
+    `board  ${boardAddress}?board#secret=${store.secret}`,
     `data   ${folder} (${count} ${count === 1 ? 'learner' : 'learners'})`,
     isLoopback(host)
       ? 'Only this computer can join. For a class on the local network, add --host 0.0.0.0.'
-      : 'Give learners the join address, and keep the board address to yourself. The connection is not encrypted.',
+      : 'Give learners the join address. Their connections are not encrypted. Open the board on this computer.',
     'Press Ctrl-C to stop.',
   ];
   console.log(lines.join('\n'));
@@ -54,4 +57,14 @@ export async function run(args: ParsedArguments): Promise<number> {
   server.closeAllConnections();
   await store.flush();
   return 0;
+}
+
+/** Returns an address whose traffic stays on this computer, so that nobody can read the board's secret. */
+async function loopbackAddressOf(server: Server, host: string, port: number): Promise<string> {
+  if (isLoopback(host)) return `http://${hostInUrl(host)}:${port}/`;
+  if (!isWildcard(host)) {
+    const local = createServer((socket) => server.emit('connection', socket));
+    await listen(local, { host: '127.0.0.1', port, flag: 'port' });
+  }
+  return `http://127.0.0.1:${port}/`;
 }

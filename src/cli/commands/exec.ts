@@ -29,7 +29,7 @@ async function accessOf(args: ParsedArguments): Promise<ServerAccess | undefined
   const token = textFlag(args, 'token');
   const given = textFlag(args, 'kubeconfig');
   const file = given ?? (process.env['KUBECONFIG'] || undefined);
-  // A world served over plain HTTP needs only an address.
+  // A world served over plain HTTP needs only its address, which has the token.
   const isEnough = server !== undefined && given === undefined && !server.startsWith('https:');
   const known = file === undefined || isEnough ? undefined : await readAccess(file);
   const address = server ?? known?.server;
@@ -39,7 +39,7 @@ async function accessOf(args: ParsedArguments): Promise<ServerAccess | undefined
 
 function addressOf(server: string): URL {
   try {
-    return new URL(execPath, server);
+    return new URL(server.replace(/\/$/, '') + execPath);
   } catch {
     throw new UsageError(
       `--server must be an address such as http://127.0.0.1:6443, not ${server}`,

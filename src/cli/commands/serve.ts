@@ -1,34 +1,30 @@
 /** `kubarium serve`: runs a world in real time, and serves its API and the app. */
 import { openSession } from '../open-session.ts';
-import { withSavedState } from '../../worker/sessions/with-saved-state.ts';
 import { roundTime, type TraceEntry } from '../../kernel/index.ts';
+import { worldAt } from '../../lib/kubernetes/world-name.ts';
 import { serveApp } from '../bridge/app-server.ts';
-import type { KeyPair } from '../bridge/certificates.ts';
+import { isLoopback } from '../bridge/host-names.ts';
 import { execPaths } from '../bridge/serve-exec.ts';
 import { type ApiOptions, validateApiOptions, serveApi } from '../bridge/serve-api.ts';
-import { readUser } from '../bridge/users.ts';
+import { newToken, readUser } from '../bridge/users.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { reportCrash } from '../crash.ts';
 import { descriptions } from '../descriptions.ts';
 import { LivePlayback } from '../live/live-playback.ts';
 import { SharedWorld } from '../live/shared-world.ts';
-import {
-  announceLongReplay,
-  readSessionFile,
-  saveSession,
-  sessionOf,
-  worldOf,
-} from '../open-world.ts';
+import { announceLongReplay, sessionOf, worldOf } from '../open-world.ts';
 import { PacedWorld } from '../paced-world.ts';
 import { lastRunIn, ScriptRunner } from '../script-runner.ts';
 import { InlineEngine } from '../../worker/engine.ts';
 import type { ApiResponder } from '../../world/index.ts';
 import { inNewCluster, offerNewCluster } from '../new-cluster.ts';
+import { keepSaving, type PastSession, readPastSession } from '../served-session.ts';
+import { onStopSignal } from '../stop-signals.ts';
 
 export async function run(args: ParsedArguments): Promise<number> {
-  const [saved, ...more] = args.positional;
-  if (more.length > 0) throw new UsageError(`usage: kubarium ${usages.serve.usage}`);
+  if (args.positional.length > 1) throw new UsageError(`usage: kubarium ${usages.serve.usage}`);
+  const saved = await readPastSession(args);
   if (saved === undefined && args.flags['new-cluster'] === true)
     throw new UsageError('--new-cluster needs a session file');
   const options = apiOptions(args);
@@ -36,7 +32,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   // The world and the pacer need each other. Responses to clients of a saved session are dropped.
   let listening: PacedWorld | undefined;
   const answer: ApiResponder = (client, message) => listening?.answer(client, message);
-  const past = saved === undefined ? undefined : await playPast(saved, args, answer);
+  const past = saved === undefined ? undefined : playPast(saved, args, answer);
   const { definition, seed } = past ?? worldOf(args);
   const epoch = past?.epoch ?? Math.floor(Date.now() - definition.openAt);
   const sink = (entry: TraceEntry) => scripts.handleEntry(entry);
@@ -54,17 +50,18 @@ export async function run(args: ParsedArguments): Promise<number> {
   listening = paced;
   const live = new LivePlayback(world, paced, speed);
   const api = await serveApi(options, paced, execPaths(scripts), definition);
-  const { host } = options;
-  const guard = api.token === undefined ? {} : { token: api.token, ...tlsOf(api) };
+  const { host, token } = options;
   const app = await serveApp({
     host,
     port: numberFlag(args, 'port', 8080),
     live,
-    ...guard,
+    token,
+    // A browser would warn about the certificate.
+    tls: isLoopback(host) ? undefined : api.tls,
   });
   paced.start();
   const lines = [
-    `world       ${definition.name}, seed ${seed}`,
+    `world       ${worldAt(definition.name, definition.release)}, seed ${seed}`,
     ...api.clusters.map(
       ({ name, server }) => `API         ${server}${name ? `  --context ${name}` : ''}`,
     ),
@@ -72,33 +69,34 @@ export async function run(args: ParsedArguments): Promise<number> {
     ...options.users.flatMap(({ commonName }) =>
       api.clusters.map(({ name = 'kubarium' }) => `user        --context ${commonName}@${name}`),
     ),
-    ...(api.token === undefined ? [] : [`token       ${api.token}`]),
+    `token       ${token}`,
     `app         ${app}`,
+    ...(file === undefined
+      ? []
+      : [`session     ${file}${saved?.file === file ? ', continued' : ''}`]),
     'Press Ctrl-C to stop.',
   ];
   // Install the signal handlers before printing: a reader may send a signal at once.
   const ending = interrupted();
   console.log(lines.join('\n'));
+  const history = () => sessionOf(opening, paced.inputs, paced.now);
+  const saving = file === undefined ? undefined : keepSaving(file, history, world.engine);
   const problem = await ending;
   api.stop();
   paced.stop();
   live.stop();
-  if (problem !== undefined) {
-    return await reportCrash(problem, sessionOf(opening, paced.inputs, paced.now));
-  }
-  if (file !== undefined) {
-    const played = sessionOf(opening, paced.inputs, paced.now);
-    await saveSession(file, withSavedState(played, world.engine));
-  }
+  await saving?.stop();
+  if (problem !== undefined) return await reportCrash(problem, history());
+  await saving?.finish();
   return 0;
 }
 
 /** Plays the saved session that the served world continues. */
-async function playPast(file: string, args: ParsedArguments, answer: ApiResponder) {
-  const other = ['world', 'rig', 'seed'].find((flag) => args.flags[flag] !== undefined);
-  if (other !== undefined)
-    throw new UsageError(`--${other} cannot be used with a session file (${file})`);
-  const saved = await readSessionFile(file);
+function playPast(
+  { file, session: saved }: PastSession,
+  args: ParsedArguments,
+  answer: ApiResponder,
+) {
   announceLongReplay(file, saved);
   const { session, engine } = openSession(
     args.flags['new-cluster'] === true ? inNewCluster(saved) : saved,
@@ -115,6 +113,7 @@ function apiOptions(args: ParsedArguments): ApiOptions {
     host: textFlag(args, 'host') ?? '127.0.0.1',
     port: numberFlag(args, 'api-port', 6443),
     portFlag: 'api-port',
+    token: newToken(),
     isHttp: args.flags['http'] === true,
     certs: textFlag(args, 'certs'),
     kubeconfig: textFlag(args, 'kubeconfig'),
@@ -122,9 +121,7 @@ function apiOptions(args: ParsedArguments): ApiOptions {
   };
 }
 
-const tlsOf = ({ tls }: { tls: KeyPair | undefined }) => (tls === undefined ? {} : { tls });
-
-/** Resolves on SIGINT or SIGTERM, or with the error if the simulation throws. */
+/** Resolves on a signal to stop, or with the error if the simulation throws. */
 const interrupted = (): Promise<unknown> =>
   new Promise((resolve) => {
     const end = (problem?: unknown): void => {
@@ -132,7 +129,6 @@ const interrupted = (): Promise<unknown> =>
       process.off('uncaughtException', end);
       resolve(problem);
     };
-    process.once('SIGINT', () => end());
-    process.once('SIGTERM', () => end());
+    onStopSignal(() => end());
     process.once('uncaughtException', end);
   });

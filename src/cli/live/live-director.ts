@@ -27,6 +27,7 @@ import {
   filesAt,
   homeFilesOf,
   readFileAt,
+  canWriteAt,
   exceptionAt,
 } from '../../views/queries/console-queries.ts';
 import type { ProgramException } from '../../views/observer/program-exceptions.ts';
@@ -301,6 +302,10 @@ export class LiveDirector implements Director {
 
   async exceptionIn(path: string, text: string): Promise<ProgramException | undefined> {
     return exceptionAt(this.live.world.engine, path, text);
+  }
+
+  async canWrite(path: string): Promise<boolean> {
+    return canWriteAt(this.live.world.engine, path);
   }
 
   async readFile(path: string): Promise<string | undefined> {
