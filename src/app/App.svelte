@@ -63,7 +63,7 @@
     if (action.visit !== undefined) return panes.openAddress(action.visit);
     if (action.editor === 'close') return panes.closeEditor();
     if (action.editor !== undefined) return panes.openEditor(action.editor);
-    const { command, isDraft = false } = action;
+    const { command, isDraft = false, runsIn } = action;
     if (command === undefined) return;
     if (isDraft) panes.focusConsole();
     else if (CHANGES_CLUSTER.test(command) && shell.isIdle) panes.showEffect();
@@ -71,7 +71,7 @@
     // A lesson's commands depend on each other's folder and variables.
     const terminal = action.terminal ?? (action.id === 'lesson' ? 1 : undefined);
     // On a phone the focus would bring up the keyboard.
-    void shell.run(command, { terminal, isDraft, takesFocus: isDraft || !isNarrow() });
+    void shell.run(command, { terminal, isDraft, runsIn, takesFocus: isDraft || !isNarrow() });
   }
 
   function zoomTo(key: string): void {

@@ -9,7 +9,7 @@ import { openingRoute, currentRoute, onNavigate } from './route/address.ts';
 import { can } from './route/capabilities.ts';
 import { pageOptions } from './route/page-options.ts';
 import { refreshBugAddress } from './session/bug-address.svelte.ts';
-import { watchPageErrors } from './session/bug-report.ts';
+import { watchPageErrors } from './state/sharing/bug-report.ts';
 import { workerDownload } from './state/connection/worker-download.svelte.ts';
 import { lifecycle } from './state/lifecycle.svelte.ts';
 import { followAddress } from './state/navigation.svelte.ts';

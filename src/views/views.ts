@@ -280,6 +280,10 @@ export interface TerminalText {
   readonly prompts?: number;
   /** The exit status at the last prompt, unless it was 0. */
   readonly status?: number | undefined;
+  /** At a prompt: the shell's folder, unless it is the home folder. */
+  readonly directory?: string | undefined;
+  /** At a prompt: whether the shell is another user's, or a container's. */
+  readonly isOtherShell?: true | undefined;
   /** The last line that was entered at the prompt. */
   readonly command?: string;
   /** Set when the terminal has closed. Its text is gone with it. */

@@ -19,6 +19,10 @@ const firstSources = sourcesOf(firstScripts);
 it.each([
   ['the editor', /\/node_modules\/monaco-/],
   ['the parser of JavaScript', /\/node_modules\/(acorn|eslint-scope)\//],
+  [
+    'the libraries for tables and encodings',
+    /\/node_modules\/(papaparse|iconv-lite|\w+-excel-file)\//,
+  ],
   // The page shares a few constants and small functions with the other folders.
   [
     'the simulation',

@@ -57,7 +57,7 @@ test('a learner works through a restart, and the board shows a read-only copy', 
   await expect(page.getByRole('button', { name: 'Class offline' })).toBeVisible();
   expect((await start(address.port, packs)).href).toBe(address.href);
 
-  const teacher = await browser.newPage();
+  const teacher = await (await browser.newContext()).newPage();
   teacher.on('pageerror', ({ message }) => errors.push(message));
   await teacher.goto(`${address.origin}/?board`);
   await expect(teacher.getByRole('alert')).toContainText('It contains the secret');
@@ -78,8 +78,17 @@ test('a learner works through a restart, and the board shows a read-only copy', 
   await expect(teacher.locator('.notice')).toContainText('This is a read-only copy');
   expect(await storeText(teacher)).toBe('');
   const keys = await teacher.evaluate(() => Object.keys(localStorage));
-  expect(keys.join()).not.toMatch(/progress|finished|moment/);
-  await teacher.close();
+  expect(keys.join()).not.toMatch(/progress|finished|moment|board/);
+
+  // Only open tabs know the secret.
+  const second = await teacher.context().newPage();
+  await second.goto(`${address.origin}/?board`);
+  await expect(second.getByRole('link', { name: '<b>Anna</b>' })).toBeVisible();
+  const later = await teacher.context().newPage();
+  await Promise.all([teacher.close(), second.close()]);
+  await later.goto(`${address.origin}/?board`);
+  await expect(later.getByRole('alert')).toContainText('It contains the secret');
+  await later.context().close();
   expect(errors).toEqual([]);
 });
 

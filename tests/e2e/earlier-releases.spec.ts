@@ -471,7 +471,8 @@ test.describe('stored by 1.2.0', () => {
       await page.getByRole('button', { name: 'Download CSV' }).first().click();
       const learnerIn = (csv: string): string | undefined => csv.split('\r\n')[1];
       expect(learnerIn(readFileSync(await (await download).path(), 'utf8'))).toBe(
-        learnerIn(read(formats, 'gradebook.csv')),
+        // 1.2.0 wrote a tab before some student numbers.
+        learnerIn(read(formats, 'gradebook.csv').replaceAll('"\t', '"')),
       );
 
       await page.goto('./#plans=azgjtj3c95wy');

@@ -221,7 +221,9 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await expect(page.getByRole('button', { name: 'Revert' })).toBeVisible();
   // The restart is stored as a branch; the first list in the store is that of the drafts.
   await waitUntilStored(page, '"branches"');
-  await expect.poll(() => storeText(page)).toMatch(/^\[\["[^"]*mine: 1"\]/);
+  await expect
+    .poll(async () => JSON.parse(await storeText(page))[0])
+    .toMatchObject([{ text: expect.stringMatching(/mine: 1$/) }]);
   await reloadHeld(page);
   await editorShows(page, 'web.yaml');
   await expect(lines).toContainText('mine');
@@ -289,11 +291,11 @@ async function openEditor(page: Page): Promise<void> {
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
 }
 
-async function newFile(page: Page, name: string): Promise<void> {
+async function newFile(page: Page, name: string, path = name): Promise<void> {
   await page.getByRole('button', { name: 'New file' }).click();
   await page.getByLabel('File name').fill(name);
   await page.keyboard.press('Enter');
-  await expect(page.locator('.editor select').first()).toHaveValue(name);
+  await expect(page.locator('.editor select').first()).toHaveValue(path);
   await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
 }
 
@@ -367,6 +369,8 @@ test('every command saves the drafts first, except one whose file has changed @s
   await expect.poll(() => consoleText(page)).toContain('onetheirs');
   await expect(page.locator('.notice')).toContainText('does not see your edits of b.txt');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByRole('button', { name: 'Replace the file' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
   await run(page, 'cat a.txt b.txt; echo');
   await expect.poll(() => consoleText(page)).toContain('onetwo-mine');
 
@@ -397,23 +401,95 @@ test('a draft is kept if the editor reads its file just before the command repla
   await expect.poll(() => editorLines(page)).toEqual(['mine']);
 });
 
-test("two tabs' drafts of one file are both kept @stored", async ({ page, context }) => {
-  const other = await context.newPage();
-  await openEditor(page);
-  await openEditor(other);
-  await typeAtEnd(page, '#first');
-  await waitUntilStored(page, '#first');
-  await typeAtEnd(other, '#second');
-  await waitUntilStored(other, '#second');
-  expect(await editorLines(page)).toContain('#first');
+const configMap = (name: string): string =>
+  `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`;
 
+const drop = (page: Page, name: string, text: string): Promise<void> =>
+  page.evaluate(
+    (file) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([file.text], file.name));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+    },
+    { name, text },
+  );
+
+const advanceToText = (page: Page, pattern: RegExp): Promise<void> =>
+  advanceUntil(page, async () => pattern.test(await consoleText(page)));
+
+const expectLines = (page: Page, ...lines: string[]): Promise<void> =>
+  expect.poll(() => editorLines(page)).toEqual(lines);
+
+test('a draft stays with its session, in another tab and after a new session @stored', async ({
+  page,
+  context,
+}) => {
+  await openEditor(page);
+  await newFile(page, 'a.txt');
+  await page.keyboard.insertText('first');
+  await waitUntilStored(page, '"text":"first"');
+
+  const other = await context.newPage();
+  await openEditor(other);
   const files = other.locator('.editor select').first();
-  const copy = files.locator('option', { hasText: '.copy-' });
-  await reloadHeld(other);
-  await files.selectOption(await copy.getAttribute('value'));
-  await other.locator('.monaco-editor .view-lines').first().click();
-  await other.keyboard.press(keys.end);
-  await expect.poll(() => editorLines(other)).toContain('#first');
+  await files.selectOption('a.txt');
+  await typeAtEnd(other, '-second');
+  await waitUntilStored(other, 'first-second');
+  await reloadHeld(page);
+  await expectLines(page, 'first');
+
+  await other.getByRole('button', { name: 'Session', exact: true }).click();
+  await other.getByRole('button', { name: /^One node/ }).click();
+  const reopen = other.getByRole('button', { name: 'Reopen it' });
+  await expect(reopen).toBeVisible();
+  await expect(files).toHaveValue('nginx-deployment.yaml');
+  await expect(files).not.toContainText('a.txt');
+  await reopen.click();
+  await files.selectOption('a.txt');
+  await expectLines(other, 'first-second');
+});
+
+test('a draft of 1.2.0 opens, and replaces no file without a question @stored', async ({
+  page,
+}) => {
+  await openEditor(page);
+  await run(page, 'echo saved > a.txt');
+  await waitUntilStored(page, 'echo saved');
+  await page.evaluate(() => localStorage.setItem('kubarium.rescued-drafts', '[["a.txt","old"]]'));
+  await reloadHeld(page);
+  await page.locator('.editor select').first().selectOption('a.txt');
+  await expectLines(page, 'old');
+  await run(page, 'sed s/^/has-/ a.txt');
+  await expect.poll(() => consoleText(page)).toContain('has-saved');
+  await expect(page.locator('.editor .state')).toContainText('earlier version');
+});
+
+test('Apply applies the shown file from another folder and shell, and a drop asks first @stored', async ({
+  page,
+}) => {
+  await openEditor(page);
+  await run(page, `mkdir b; echo '${configMap('other')}' > b/a.json; echo mine > c.txt; cd b`);
+  await newFile(page, './c.txt', 'c.txt');
+  await expectLines(page, 'mine', '');
+
+  await drop(page, 'a.json', '{"name": "shop"}');
+  await expectLines(page, '{"name": "shop"}');
+  await typeAtEnd(page, ' ');
+  await drop(page, 'a.json', 'dropped');
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+  await expectLines(page, '{"name": "shop"} ');
+  const json = (name: string): string =>
+    JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } });
+  await drop(page, 'a.json', json('shown'));
+  await page.getByRole('button', { name: 'Replace the text' }).click();
+  await expect(page.locator('.view-lines').first()).toContainText('shown');
+
+  const button = page.getByRole('button', { name: 'Apply', exact: true });
+  await button.click();
+  await advanceToText(page, /configmap\/shown created\s+learner@laptop:~\/b\$/);
+  await run(page, 'sudo -i');
+  await button.click();
+  await advanceToText(page, /configmap\/shown unchanged\s+learner@laptop:~\$/);
 });
 
 test("without vim as a condition, an exam's editor shows kubectl's syntax error, and offers no fix @release", async ({

@@ -2,6 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
+import { encode } from 'iconv-lite';
+import { readSheet } from 'read-excel-file/universal';
+import writeXlsxFile from 'write-excel-file/universal';
 import { collectErrors } from './page.ts';
 
 const readJson = (name: string) =>
@@ -81,11 +84,9 @@ test('a class is marked from its zip, and the decisions last through a reload an
   await expect(page.locator('.notice')).toContainText('already has these files');
   const csv = await downloadBy(page, 'Download CSV');
   expect(csv.split('\r\n').slice(1)).toEqual([
-    expect.stringMatching(/^"Ada Lovelace","\t0071",,10,,10,25,"yes",".*late/),
-    expect.stringMatching(
-      /^"王小明","\t0072",,0,12.5,12.5,31.3,"yes",".*gives less.*shown in class/,
-    ),
-    '"Grace Hopper","\t0073",,,,0,0,,"no file handed in"',
+    expect.stringMatching(/^"Ada Lovelace","0071",,10,,10,25,"yes",".*late/),
+    expect.stringMatching(/^"王小明","0072",,0,12.5,12.5,31.3,"yes",".*gives less.*shown in class/),
+    '"Grace Hopper","0073",,,,0,0,,"no file handed in"',
     '',
   ]);
   await button(page, /^Ada Lovelace.*10 of 10/).click();
@@ -113,6 +114,45 @@ test('a class is marked from its zip, and the decisions last through a reload an
   await button(page, 'Delete the gradebook').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await expect(rows(page)).toHaveCount(3);
+  expect(errors).toEqual([]);
+});
+
+test('the teacher chooses the encoding of files from Windows, and Excel gets exact numbers', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  const encoding = page.getByRole('combobox', { name: 'Encoding' });
+  const dialog = page.getByRole('dialog');
+  await page.goto('./#marks');
+  await choose(page, 'plan.json', pack);
+  await choose(page, 'class.csv', encode('学号,姓名\r\n007,张三\r\n', 'gbk'));
+  await expect(encoding).toHaveValue('windows-1252');
+  await encoding.selectOption('gb18030');
+  await expect(dialog.getByRole('row').last()).toHaveText(/张三\s*007/);
+  await button(page, 'Use this list').click();
+
+  const zip = Buffer.from(zipSync({ 'xxxx/a.json': submission('张三', solved, '02') }));
+  zip.set(encode('张三', 'gbk'), zip.lastIndexOf('xxxx'));
+  await choose(page, 'class.zip', zip);
+  await encoding.selectOption('gb18030');
+  await expect(dialog.getByRole('listitem')).toHaveText('张三/a.json');
+  await button(page, 'Use these names').click();
+  await expect(rows(page)).toHaveText([/张三\s*(007)?\s*10/]);
+
+  // The libraries would start a forbidden worker for sheets of this size.
+  const others = Array.from({ length: 600 }, (_, i) => [
+    `Learner ${i}`,
+    `202710150${i}`,
+    ...Array(30).fill(1),
+  ]);
+  const workbook = await writeXlsxFile([['Name', 'ID'], ['张三', '007'], ...others]).toBlob();
+  await choose(page, 'class.xlsx', new Uint8Array(await workbook.arrayBuffer()));
+  await button(page, 'Replace the list').click();
+  await expect(rows(page).nth(1)).toContainText('Learner');
+  const download = page.waitForEvent('download');
+  await button(page, 'Download for Excel').click();
+  const sheet = await readSheet(new Blob([readFileSync(await (await download).path())]));
+  expect(sheet.map((row) => row.slice(0, 2))).toContainEqual(['张三', '007']);
   expect(errors).toEqual([]);
 });
 
@@ -149,4 +189,29 @@ test('without storage, files are marked and the page says that it keeps nothing'
   await choose(page, 'a.json', submission('Al', solved, '02'));
   await expect(status(page)).toHaveText('1 marked');
   await expect(page.locator('.marks [role=alert]')).toContainText('cannot store the gradebook');
+});
+
+test('the gradebook of 1.2.0 keeps its marks, and counts repeated work once @stored', async ({
+  page,
+}) => {
+  const read = (name: string) => readFileSync(`tests/sessions/266323ca/formats/${name}`, 'utf8');
+  await page.goto('./#marks');
+  await choose(page, 'progress.json', read('teacher-exported-progress.json'));
+  await expect(rows(page).nth(3)).toContainText(/Learner Four.*1\*/s);
+  const again = JSON.parse(read('learner-three-v1.json'));
+  again.work[0].until += 5 * 86_400_000;
+  await choose(
+    page,
+    'again.zip',
+    zipSync({ 'a.JSON': strToU8(JSON.stringify(again)), 'b.rar': strToU8('Rar!') }),
+  );
+  await expect(page.locator('.notice')).toContainText(/already has these files.*1 file was not/s);
+  await page.reload();
+  await expect(status(page)).toHaveText('6 marked, 1 not marked', { timeout: 120_000 });
+  expect((await downloadBy(page, 'Download CSV')).split('\r\n').slice(1, 5)).toEqual([
+    expect.stringContaining(',14,7.3,"yes"'),
+    expect.stringContaining(',7,3.75,2,"yes"'),
+    expect.stringContaining(',8.75,4.6,"yes"'),
+    expect.stringMatching(/,1,,0,0,,".*set by the teacher, Shown in class"/),
+  ]);
 });

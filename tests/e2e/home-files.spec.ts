@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { strFromU8, unzipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { courseZip } from '../fixtures/course-zip.ts';
 import { consoleText, openHeld, run } from './page.ts';
 
@@ -33,6 +33,39 @@ test('a dropped folder reaches the laptop, and comes back in the downloaded home
   const files = unzipSync(readFileSync(await (await downloaded).path()));
   expect(strFromU8(files['kubarium-home/shop/首页.html']!)).toBe('first\r\n');
   expect(strFromU8(files['kubarium-home/.replaced/shop/首页.html']!)).toBe('mine\n');
+});
+
+test('an export names its files, and has an ignored or unused one only if it is ticked', async ({
+  page,
+}) => {
+  await openHeld(page);
+  const files = {
+    'shop/.gitignore': strToU8('local.txt'),
+    'shop/local.txt': strToU8('made-up-ignored'),
+    'shop/notes.txt': strToU8('made-up-unused'),
+    'shop/more.txt': strToU8('made-up-chosen'),
+    'shop/read.txt': strToU8('made-up-read'),
+  };
+  await page.getByRole('button', { name: 'Session' }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Add files or a zip' }).click();
+  const buffer = Buffer.from(zipSync(files));
+  await (await chooser).setFiles({ name: 'shop.zip', mimeType: 'application/zip', buffer });
+  await expect(page.getByText('Copied 5 files')).toBeVisible();
+  await run(page, 'wc -c shop/read.txt');
+  await expect.poll(() => consoleText(page)).toContain('12 shop/');
+
+  await page.getByRole('button', { name: 'Session' }).click();
+  await page.getByRole('button', { name: 'Export to a file' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Files to include' });
+  await dialog.getByRole('checkbox', { name: 'shop/more.txt' }).check();
+  await expect(dialog.getByRole('checkbox', { name: 'shop/read.txt' })).toBeChecked();
+  const downloaded = page.waitForEvent('download');
+  await dialog.getByRole('button', { name: 'Export to a file' }).click();
+  const exported = readFileSync(await (await downloaded).path(), 'utf8');
+  expect(new Set(exported.match(/made-up-\w+/g))).toEqual(
+    new Set(['made-up-chosen', 'made-up-read']),
+  );
 });
 
 test('a large zip asks for chapters, and a later chapter joins the first @release', async ({

@@ -50,8 +50,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
     nameBugAddress('first@example.org');
     await openHeld(page);
     await waitForServiceWorker(page);
-    expect(readFileSync('dist/sw.js', 'utf8')).not.toMatch(/\.(map|br|gz|webmanifest)"/);
-    expect(readFileSync('dist/manifest.webmanifest')).toEqual(readFileSync('dist/manifest.json'));
+    expect(readFileSync('dist/sw.js', 'utf8')).not.toMatch(/\.(map|br|gz)"/);
 
     await test.step('the page works offline after the first visit', async () => {
       // Only the service worker may answer, and not the HTTP cache.

@@ -200,14 +200,15 @@ test('a long replay shows its progress, echoes what is typed, and can be cancell
   await expect(page.getByText('These commands did not run')).toContainText('echo typed meanwhile');
 });
 
-test('only a button asks for persistent storage, and the answer is shown', async ({ page }) => {
+test('the first work asks for persistent storage, and a button asks again', async ({ page }) => {
   await page.addInitScript(() => {
-    // The first request is refused, and the second is granted.
+    // The first two requests are refused, and the third is granted.
     let requests = 0;
-    navigator.storage.persist = async () => ++requests > 1;
+    navigator.storage.persist = async () => ++requests > 2;
   });
   await openHeld(page);
   await create(page, 'mine');
+  await page.evaluate('kubarium.world.sessions.saveNow()');
   await page.getByRole('button', { name: 'Session', exact: true }).click();
   await page.getByRole('button', { name: 'Stored work' }).click();
   const warning = page.locator('.storage-warning');

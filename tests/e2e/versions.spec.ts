@@ -26,7 +26,7 @@ const click = (page: Page, name: string | RegExp): Promise<void> =>
 test('the menu and the address choose a version, and each keeps its session', async ({ page }) => {
   test.slow();
   await openHeld(page, '&world=three-nodes');
-  await expectWorld(page, 'three-nodes');
+  await expectWorld(page, newestWorld);
   await run(page, 'echo remember');
   await click(page, 'Session');
   await page.getByLabel('Kubernetes version').selectOption('1.34');
@@ -40,6 +40,21 @@ test('the menu and the address choose a version, and each keeps its session', as
   await expect(page.locator('.notice')).toContainText('does not simulate Kubernetes 1.99');
   await openHeld(page, '&world=three-nodes');
   await expect.poll(() => consoleText(page)).toContain('remember');
+});
+
+test('an address without a version continues the work of 1.33 that it started @stored', async ({
+  page,
+}) => {
+  const session = JSON.parse(readFileSync('tests/sessions/1792bfcb/branches.json', 'utf8'));
+  const stores = {
+    drafts: { keys: [], values: [] },
+    sessions: { keys: ['tab/earlier'], values: [{ savedAt: 1, session }] },
+  };
+  await restoreStorage(page, { databases: { kubarium: { version: 1, stores } }, local: {} });
+  await openHeld(page, '&world=prepared');
+  await expectWorld(page, `prepared@${latestRelease.slice(1)}`);
+  await openHeld(page, '&world=three-nodes');
+  await expectWorld(page, 'three-nodes');
 });
 
 /** Returns a finished lesson's session as it was when its second step began. */

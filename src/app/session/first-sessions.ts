@@ -1,9 +1,8 @@
 /** The sessions that a first visit can open. The build records their first pictures. */
-
-export const DEFAULT_WORLD = 'three-nodes@latest';
+import { defaultWorld } from '../../lib/kubernetes/world-name.ts';
 
 /** The welcome screen's demo. */
-export const DEMO = { world: DEFAULT_WORLD, start: 'web' } as const;
+export const DEMO = { world: defaultWorld, start: 'web' } as const;
 /** The demo plays in real time. Explain speed would wait at each step of each controller. */
 export const DEMO_PACE = 1;
 

@@ -1,5 +1,6 @@
-/** Deletes the stored sessions that have no work of their own. All others stay, however many. */
+/** Deletes the stored sessions that have no work or drafts of their own. All others stay, however many. */
 import { checkSession, isRefusal } from './check.ts';
+import { loadAllDrafts } from './drafts.ts';
 import { isBestKey, isSandboxKey, lessonOfKey } from './session-keys.ts';
 import { isUncounted, removeSessions, type StoredSessions } from './store.ts';
 import { continues, hasWork } from './work.ts';
@@ -25,5 +26,7 @@ function isRedundant(key: string, all: StoredSessions): boolean {
 }
 
 export async function pruneSessions(): Promise<void> {
-  await removeSessions(isRedundant);
+  let isKnown = true;
+  const { bySession } = await loadAllDrafts(() => (isKnown = false));
+  if (isKnown) await removeSessions((key, all) => !bySession.has(key) && isRedundant(key, all));
 }

@@ -4,15 +4,16 @@
  */
 import { pointsIn } from '../../lib/step-score.ts';
 import { currentRelease } from '../../lib/release.ts';
-import type { Breakpoint, CountedSession, Pace } from '../../worker/protocol.ts';
+import type { Breakpoint, CountedSession, Pace, SessionFile } from '../../worker/protocol.ts';
 import { pageOptions } from '../route/page-options.ts';
 import { storageKey } from '../storage/profile.ts';
 import { parseJson } from '../storage/stored-value.ts';
+import { timeOfOpenMark } from './best-session.ts';
 import { isForeignKey, isSandboxKey, lessonOfKey, newKeyLike } from './session-keys.ts';
 import { newSlot, type SessionSlot, slotOf, slotOfLesson } from './session-slots.ts';
 import { loadSessions, markOriginal, saveSession, solvedCount } from './store.ts';
 import { hasWork, isSameWork, lastCommand } from './work.ts';
-import { isSameWorld } from '../../lib/kubernetes/world-name.ts';
+import { sessionsOfWorld } from './sessions-of-world.ts';
 
 const TAB_KEY = 'kubarium.tab';
 const MOMENT_KEY = 'kubarium.moment';
@@ -50,6 +51,8 @@ export interface ResumedSession {
 export class SessionKeeper {
   /** The open session's slot. */
   slot: SessionSlot | undefined;
+  /** Called when a session continues under another key: in a new slot, or in its own after a conflict. */
+  onNewKey: ((slot: SessionSlot, previous: SessionSlot | undefined) => void) | undefined;
   #lock: { readonly key: string; readonly held: ReturnType<typeof lock> } | undefined;
   #saving: Promise<unknown> = Promise.resolve();
 
@@ -81,14 +84,12 @@ export class SessionKeeper {
 
   /**
    * Returns the session from before the first lesson, or else the newest that is no lesson.
-   * @param world the only world to look for.
+   * @param world the only world to look for, as the address names it.
    */
   async findSandbox(world?: string): Promise<SessionSlot> {
     const left = read('session', SANDBOX_KEY) ?? read('local', SANDBOX_KEY);
-    const all = [...(await loadSessions())].filter(
-      ([key, { session }]) =>
-        isSandboxKey(key) && (world === undefined || isSameWorld(String(session?.world), world)),
-    );
+    const own = [...(await loadSessions())].filter(([key]) => isSandboxKey(key));
+    const all = world === undefined ? own : sessionsOfWorld(own, world);
     const [key, stored] = all.find(([each]) => each === left) ?? all[0] ?? [];
     return key === undefined ? newSlot() : { key, stored };
   }
@@ -114,8 +115,9 @@ export class SessionKeeper {
   }
 
   /** Saves under a new key from now on, leaving the stored session as it is. */
-  fork(): void {
-    this.use(newSlot(this.slot?.key));
+  fork(slot = newSlot(this.slot?.key)): void {
+    this.onNewKey?.(slot, this.slot);
+    this.use(slot);
   }
 
   /** Forks, and marks the stored session as an original. Returns false if none is stored. */
@@ -126,30 +128,33 @@ export class SessionKeeper {
     return true;
   }
 
-  /** Saves the open session, after the saves that were requested before. */
-  async save(counted: CountedSession): Promise<void> {
+  /**
+   * Saves the open session, after the saves that were requested before.
+   * @param file the file from which it was opened.
+   */
+  async save(counted: CountedSession, file?: SessionFile): Promise<void> {
     const { slot } = this;
     if (slot === undefined) return;
-    const run = (): Promise<void> => this.#write(slot, counted);
+    const run = (): Promise<void> => this.#write(slot, counted, file);
     await (this.#saving = this.#saving.then(run, run));
   }
 
-  async #write(slot: SessionSlot, counted: CountedSession): Promise<void> {
-    const { stored } = slot;
+  async #write(slot: SessionSlot, counted: CountedSession, file?: SessionFile): Promise<void> {
+    const { key, stored } = slot;
     const { session } = counted;
     const isSame = stored !== undefined && isSameWork(session, stored.session);
     // Waiting can solve a step too.
     const isChanged =
       !isSame || solvedCount(counted) > solvedCount(stored) || pointsIn(counted) > pointsIn(stored);
     const isTaken = await slot.isTaken;
-    if (isTaken && !isChanged) return;
+    if (isTaken && !isChanged && !slot.hasChangedDrafts) return;
     const savedAt = Date.now();
     // A lesson that was merely opened must not hide the work of another tab.
     const changedAt = stored !== undefined || hasWork(session) ? savedAt : 0;
     // While the past is shown, fewer steps are solved than the session has.
     const keepsCount = !isChanged && stored?.reached && session.until >= stored.session.until;
     const { reached, grade, edition, stepCounts } = keepsCount ? stored : counted;
-    const next = {
+    const work = {
       session,
       reached,
       ...(grade && { grade }),
@@ -159,6 +164,10 @@ export class SessionKeeper {
       savedAt,
       workedAt: isSame ? stored.workedAt : changedAt,
     };
+    const next = {
+      ...work,
+      ...(reached?.length || grade?.points ? { earned: timeOfOpenMark(work, stored, file) } : {}),
+    };
     slot.key = await saveSession({
       key: isTaken ? newKeyLike(slot.key) : slot.key,
       expected: isTaken ? undefined : stored?.session,
@@ -167,6 +176,7 @@ export class SessionKeeper {
     });
     slot.stored = next;
     slot.isTaken = undefined;
+    if (slot.key !== key) this.onNewKey?.(slot, slot);
     if (slot !== this.slot) return;
     this.use(slot);
     this.remember();

@@ -19,6 +19,8 @@ export interface SessionSlot {
   stored?: StoredSession | undefined;
   /** Whether another tab has the key's lock. This tab's first change then gets a new key. */
   isTaken?: Promise<boolean> | undefined;
+  /** Whether this tab has changed a draft, which counts as such a change. */
+  hasChangedDrafts?: boolean;
 }
 
 /** Returns an empty slot of the same kind as a key. */

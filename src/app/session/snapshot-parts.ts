@@ -7,7 +7,7 @@ export interface SnapshotParts {
     readonly isVisible: boolean;
     readonly path: string;
     readonly names: readonly string[];
-    readonly read: { readonly key: string; readonly text: string | undefined } | undefined;
+    readonly read: { readonly text: string | undefined } | undefined;
   };
   /** The open close-up, and what it was asked for. */
   readonly closeUp?: { readonly subject: string; readonly view: PictureView };

@@ -1,30 +1,27 @@
 /** The stored sessions, and each lesson's best result. No write replaces work that its tab has not seen. */
 import { compareScores } from '../../lib/step-score.ts';
 import type { CountedSession, SessionFile } from '../../worker/protocol.ts';
-import { Database, readEntries, type WritableStore } from '../storage/database.ts';
+import { readEntries, type WritableStore } from '../storage/database.ts';
 import { reportRecovery } from '../storage/problems.ts';
-import { storageKey } from '../storage/profile.ts';
+import { improveBest, type TimedWork } from './best-session.ts';
+import { database } from './database.ts';
+import { addDrafts, type Drafts, removeDrafts } from './drafts.ts';
 import { removeSnapshots } from './snapshot-store.ts';
 import { bestKeyFor, isBestKey, newKeyLike } from './session-keys.ts';
 import { continues, isSameWork } from './work.ts';
 
 /** A session in the store. Earlier releases did not count the solved steps. */
-export interface StoredSession extends CountedSession {
-  /** Real ms since 1970. */
+export interface StoredSession extends TimedWork {
+  /** Real ms since 1970. A tab that is only looked at changes this, and not `workedAt`. */
   readonly savedAt: number;
-  /** When its work last changed. A tab that is only looked at changes `savedAt` alone. */
-  readonly workedAt: number;
   /** Set if a later release replayed it differently, and continued in a copy. */
   readonly isOriginal?: true;
 }
 
 export type StoredSessions = ReadonlyMap<string, StoredSession>;
 
-export const database = new Database({
-  name: () => storageKey('kubarium'),
-  stores: { sessions: {}, drafts: {} },
-  timeoutMs: 5_000,
-});
+/** Sessions outside the store, as in a progress file or after a deletion, each with its drafts. */
+export type SessionsWithDrafts = ReadonlyMap<string, StoredSession & { readonly drafts?: Drafts }>;
 
 /** The sessions that could not be written. They can be opened and exported, and the next save retries. */
 const unstored = new Map<string, StoredSession>();
@@ -46,7 +43,8 @@ export async function loadSessions(prefix = '', onError?: () => void): Promise<S
   const values = await database.read('sessions', prefix).catch(() => onError?.());
   const all = new Map([...(values ?? [])].map(([key, value]) => [key, toStoredSession(value)]));
   for (const [key, stored] of inMemory) {
-    if (!isBestKey(key) || improveBest(all.get(key), stored)) all.set(key, stored);
+    const kept = isBestKey(key) ? improveBest(all.get(key), stored) : stored;
+    if (kept) all.set(key, kept);
   }
   return new Map([...all].toSorted(([, a], [, b]) => b.savedAt - a.savedAt));
 }
@@ -58,21 +56,6 @@ async function get(store: WritableStore, key: string): Promise<StoredSession | u
 
 export const solvedCount = (counted: CountedSession | undefined): number =>
   counted?.reached?.length ?? 0;
-
-/**
- * Returns the new best result, or undefined if `best` stays. With the same mark, only a continuation
- * replaces it, since that may have answered the last quiz.
- */
-function improveBest(
-  best: StoredSession | undefined,
-  next: StoredSession,
-): StoredSession | undefined {
-  const gain = compareScores(next, best);
-  if (gain < 0 || (gain === 0 && !(best && continues(next.session, best.session))))
-    return undefined;
-  const { branches: _branches, at: _at, ...session } = next.session;
-  return { ...next, session, edition: gain > 0 ? next.edition : best?.edition };
-}
 
 /** Makes a session its lesson's best result, if it is. */
 async function offerBest(store: WritableStore, key: string, next: StoredSession): Promise<void> {
@@ -142,19 +125,28 @@ function keepInMemory({ key, next }: SessionWrite): string {
 export const hasUnstoredSessions = (): boolean => unstored.size > 0;
 
 /** Adds sessions without replacing any. Each lesson keeps the better of its best results. */
-export const addSessions = (sessions: StoredSessions): Promise<void> =>
-  database.change('sessions', (store) => merge(store, sessions));
+export async function addSessions(sessions: SessionsWithDrafts): Promise<void> {
+  const bare = new Map([...sessions].map(([key, { drafts: _, ...stored }]) => [key, stored]));
+  const keys = await database.change('sessions', (store) => merge(store, bare));
+  for (const [key, { drafts = {} }] of sessions) await addDrafts(keys.get(key) ?? key, drafts);
+}
 
-async function merge(store: WritableStore, sessions: StoredSessions): Promise<void> {
+/** Returns the new keys of the sessions whose own have other work. */
+async function merge(store: WritableStore, sessions: StoredSessions): Promise<Map<string, string>> {
+  const keys = new Map<string, string>();
   for (const [key, added] of sessions) {
     await offerBest(store, key, added);
     if (isBestKey(key)) continue;
     const found = await get(store, key);
     if (found === undefined) await store.put(added, key);
-    // This key depends only on the session, so adding it twice makes one copy.
-    else if (!isSameWork(found.session, added.session))
-      await store.put(added, `${key}/${added.savedAt}`);
+    else if (!isSameWork(found.session, added.session)) {
+      // This key depends only on the session, so adding it twice makes one copy.
+      const other = `${key}/${added.savedAt}`;
+      keys.set(key, other);
+      await store.put(added, other);
+    }
   }
+  return keys;
 }
 
 /** Stores the steps that the replay of an uncounted session solved, unless it was replaced meanwhile. */
@@ -171,10 +163,10 @@ export const markOriginal = (key: string): Promise<void> =>
     if (found !== undefined) await store.put({ ...found, isOriginal: true }, key);
   });
 
-/** Deletes the sessions that `isRemoved` selects, and returns them. */
+/** Deletes the sessions that `isRemoved` selects, with their drafts, and returns them. */
 export async function removeSessions(
   isRemoved: (key: string, all: StoredSessions) => boolean,
-): Promise<StoredSessions> {
+): Promise<SessionsWithDrafts> {
   const removed = new Map([...unstored].filter(([key]) => isRemoved(key, unstored)));
   for (const key of removed.keys()) unstored.delete(key);
   await database.change('sessions', async (store) => {
@@ -186,6 +178,10 @@ export async function removeSessions(
       await store.delete(key);
     }
   });
-  if (removed.size > 0) void removeSnapshots([...removed.keys()]);
-  return removed;
+  if (removed.size === 0) return removed;
+  void removeSnapshots([...removed.keys()]);
+  const drafts = await removeDrafts([...removed.keys()]);
+  return new Map(
+    [...removed].map(([key, stored]) => [key, { ...stored, drafts: drafts.get(key) ?? {} }]),
+  );
 }

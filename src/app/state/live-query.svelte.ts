@@ -4,7 +4,7 @@ import { errorDetails } from '../../lib/error-details.ts';
 import type { Director, ReplayProgress } from '../../worker/protocol.ts';
 import { can } from '../route/capabilities.ts';
 import { pageOptions } from '../route/page-options.ts';
-import { offerBugReport } from '../session/bug-report.ts';
+import { offerBugReport } from './sharing/bug-report.ts';
 import { lifecycle } from './lifecycle.svelte.ts';
 import { world } from './world.svelte.ts';
 

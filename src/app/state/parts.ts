@@ -6,6 +6,8 @@ interface SessionParts {
   /** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
   readonly fetchLesson: (id: string) => Promise<LessonModule | undefined>;
   readonly reportMissingLesson: (id: string) => Promise<void>;
+  /** Gives a lesson the work on its other versions. Returns a notice if that work cannot continue. */
+  readonly continueOtherVersions: (id: string) => Promise<string | undefined>;
   /** Stores what this tab has beside its session, such as an unfinished line. */
   readonly saveTabState: () => void;
   /** Without arguments, the session is an untouched cluster, which is not stored. */

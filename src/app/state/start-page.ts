@@ -10,6 +10,7 @@ import { connect } from './connection/director.ts';
 import { lifecycle } from './lifecycle.svelte.ts';
 import { sessionParts } from './parts.ts';
 import { keepDemo } from './sessions/demo-session.ts';
+import { openDrafts } from './sessions/open-drafts.svelte.ts';
 import { openFirstSession } from './sessions/first-session.ts';
 import { saveSnapshot } from './sessions/reopening.ts';
 import { keeper, saver } from './sessions/saver.ts';
@@ -66,6 +67,7 @@ function followSession(): void {
   addEventListener('visibilitychange', () => savePage(document.hidden));
   setInterval(() => savePage(false), SAVE_PAGE_MS);
   world.inputs.add(keepDemo);
+  openDrafts.changes.add(() => keepDemo());
   // A share link in the address is now out of date.
   world.changes.add(
     (change) => change !== 'output' && currentRoute().is === 'session' && showInAddress(),

@@ -16,6 +16,8 @@ export class TerminalFeed {
   isAtPrompt = $state(false);
   /** The whole text of the terminal, for listeners that subscribe later. */
   transcript = '';
+  /** Where the shell that prompts is. */
+  place: Pick<TerminalText, 'directory' | 'isOtherShell'> = {};
   #prompts: number | undefined;
   readonly #listeners = new Set<TerminalListener>();
   readonly #onCommandEnd: () => void;
@@ -35,6 +37,7 @@ export class TerminalFeed {
       text: transcript,
       isAtPrompt,
       command,
+      ...this.place,
       ...(prompts !== undefined && { prompts }),
     };
   }
@@ -78,6 +81,8 @@ export class TerminalFeed {
   }
 
   #take(text: TerminalText, isWhole: boolean): void {
+    const { directory, isOtherShell } = text;
+    this.place = { ...(directory && { directory }), ...(isOtherShell && { isOtherShell }) };
     this.#prompts = text.prompts;
     this.isOpen = text.isClosed !== true;
     this.command = text.command ?? '';

@@ -26,11 +26,10 @@ import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { can } from '../route/capabilities.ts';
 import { pageOptions } from '../route/page-options.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
-import { download } from '../ui/download.ts';
 import { showWait } from '../ui/press-feedback.ts';
 import { ShownPlayback } from './shown-playback.svelte.ts';
 import type { Notice } from '../ui/notice.ts';
-import { offerBugReport } from '../session/bug-report.ts';
+import { offerBugReport } from './sharing/bug-report.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
 import { PRESENT_MS } from '../session/playback-position.ts';
 import { lifecycle, holdWhileScrubbing } from './lifecycle.svelte.ts';
@@ -41,6 +40,7 @@ import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from '../ses
 import { nextDraw } from './render-loop.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { followLabels } from './label-hues.ts';
+import { downloadSession } from './sharing/shared-files.ts';
 
 /** The ways in which a session changes. `output` is no new work of the learner. */
 export type SessionChange = 'input' | 'output' | 'step' | 'branch';
@@ -285,7 +285,7 @@ class ShownWorld {
     const exported = this.director?.export();
     this.#report(exported);
     const session = await exported?.catch(() => undefined);
-    if (session !== undefined) download('kubarium-session.json', JSON.stringify(session));
+    if (session !== undefined) await downloadSession(session);
   }
 
   play = (): void => this.#report(this.director?.play());

@@ -1,5 +1,6 @@
 /** An IndexedDB database that several tabs share. Each change reads and writes in one transaction. */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
+import { requestPersistence } from './persistence.ts';
 import { reportWriteError } from './problems.ts';
 
 export type WritableStore = IDBPObjectStore<unknown, [string], string, 'readwrite'>;
@@ -10,6 +11,8 @@ interface DatabaseOptions {
   readonly stores: Readonly<Record<string, IDBObjectStoreParameters>>;
   /** The time limit for opening. Some browsers never respond, as in private windows. */
   readonly timeoutMs: number;
+  /** Whether every write is the user's work, which the browser is then asked to keep. */
+  readonly isWork?: boolean;
 }
 
 export const keysWithPrefix = (prefix: string): IDBKeyRange =>
@@ -50,6 +53,7 @@ export class Database {
         const transaction = db.transaction(store, 'readwrite');
         return Promise.all([change(transaction.store), transaction.done]);
       });
+      if (this.#options.isWork) requestPersistence();
       const channel = this.#openChannel(store);
       channel?.postMessage('changed');
       channel?.close();

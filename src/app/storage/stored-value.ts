@@ -10,6 +10,7 @@
 import { createSubscriber } from 'svelte/reactivity';
 import { fnv1a } from '../../kernel/fnv.ts';
 import { isObject } from '../../lib/json.ts';
+import { requestPersistence } from './persistence.ts';
 import { reportProblem, reportWriteError } from './problems.ts';
 
 export interface ValueFormat<Value> {
@@ -20,6 +21,8 @@ export interface ValueFormat<Value> {
   readonly parse: (json: unknown) => Value | undefined;
   /** Returns the JSON to store, if that is not the value itself. */
   readonly toJson?: (value: Value) => unknown;
+  /** Whether a change is the user's work, which the browser is then asked to keep. */
+  readonly isWork?: boolean;
 }
 
 /** The stamp has its own key, so that earlier releases can read the value. */
@@ -118,6 +121,7 @@ export class StoredValue<Value> {
     if (this.#value === before) return !this.#isUnsaved;
     this.#changes.push({ number: (this.#count += 1), apply, writtenAt: Infinity });
     this.#write();
+    if (this.#format.isWork) requestPersistence();
     this.#notify();
     return !this.#isUnsaved;
   }

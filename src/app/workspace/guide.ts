@@ -27,10 +27,8 @@ export interface GuidePick {
 }
 
 export interface Guide {
-  /** Names the task, and keeps its drafts apart from others. Undefined in the sandbox. */
+  /** Names the task. Undefined in the sandbox. */
   readonly task?: string | undefined;
-  /** Whether to ignore the drafts that earlier releases stored without a task's name. */
-  readonly ignoresSharedDrafts?: boolean;
   readonly step?: GuideStep | undefined;
   /** Chooses the main view, and sizes the panes. That of a first step is known before its setup. */
   readonly subject?: SubjectView | undefined;

@@ -104,7 +104,9 @@ export class Terminals {
     const prompts = (this.find(terminal)?.prompts ?? 0) + Number(isAtPrompt);
     if (isAtPrompt) this.screens.get(terminal)?.echo.dropComing();
     const status = last.status || undefined;
-    if (!isClosed) return this.change(terminal, { isAtPrompt, prompts, status });
+    const { directory, isOtherShell } = last;
+    if (!isClosed)
+      return this.change(terminal, { isAtPrompt, prompts, status, directory, isOtherShell });
     this.texts.delete(terminal);
     this.printed.delete(terminal);
     this.screens.delete(terminal);

@@ -76,6 +76,16 @@ export function readFileAt(world: ObservedWorld | undefined, path: string): stri
   return laptop(world)?.files.read(path.startsWith('/') ? path : `/home/learner/${path}`);
 }
 
+/** Whether a file can be written at a path: it is no folder, and none of its folders is a file. */
+export function canWriteAt(world: ObservedWorld | undefined, path: string): boolean {
+  const files = laptop(world)?.files;
+  const parts = (path.startsWith('/') ? path : `/home/learner/${path}`).split('/');
+  return parts.every((_, index) => {
+    const type = files?.stat(parts.slice(0, index + 1).join('/') || '/')?.type;
+    return type === undefined || (type === 'directory') === index < parts.length - 1;
+  });
+}
+
 export const exceptionAt = (
   world: ObservedWorld | undefined,
   path: string,

@@ -2,7 +2,7 @@
 import { names } from './names.ts';
 import { editorText, expectedText, fileList, isAtPrompt, readTerminal } from './typing.ts';
 import { isShown, type User } from './user.ts';
-import { readWorld } from './world.ts';
+import { readSessionKey, readWorld } from './world.ts';
 
 /** Each returns true, or else may return what is wrong. */
 export const invariants: Readonly<Record<string, (user: User) => Promise<boolean | string>>> = {
@@ -31,7 +31,7 @@ export const invariants: Readonly<Record<string, (user: User) => Promise<boolean
   async 'a draft stays'(user) {
     const { draft, page } = user;
     const list = fileList(user);
-    if (!draft || draft.lessonId !== (await readWorld(page)).lessonId || !(await isShown(list)))
+    if (!draft || draft.sessionKey !== (await readSessionKey(page)) || !(await isShown(list)))
       return true;
     const path = `${draft.word}.txt`;
     if ((await list.inputValue()) !== path) {

@@ -14,6 +14,7 @@ import { messages as enMarks } from '../../../src/app/locales/en/marks.ts';
 import { messages as enPlanEditor } from '../../../src/app/locales/en/plan-editor.ts';
 import { messages as enNewCluster } from '../../../src/app/locales/en/new-cluster.ts';
 import { messages as enPage } from '../../../src/app/locales/en/page.ts';
+import { messages as enSharedFiles } from '../../../src/app/locales/en/shared-files.ts';
 import { messages as enStarts } from '../../../src/app/locales/en/starting-points.ts';
 import { messages as enTraffic } from '../../../src/app/locales/en/traffic.ts';
 import { messages as enWhatIf } from '../../../src/app/locales/en/what-if.ts';
@@ -32,6 +33,7 @@ import { messages as zhMarks } from '../../../src/app/locales/zh/marks.ts';
 import { messages as zhPlanEditor } from '../../../src/app/locales/zh/plan-editor.ts';
 import { messages as zhNewCluster } from '../../../src/app/locales/zh/new-cluster.ts';
 import { messages as zhPage } from '../../../src/app/locales/zh/page.ts';
+import { messages as zhSharedFiles } from '../../../src/app/locales/zh/shared-files.ts';
 import { messages as zhStarts } from '../../../src/app/locales/zh/starting-points.ts';
 import { messages as zhTraffic } from '../../../src/app/locales/zh/traffic.ts';
 import { messages as zhWhatIf } from '../../../src/app/locales/zh/what-if.ts';
@@ -57,6 +59,7 @@ export const names = {
   files: namesIn(enFiles, zhFiles),
   imageCard: namesIn(enImageCard, zhImageCard),
   learnerPlan: namesIn(enLearnerPlan, zhLearnerPlan),
+  sharedFiles: namesIn(enSharedFiles, zhSharedFiles),
   lesson: namesIn(enLesson, zhLesson),
   marks: namesIn(enMarks, zhMarks),
   newCluster: namesIn(enNewCluster, zhNewCluster),

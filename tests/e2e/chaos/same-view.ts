@@ -1,5 +1,5 @@
 /** Compares what two pages show of a session. */
-import { test } from '@playwright/test';
+import { expect, type Locator, test } from '@playwright/test';
 import { names } from './names.ts';
 import { readTerminal } from './typing.ts';
 import { isShown, User } from './user.ts';
@@ -52,6 +52,14 @@ export async function expectSameView(
   });
 }
 
+/** Without some files, the copy's `ls` would print something else. */
+async function includeAllFiles(dialog: Locator): Promise<void> {
+  const share = dialog.getByRole('button', { name: names.page((m) => m.share) });
+  await expect(share).toBeEnabled({ timeout: 120_000 });
+  for (const group of await dialog.locator('legend input').all()) await group.check();
+  await share.click({ timeout: 120_000 });
+}
+
 /** Shares the session, opens the link with empty storage, and compares the two pages. */
 export async function compareWithCopy(user: User): Promise<void> {
   const { page } = user;
@@ -60,7 +68,11 @@ export async function compareWithCopy(user: User): Promise<void> {
   const readClipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
   await page.evaluate(() => navigator.clipboard.writeText(''));
   await user.click(user.button(names.page((m) => m.share)));
-  await user.until('Share copies a link', async () => (await readClipboard()) !== '');
+  const dialog = page.getByRole('dialog', { name: names.sharedFiles((m) => m.title) });
+  const hasLink = async (): Promise<boolean> => (await readClipboard()) !== '';
+  await user.until('Share answers', async () => (await hasLink()) || isShown(dialog));
+  if (await isShown(dialog)) await includeAllFiles(dialog);
+  await user.until('Share copies a link', hasLink);
   const link = new URL(await readClipboard());
   link.search = `view=nodes&lang=${await page.evaluate(() => document.documentElement.lang.slice(0, 2))}`;
   const { number } = await readTerminal(user);

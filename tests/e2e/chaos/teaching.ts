@@ -6,9 +6,16 @@ import { leave } from './navigation.ts';
 import type { User } from './user.ts';
 
 const result = 'tests/sessions/681b9d90/formats/incident.result.json';
+const classList = 'tests/sessions/266323ca/formats/class-list-excel-1252.csv';
 
 const openPage = (user: User, name: string): Promise<void> =>
   leave(user, () => user.page.goto(new URL(`#${name}`, user.page.url()).href));
+
+async function chooseForMarks(user: User, file: string): Promise<void> {
+  const chooser = user.page.waitForEvent('filechooser');
+  await user.click(user.button(names.marks((m) => m.chooseFiles)));
+  await (await chooser).setFiles(file);
+}
 
 const variants: Readonly<Record<string, (user: User) => Promise<void>>> = {
   async plan(user) {
@@ -31,10 +38,17 @@ const variants: Readonly<Record<string, (user: User) => Promise<void>>> = {
   /** The verification goes on during the next actions. */
   async marks(user) {
     await openPage(user, 'marks');
-    const chooser = user.page.waitForEvent('filechooser');
-    await user.click(user.button(names.marks((m) => m.chooseFiles)));
-    await (await chooser).setFiles(result);
+    await chooseForMarks(user, result);
     await user.page.locator('.grades tbody tr').first().waitFor();
+    const download = user.page.waitForEvent('download');
+    await user.click(user.button(names.marks((m) => m.downloadWorkbook)));
+    await download;
+    await chooseForMarks(user, classList);
+    const dialog = user.page.getByRole('dialog');
+    await dialog.getByRole('combobox').selectOption('windows-1252');
+    await user.see('a class list is shown in the chosen encoding', dialog.getByText('Léarner'));
+    await user.page.keyboard.press('Escape');
+    await dialog.waitFor({ state: 'detached' });
   },
 };
 

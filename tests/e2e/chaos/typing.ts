@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import { advance } from '../page.ts';
 import { names } from './names.ts';
 import { isShown, type User } from './user.ts';
-import { readWorld } from './world.ts';
+import { readSessionKey, readWorld } from './world.ts';
 
 interface Terminal {
   readonly number: number;
@@ -153,7 +153,7 @@ export async function editFile(user: User, isSaved: boolean): Promise<void> {
   await user.click(sheet);
   await page.keyboard.type(word);
   await user.see('an editor takes keys', editorText(user).filter({ hasText: word }));
-  user.draft = { lessonId: (await readWorld(page)).lessonId, word };
+  user.draft = { sessionKey: await readSessionKey(page), word };
   if (!isSaved) return;
   await user.enter('an editor saves', () => page.keyboard.press('ControlOrMeta+s'));
   await advance(page, 1_000);

@@ -36,7 +36,7 @@ export class User {
   readonly page: Page;
   readonly errors: readonly string[];
   halfLine: { readonly terminal: number; readonly word: string } | undefined;
-  draft: { readonly lessonId: string | undefined; readonly word: string } | undefined;
+  draft: { readonly sessionKey: string | null; readonly word: string } | undefined;
   unsaved: readonly UnsavedText[] = [];
   /** The commands that were run, by lesson. The sandbox has no id. */
   readonly commands = new Map<string | undefined, readonly string[]>();

@@ -27,6 +27,10 @@ export async function readWorld(page: Page): Promise<WorldState> {
   return JSON.parse(json);
 }
 
+/** Returns the key under which the open session is stored. */
+export const readSessionKey = (page: Page): Promise<string | null> =>
+  page.evaluate<string | null>('kubarium.world.sessions.key()');
+
 /** Waits until the worker has answered and the page has drawn a frame. */
 export const waitForTurn = (page: Page): Promise<void> =>
   page.evaluate(async () => {

@@ -51,6 +51,8 @@ export const messages = {
   newFileName: 'File name',
   fileChanged:
     'The file on the laptop changed while you were editing. Commands use that file until you press Save.',
+  earlierDraft:
+    'These edits are from an earlier version of Kubarium. Commands use the file on the laptop until you press Save.',
   loadFile: 'Load it',
   revert: 'Revert',
   revertHint: 'Loads the saved file. Ctrl+Z brings your text back.',
@@ -68,8 +70,19 @@ export const messages = {
   newFile: 'New file',
   notSavedForCommand: (paths: string) =>
     `This command does not see your edits of ${paths}, because the file changed on the laptop meanwhile. In the editor, choose Save or Load it.`,
-  replacedByDraft: (paths: string) =>
-    `Your earlier edits of ${paths} were saved before this command, and replaced the file on the laptop.`,
+  replaceFile: 'Replace the file',
+  askToReplaceFile: (path: string) =>
+    `${path} may have changed since you started to edit it. Saving replaces the file with your text.`,
+  keptChangedFile: 'The file has changed',
+  replaceText: 'Replace the text',
+  askToReplaceDraft: (path: string) =>
+    `${path} has edits that are not saved. The new text would replace them.`,
+  askToReplaceSaved: (path: string) =>
+    `The laptop already has another ${path}. The new text would replace it.`,
+  cannotWrite: (path: string) =>
+    `${path} cannot be saved: it names a folder, or one of its folders is a file. Choose another name.`,
+  notApplied: (path: string) =>
+    `${path} was not applied, because the file on the laptop is not the text in the editor. Press Apply again.`,
   save: 'Save',
   saved: 'Saved on the laptop',
   savedForCommand: (paths: string) => `Saved before the command: ${paths}`,

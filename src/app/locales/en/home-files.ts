@@ -6,7 +6,6 @@ import {
   describeLeftOut,
   describeSkippedLinks,
   describeWindowsScripts,
-  doubtfulNamesAdvice,
   type ImportProblem,
   importLimitText,
   replacedFolder,
@@ -21,7 +20,6 @@ export const messages = {
   skipped: (parts: readonly string[]): string => ` Left out: ${parts.join('; ')}.`,
   leftOut: describeLeftOut,
   skippedLinks: describeSkippedLinks,
-  doubtfulNames: ` ${doubtfulNamesAdvice}.`,
   windowsScripts: (names: string): string => ` ${describeWindowsScripts(names)}.`,
   refused: (problem: ImportProblem): string =>
     `Nothing was copied: ${describeImportProblem(problem)}.`,

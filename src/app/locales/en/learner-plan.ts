@@ -62,7 +62,9 @@ export const messages = {
     added: (task: string, week: string) => `New in “${week}”: ${task}`,
     moved: (task: string, week: string) => `Moved to “${week}”: ${task}`,
     removed: (task: string) => `Removed: ${task}`,
-    replaced: (task: string) => `New version: ${task}. Your best work on any version counts.`,
+    reworded: (task: string) => `Same goals, new version: ${task}. You continue where you were.`,
+    replaced: (task: string) =>
+      `New version: ${task}. It starts again. Your earlier points stay, and the best version counts.`,
     points: (task: string, before: number, now: number) =>
       `${task} now has ${count(now, 'point')} instead of ${before}.`,
     due: (week: string, day: string | undefined) =>

@@ -81,10 +81,16 @@ export const messages = {
   allWeeks: 'All weeks',
   usedHelp: 'Used help',
   downloadFiles: 'Download this table',
-  notUnpacked:
-    'This file was not unpacked. It is not a result, or its zip is damaged or too large.',
+  refused: (count: number) =>
+    `${count === 1 ? '1 file was' : `${count} files were`} not counted. The tab “Files” has the reason.`,
+  leftOut: (names: string) => `Left out as files of the system or the platform: ${names}.`,
+  notResult: 'This file is not a result.',
+  unreadable: 'This file cannot be read.',
+  otherArchive: 'This archive is not a zip. Unpack it, and add its files.',
+  notUnpacked: 'The zip is damaged, has a password, or is too large. Unpack it, and add its files.',
   noWork: 'This submission has no results.',
-  learnersPack: 'This is a course plan or a lesson pack, not a result.',
+  learnersPack:
+    'This is a course plan or a lesson pack among the learners’ files. If it is yours, add it by itself.',
   names: {
     about:
       'Until you answer, this work has a row of its own. Your answers also apply to later files.',
@@ -110,6 +116,8 @@ export const messages = {
       'Use an Excel or CSV file from your spreadsheet or learning platform. It needs the names. Student numbers and email addresses help to match the files.',
     choose: 'Choose a file…',
     paste: 'Or paste the cells, or type one name on each line',
+    chooseEncoding:
+      'The file does not declare its encoding. If the names look wrong, choose another.',
     found: (count: number) => `Learners found: ${count}`,
     current: (count: number) => `Learners in the current list: ${count}`,
     leaving: (names: string) => `Not in the new list: ${names}. Their files stay.`,
@@ -118,8 +126,9 @@ export const messages = {
     remove: 'Remove the list',
     problems: {
       format: 'This kind of file cannot be read. Save it as .xlsx or CSV, or paste its cells.',
-      encoding:
-        'The file’s encoding is unknown. Save it as .xlsx or “CSV UTF-8”, or paste its cells.',
+      encoding: 'The file is not in this encoding. Choose another, or paste its cells.',
+      quotes:
+        'A cell starts with a quotation mark ("), but does not end with one. Remove it, or save the file as .xlsx.',
       'too-large': 'The file is larger than 4 MB. Paste only the columns with names and numbers.',
       'too-many': 'The list has more than 1,000 learners.',
       'no-names': 'No names were found. Give their column the heading “Name”.',
@@ -140,6 +149,7 @@ export const messages = {
   chooseFiles: 'Choose files…',
   chooseFolder: 'Choose a folder…',
   download: 'Download CSV',
+  downloadWorkbook: 'Download for Excel',
   summary: (marked: number, unverified: number, failed: number) =>
     `${marked} marked` +
     (unverified > 0 ? `, ${unverified} not verified` : '') +
@@ -150,7 +160,7 @@ export const messages = {
   lessonOrExam: 'Lesson or exam',
   stepsOrPoints: 'Steps or points',
   questions: 'Right at first try',
-  handedIn: 'Handed in (UTC)',
+  handedIn: 'Earned (UTC)',
   note: 'Note',
   noName: 'No name',
   count: (some: number, all: number) => `${some} of ${all}`,
@@ -170,7 +180,7 @@ export const messages = {
   noLesson: 'This session is not from a lesson.',
   damaged: (detail: string) => `This file is damaged, or is not a result (${detail}).`,
   tooLarge: (megabytes: number) => `This file is larger than ${megabytes} MB.`,
-  tooSlow: (seconds: number) => `The replay was stopped after ${seconds} seconds.`,
+  tooLong: 'The session has too many simulated events for a replay.',
   failed: (detail: string) => `The replay failed (${detail}).`,
   tooMany: (count: number) => `Only the first ${count} files were added.`,
   back: 'Back to the table',

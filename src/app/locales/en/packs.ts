@@ -14,6 +14,8 @@ export const messages = {
   builtInId: (id: string) =>
     `A built-in lesson has the id “${id}”, and is shown instead. Give your lesson another id.`,
   olderPlan: 'You already have a newer version of this course plan. It is shown instead.',
+  startsAgain:
+    'The goals or the cluster of this task have changed, so it starts again. Your points for the earlier version stay.',
   link: 'this link',
   damagedLink: 'This link to a lesson is incomplete. Copy all of it, or ask for the file.',
   otherServer: 'the file must be on the same web server as this page',

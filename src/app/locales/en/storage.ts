@@ -55,6 +55,7 @@ export const messages = {
   ownCluster: 'Your own cluster',
   bestResult: 'Best result',
   original: 'Original, from before an update',
+  hasDrafts: 'Has unsaved edits',
   fromLink: 'From a link or file',
   solved: (count: number) => `${count} ${count === 1 ? 'step' : 'steps'} solved`,
   points: (points: number, all: number) => `${points} of ${all} points`,

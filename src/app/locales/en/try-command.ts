@@ -23,6 +23,8 @@ export const messages = {
     `Creating a placeholder for ${object}, because ${writer} runs as a stand-in and did not create it.`,
   storageClass: (name: string) =>
     `Claims wait for the StorageClass ${name}, which this cluster cannot provide. Creating it as a copy of one of its own.`,
+  needsRealSecrets:
+    'No session is saved, because the application behaves differently with placeholders for its Secrets’ values. Move files that are no secret, such as a server’s configuration, to a ConfigMap.',
   found: (title: string) => `Found: ${title}`,
   label: (label: string, text: string) => `${label}: ${text}`.trimEnd(),
   session: 'Session',

@@ -50,6 +50,7 @@ export const messages: typeof english = {
   lastException: (line) => `最近一次异常，第 ${line} 行：`,
   newFileName: '文件名',
   fileChanged: '在你编辑期间，笔记本电脑上的这个文件变了。点“保存”之前，命令用的都是那个版本。',
+  earlierDraft: '这些修改是在旧版 Kubarium 中做的。点“保存”之前，命令使用的是笔记本电脑上的文件。',
   loadFile: '载入',
   revert: '还原',
   revertHint: '载入已保存的文件。按 Ctrl+Z 可以找回你写的内容。',
@@ -67,8 +68,17 @@ export const messages: typeof english = {
   newFile: '新建文件',
   notSavedForCommand: (paths) =>
     `笔记本电脑上的 ${paths} 在你编辑期间变了，所以这条命令没有用到你的修改。请在编辑器里选择“保存”或“载入”。`,
-  replacedByDraft: (paths) =>
-    `执行这条命令前，已保存你之前对 ${paths} 的修改，并覆盖了笔记本电脑上的文件。`,
+  replaceFile: '替换文件',
+  askToReplaceFile: (path) =>
+    `你开始编辑之后，${path} 可能已被改动。保存会用你的内容替换这个文件。`,
+  keptChangedFile: '文件已被改动',
+  replaceText: '替换内容',
+  askToReplaceDraft: (path) => `${path} 有尚未保存的修改，新内容会替换这些修改。`,
+  askToReplaceSaved: (path) => `笔记本电脑上已有一个内容不同的 ${path}，新内容会替换它。`,
+  cannotWrite: (path) =>
+    `无法保存 ${path}：它是一个目录，或者路径中的某个目录其实是文件。请换一个名字。`,
+  notApplied: (path) =>
+    `没有应用 ${path}，因为笔记本电脑上的文件与编辑器里的内容不一致。请再点一次“应用”。`,
   save: '保存',
   saved: '已保存到笔记本电脑上',
   savedForCommand: (paths) => `执行命令前已保存：${paths}`,

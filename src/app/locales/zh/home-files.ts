@@ -67,7 +67,6 @@ export const messages: typeof english = {
   leftOut: ({ kind, largest, ...amount }) =>
     `${kind === 'large' ? `${largest} 等` : ''}${leftOutNames[kind]}（${describeAmount(amount)}）`,
   skippedLinks: (count) => `${count} 个无法解析的符号链接`,
-  doubtfulNames: '无法识别这个 zip 中文件名的编码，文件名可能是乱码。可以先解压，再添加文件夹。',
   windowsScripts: (names) =>
     `Linux 的 Shell 无法识别 CRLF 换行、BOM 或 UTF-16。请把这些脚本保存为不带 BOM、使用 LF 换行的 UTF-8：${names}。`,
   refused: (problem) => `没有复制任何文件：${describeProblem(problem)}。`,

@@ -59,7 +59,9 @@ export const messages: typeof english = {
     added: (task, week) => `“${week}”新增：${task}`,
     moved: (task, week) => `移到了“${week}”：${task}`,
     removed: (task) => `已移除：${task}`,
-    replaced: (task) => `有新版本：${task}。以各版本中最好的成绩为准。`,
+    reworded: (task) => `有新版本，目标不变：${task}。你可以接着做。`,
+    replaced: (task) =>
+      `有新版本：${task}。需要重新开始。之前的得分保留，以各版本中最好的成绩为准。`,
     points: (task, before, now) => `“${task}”从 ${before} 分改为 ${now} 分。`,
     due: (week, day) =>
       day === undefined ? `“${week}”不再有截止日期。` : `“${week}”改为 ${day} 截止。`,

@@ -3,7 +3,7 @@ import type { messages as english } from '../en/mark-notes.ts';
 export const messages: typeof english = {
   notVerified: '未验证',
   unverified: '未验证：这是旧版本保存的成绩，重放无法确认。',
-  replayFailed: '重放失败或超时。',
+  replayFailed: '重放没有完成，所以这只是文件自己记录的成绩。',
   firstDifference: {
     fails: (command) => `第一处差异：“${command}”当时成功，现在失败。`,
     succeeds: (command) => `第一处差异：“${command}”当时失败，现在成功。`,
@@ -36,6 +36,7 @@ export const messages: typeof english = {
   noConditions: '这次作答用的是旧版试卷，没有考场限制。',
   missingConditions: (tasks) => `重放 ${tasks} 时，文件所列的考场限制并未全部生效。`,
   copies: (files) => `这些文件的操作记录相同：${files}。`,
+  duplicates: (files) => `${files} 中有同一份作业，不重复计算。`,
   sameSet: (count, code) => `${count} 份练习成绩都来自同一个题组：${code}。`,
   mixedSets: (sets) => `这些成绩来自不同的题组，分数不能互相比较：${sets}。`,
   otherSet: (count, all) => `题组不一致：${all} 份成绩中只有 ${count} 份来自这个题组。`,

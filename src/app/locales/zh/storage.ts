@@ -48,6 +48,7 @@ export const messages: typeof english = {
   ownCluster: '你自己的集群',
   bestResult: '最好成绩',
   original: '更新前的原始会话',
+  hasDrafts: '有未保存的修改',
   fromLink: '来自链接或文件',
   solved: (count) => `已完成 ${count} 步`,
   points: (points, all) => `${points} / ${all} 分`,

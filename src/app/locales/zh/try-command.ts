@@ -23,6 +23,8 @@ export const messages: typeof english = {
     `${writer} 以替身运行，没有创建 ${object}，因此改为创建一个占位对象。`,
   storageClass: (name) =>
     `有 PVC 在等待 StorageClass ${name}，但这个集群提供不了，因此按已有存储类的配置创建它。`,
+  needsRealSecrets:
+    '没有保存会话，因为把 Secret 的值换成占位值之后，应用的行为变了。请把不需要保密的文件（例如服务器的配置）移到 ConfigMap 里。',
   found: (title) => `发现问题：${title}`,
   label: (label, text) => `${label}：${text}`,
   session: '会话',

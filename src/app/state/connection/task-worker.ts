@@ -3,7 +3,7 @@
  * faster. When a call fails or takes too long, it is ended and replaced.
  */
 import { type Remote, wrap } from 'comlink';
-import { type Marker, maxReplaySeconds, type Tester } from '../../../worker/for-lessons.ts';
+import type { Marker, Tester } from '../../../worker/for-lessons.ts';
 import { newWorker } from './new-worker.ts';
 
 export class TimeLimitError extends Error {}
@@ -20,16 +20,17 @@ export class TaskWorker {
   #started: StartedWorker | undefined;
   #cancel: () => void = () => undefined;
 
-  /** Runs one call at a time. */
+  /** Runs one call at a time. A call on the way to a mark must have no time limit. */
   async call<Result>(
     run: (remote: Remote<Marker & Tester>) => Promise<Result>,
-    limitSeconds = maxReplaySeconds,
+    limitSeconds?: number,
   ): Promise<Result> {
     const { loaded, failed, remote } = (this.#started ??= start());
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stopped = new Promise<never>((_, reject) => {
       // The worker's download does not count.
       void loaded.then(() => {
+        if (limitSeconds === undefined) return;
         const stop = (): void => reject(new TimeLimitError(`stopped after ${limitSeconds} s`));
         timer = setTimeout(stop, limitSeconds * 1000);
       });

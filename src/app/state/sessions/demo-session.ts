@@ -30,9 +30,9 @@ export async function leaveDemo(): Promise<void> {
   await (keeper.isReturning ? openSandbox() : startEmptyCluster());
 }
 
-/** Makes the demo, if it is open, a session of the visitor's own, so that their input is saved. */
-export function keepDemo(input: Input): void {
-  const isBlank = input.type === 'resize' || (input.type === 'line' && input.text.trim() === '');
+/** Makes the demo, if it is open, a session of the visitor's own, so that their input or draft is saved. */
+export function keepDemo(input?: Input): void {
+  const isBlank = input?.type === 'resize' || (input?.type === 'line' && input.text.trim() === '');
   if (!lifecycle.isDemo || isBlank) return;
   changeOwner('learner', newSlot());
   showInAddress();

@@ -1,10 +1,10 @@
 /** Describes how a session saved by an earlier version differs now. */
 import { describeDifference } from '../../../lib/session-difference.ts';
 import type { SessionDifference, SessionFile } from '../../../worker/protocol.ts';
-import { download } from '../../ui/download.ts';
 import { i18n, translated } from '../../locales/i18n.svelte.ts';
 import { messages as english } from '../../locales/en/session-differences.ts';
 import { notify } from '../../ui/notices.svelte.ts';
+import { downloadSession } from '../sharing/shared-files.ts';
 
 const differenceMessages = translated(
   english,
@@ -20,7 +20,7 @@ export function showDifferences(
   session: SessionFile,
   isKept: boolean,
 ): void {
-  const run = (): void => download('kubarium-session.json', JSON.stringify(session));
+  const run = (): void => void downloadSession(session);
   notify(describeAll(differences, isKept), 'bad', { text: i18n.current.download, run });
 }
 

@@ -1,12 +1,14 @@
 /** Opens the sessions of lessons, without losing the learner's earlier work on them. */
-import type { OpenRequest, SessionFile } from '../../../worker/protocol.ts';
+import type { Lesson, OpenRequest, SessionFile } from '../../../worker/protocol.ts';
 import { can } from '../../route/capabilities.ts';
 import { checkSession, isRefusal } from '../../session/check.ts';
 import { LESSON_KEY_PREFIX } from '../../session/session-keys.ts';
-import { newSlot, slotOfLesson } from '../../session/session-slots.ts';
+import { newSlot, type SessionSlot, slotOfLesson } from '../../session/session-slots.ts';
 import { continues, hasWork } from '../../session/work.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { lifecycle } from '../lifecycle.svelte.ts';
 import { sessionParts } from '../parts.ts';
+import { openDrafts } from './open-drafts.svelte.ts';
 import { pictureOf } from './sandbox-sessions.ts';
 import { resumeSession } from './saved-sessions.ts';
 import { keeper, saver } from './saver.ts';
@@ -34,29 +36,53 @@ export async function switchToLesson(id: string, options: LessonOptions = {}): P
     return false;
   }
   await saver.saveNow();
+  const notice = await sessionParts.current.continueOtherVersions(id).catch(() => undefined);
   let slot = await slotOfLesson(id);
   const stored = slot.stored?.session;
-  if (stored !== undefined && !mayReplace(stored, options)) slot = newSlot(slot.key);
   const session = options.isAnew ? undefined : (options.saved ?? stored);
-  if (await resumeSession({ slot, session }, lesson)) return true;
+  const drafts = stored && session !== stored ? await openDrafts.of(slot) : {};
+  const hasDrafts = Object.keys(drafts).length > 0;
+  if (stored !== undefined && !mayReplace(stored, hasDrafts, options)) {
+    slot = newSlot(slot.key);
+    // An earlier moment of a session has its drafts, as after a rewind.
+    if (session && continues(stored, session)) openDrafts.copyTo(slot, drafts);
+  } else if (hasDrafts && session === undefined) openDrafts.clear(slot);
+  if (!(await resumeSession({ slot, session }, lesson)))
+    await startLesson(lesson, session === undefined ? slot : newSlot(slot.key), options);
+  if (notice !== undefined) notify(notice, 'good');
+  return true;
+}
+
+async function startLesson(
+  lesson: Lesson,
+  slot: SessionSlot,
+  options: LessonOptions,
+): Promise<void> {
   const fresh = { lesson, world: options.world ?? lesson.world.name, seed: lesson.world.seed };
   const startsEmpty = lesson.setup.apply.length === 0 && !lesson.setup.run?.length;
   // The demo's Pods would contradict any lesson's text.
   const showsPicture = lifecycle.isDemo || (startsEmpty && !lifecycle.hasStarted);
   const picture = showsPicture ? pictureOf(fresh.world) : undefined;
-  await switchSession(fresh, { picture, slot: session === undefined ? slot : newSlot(slot.key) });
-  return true;
+  await switchSession(fresh, { picture, slot });
 }
 
 /** Only a restart of the learner's own session replaces their work, and nothing replaces a damaged session. */
-function mayReplace(stored: SessionFile, { isAnew, saved = stored }: LessonOptions): boolean {
+function mayReplace(
+  stored: SessionFile,
+  hasDrafts: boolean,
+  { isAnew, saved = stored }: LessonOptions,
+): boolean {
   if (isRefusal(checkSession(stored))) return false;
-  return !hasWork(stored) || (isAnew ? !lifecycle.isForeign : continues(saved, stored));
+  return (
+    !(hasDrafts || hasWork(stored)) || (isAnew ? !lifecycle.isForeign : continues(saved, stored))
+  );
 }
 
-/** Opens another session of the open lesson. The previous one stays stored, and a foreign one stays foreign. */
+/** Opens another session of the open lesson, with the same drafts. The previous one stays stored, and a foreign one stays foreign. */
 export const openBeside = (request: OpenRequest): Promise<boolean> =>
-  replaceSession(() => switchSession(request, { slot: newSlot(keeper.slot?.key) }));
+  replaceSession(() =>
+    switchSession(request, { slot: openDrafts.copyTo(newSlot(keeper.slot?.key)) }),
+  );
 
 /** Makes the open foreign session the learner's own. Their earlier session stays stored. */
 export async function adoptSession(): Promise<void> {

@@ -1,9 +1,8 @@
 /** Opens the learner's own clusters, outside any lesson. */
-import { isSameWorld } from '../../../lib/kubernetes/world-name.ts';
+import { defaultWorld, isSameWorld, resolveWorldName } from '../../../lib/kubernetes/world-name.ts';
 import { type StartingPoint, startingPoints } from '../../../lib/starting-points.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { pageOptions } from '../../route/page-options.ts';
-import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
 import { isSandboxKey } from '../../session/session-keys.ts';
 import type { SessionSlot } from '../../session/session-slots.ts';
 import { hasWork } from '../../session/work.ts';
@@ -12,21 +11,24 @@ import { lifecycle } from '../lifecycle.svelte.ts';
 import { opening } from '../opening.ts';
 import { settings } from '../settings.svelte.ts';
 import type { Picture } from '../world.svelte.ts';
+import { openDrafts } from './open-drafts.svelte.ts';
 import { resumeSession, openStored } from './saved-sessions.ts';
 import { keeper, saver } from './saver.ts';
 import { switchSession, replaceSession } from './switch-session.ts';
 
 /** Returns the recording of a world as it opens, if the build has one. */
 export const pictureOf = (name: string): Picture | undefined =>
-  isSameWorld(name, DEFAULT_WORLD) ? opening : undefined;
+  isSameWorld(name, defaultWorld) ? opening : undefined;
 
-/** Starts a world. Returns false, with a notice, if there is none of that name. */
-export const startWorld = (name: string): Promise<boolean> =>
-  replaceSession(() => switchSession({ world: name }, { picture: pictureOf(name) }));
+/** Starts the world that a user names. Returns false, with a notice, if there is none of that name. */
+export function startWorld(given: string): Promise<boolean> {
+  const world = resolveWorldName(given);
+  return replaceSession(() => switchSession({ world }, { picture: pictureOf(world) }));
+}
 
 /** Starts the world that the address names, or else the default one. */
 export async function startEmptyCluster(): Promise<void> {
-  if (!(await startWorld(pageOptions.world ?? DEFAULT_WORLD))) await startWorld(DEFAULT_WORLD);
+  if (!(await startWorld(pageOptions.world ?? defaultWorld))) await startWorld(defaultWorld);
 }
 
 /** Returns to the user's own cluster, as it was left. */
@@ -40,7 +42,7 @@ export async function openSandbox(): Promise<void> {
 /** Opens a starting point. Returns false, with a notice, if there is none of that name. */
 export async function openStart(name: string, previous?: SessionSlot): Promise<boolean> {
   const start = startingPoints.find((each) => each === name.toLowerCase());
-  if (start !== undefined) return openFresh(DEFAULT_WORLD, start, previous);
+  if (start !== undefined) return openFresh(defaultWorld, start, previous);
   notify(i18n.current.unknownStart(name.slice(0, 40), startingPoints.join(', ')), 'bad');
   return false;
 }
@@ -52,12 +54,13 @@ export async function openFresh(
   previous = keeper.slot,
 ): Promise<boolean> {
   if (start !== undefined || lifecycle.isDemo) settings.hasLookedAround = true;
-  const onOpen = (): void => offerToReopen(previous);
+  const onOpen = (): void => void offerToReopen(previous);
   return replaceSession(() => switchSession({ world: name, ...(start && { start }) }, { onOpen }));
 }
 
-function offerToReopen(slot: SessionSlot | undefined): void {
-  if (!slot?.stored || !isSandboxKey(slot.key) || !hasWork(slot.stored.session)) return;
+async function offerToReopen(slot: SessionSlot | undefined): Promise<void> {
+  if (!slot?.stored || !isSandboxKey(slot.key)) return;
+  if (!hasWork(slot.stored.session) && Object.keys(await openDrafts.of(slot)).length === 0) return;
   const action = { text: i18n.current.reopenPrevious, run: () => void openStored(slot.key) };
   showNotice({ text: i18n.current.sessionBegun, kind: 'good', action, closesOnInput: true });
 }

@@ -5,6 +5,7 @@ import { AutoSaver } from '../../session/auto-saver.ts';
 import { SessionKeeper } from '../../session/session-keeper.ts';
 import { hasUnstoredSessions } from '../../session/store.ts';
 import { hasWork, hasInput } from '../../session/work.ts';
+import { requestPersistence } from '../../storage/persistence.ts';
 import { lifecycle } from '../lifecycle.svelte.ts';
 import { world } from '../world.svelte.ts';
 import { heldInputs } from './held-inputs.svelte.ts';
@@ -98,13 +99,16 @@ class Saver {
     if (counted === undefined || slot !== keeper.slot || lifecycle.isUnanswered) return true;
     // Another branch is migrated only when it is shown.
     this.reportDifferences(differences);
-    await keeper.save(counted);
+    await keeper.save(counted, this.#original?.session);
     this.#savedChanges = changes;
     if (slot === keeper.slot)
       heldInputs.unsaved = heldInputs.unsaved.filter(
         (input) => !exported.includes(input) && !hasInput(counted.session, input),
       );
-    if (hasWork(counted.session)) this.#markWorked();
+    if (hasWork(counted.session)) {
+      this.#markWorked();
+      requestPersistence();
+    }
     return !hasUnstoredSessions();
   }
 }

@@ -28,6 +28,7 @@ import { sessionParts } from '../parts.ts';
 import { selection } from '../selection.svelte.ts';
 import { type Picture, world } from '../world.svelte.ts';
 import { heldInputs } from './held-inputs.svelte.ts';
+import { openDrafts } from './open-drafts.svelte.ts';
 import { saveSnapshot } from './reopening.ts';
 import { keeper, saver } from './saver.ts';
 import { showInAddress } from './session-address.ts';
@@ -76,6 +77,7 @@ export function switchSession(
     restore(previous) {
       setDemoPace(previous.session.owner, request === DEMO);
       keeper.use(previous.slot);
+      openDrafts.open(previous.slot);
       world.keepSession();
       rememberSession(request, previous);
       if (file) heldInputs.drop();
@@ -139,6 +141,7 @@ function begin(
   heldInputs.unsaved = [];
   if (request.session !== undefined || firstStep) lifecycle.send({ type: 'holdInputs' });
   keeper.use(owner === 'demo' ? undefined : slot);
+  openDrafts.open(keeper.slot);
   setDemoPace(owner);
   const session = identityOf(request, owner, attempt.requestId);
   lifecycle.send({ type: 'expect', session, resumption, firstStep });
@@ -177,10 +180,10 @@ function setDemoPace(next: SessionIdentity['owner'], wasDemo = lifecycle.isDemo)
   if (next !== 'demo' && wasDemo && world.playback.pace === DEMO_PACE) world.setPace('explain');
 }
 
-/** Gives the open session another owner, and a slot to save to. */
+/** Gives the open session another owner, and a new slot to save to. */
 export function changeOwner(owner: SessionIdentity['owner'], slot?: SessionSlot): void {
   setDemoPace(owner);
-  keeper.use(slot);
+  if (slot) keeper.fork(slot);
   lifecycle.send({ type: 'identify', session: { ...lifecycle.session, owner } });
 }
 

@@ -10,6 +10,7 @@ import type {
   PodView,
 } from '../../../worker/protocol.ts';
 import type { SceneModel } from '../../../scene/model.ts';
+import type { RunOptions } from '../console/terminal.svelte.ts';
 import type { EditorRequest } from '../editor/request.ts';
 import type { PageMessages } from '../../locales/en/page.ts';
 import { clusterOf, withContext } from './subject.ts';
@@ -22,6 +23,7 @@ export interface Action {
   readonly isDraft?: boolean;
   /** The number of the terminal that runs the command. */
   readonly terminal?: number;
+  readonly runsIn?: RunOptions['runsIn'];
   readonly fault?: Fault;
   /** An address to open in the laptop's browser. */
   readonly visit?: string;

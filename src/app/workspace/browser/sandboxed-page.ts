@@ -57,6 +57,7 @@ export function sandboxPage({ url, content, parts = [] }: PageView): SandboxedPa
     compactDashboard(style);
     fitToPane(style);
   }
+  for (const field of selectAll(page, 'input, textarea, select')) refuseAutofill(field);
   const hasScripts = page.querySelector('script') !== null;
   const doctype = page.doctype === null && form === 'html' ? '' : '<!DOCTYPE html>';
   const links: LinkTarget[] = [];
@@ -83,6 +84,14 @@ export function sandboxPage({ url, content, parts = [] }: PageView): SandboxedPa
 function fitToPane(style: Element): void {
   if (/body ?\{[^}]{0,200}\swidth: ?\d+(em|px)/.test(style.textContent))
     style.append('body { max-width: calc(100% - 16px) }');
+}
+
+/**
+ * The frame has the site's origin, so a browser would fill in the user's real password or address,
+ * and a submitted form is part of the session. Browsers ignore `off` for a password.
+ */
+function refuseAutofill(field: Element): void {
+  field.setAttribute('autocomplete', field.matches('[type=password i]') ? 'new-password' : 'off');
 }
 
 /** Removes or rewrites whatever could leave the frame. Returns whether there was anything. */

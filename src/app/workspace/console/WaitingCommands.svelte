@@ -25,11 +25,7 @@
       running: [messages.current.waitsForCommand, 'Ctrl+C'],
     }[why],
   );
-  /** An idle terminal, or else one that can be opened. */
-  const other = $derived(
-    (void outputCount,
-    shell.terminals.find(({ isIdle }) => isIdle) ?? shell.all.find(({ isOpen }) => !isOpen)),
-  );
+  const other = $derived((void outputCount, shell.spare));
 
   function runIn(target: ConsoleTerminal): void {
     shell.select(target);

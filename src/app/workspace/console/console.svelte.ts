@@ -11,12 +11,16 @@ import { stall } from '../../state/stall-recovery.ts';
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import type { LineEditor } from './line-editor.ts';
+import { promptBlocker } from './prompt-blocker.ts';
 import {
   ConsoleTerminal,
   type ConsoleView,
   type RunOptions,
   type SharedState,
 } from './terminal.svelte.ts';
+
+const isAvailable = ({ isIdle, feed }: ConsoleTerminal): boolean =>
+  isIdle && !feed.place.isOtherShell;
 
 class Console implements SharedState {
   /** Called when the user sends a paste that was too large for the console to the editor. */
@@ -64,6 +68,11 @@ class Console implements SharedState {
   /** Whether terminal 1, which runs a lesson's commands, would take one now. */
   get isIdle(): boolean {
     return this.terminal(1).isIdle;
+  }
+
+  /** An idle terminal with the user's own shell, or else one that can be opened. */
+  get spare(): ConsoleTerminal | undefined {
+    return this.terminals.find(isAvailable) ?? this.all.find(({ isOpen }) => !isOpen);
   }
 
   /** The clicked commands that wait in any terminal. */
@@ -140,9 +149,14 @@ class Console implements SharedState {
     { terminal, ...options }: RunOptions & { readonly terminal?: number | undefined } = {},
   ): Promise<string | undefined> {
     const { active, shown } = this;
-    const target = terminal
+    const chosen = terminal
       ? this.terminal(terminal)
-      : ([active, ...shown].find(({ isIdle }) => isIdle) ?? active);
+      : ([active, ...shown].find(isAvailable) ?? active);
+    // The prompt of ssh or of a container stays until the user leaves it.
+    const isStuck =
+      !terminal && options.runsIn === undefined && promptBlocker(chosen.feed) === 'shell';
+    const target = (isStuck && this.spare) || chosen;
+    if (target !== chosen) notify(i18n.current.runsInTerminal(target.number), 'good');
     const isExtra = (terminal ?? 1) > 1 && !options.isDraft;
     const isBeside = isExtra && this.hasRoom;
     if (isExtra && !isBeside) notify(i18n.current.runsInTerminal(target.number), 'good');

@@ -10,13 +10,17 @@ const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]/g;
 /** The state of a terminal. `world` has that of terminal 1. */
 type Feed = Pick<typeof world, 'terminal' | 'transcript' | 'isAtPrompt'>;
 
+const isOtherShell = ({ terminal }: Feed): boolean =>
+  world.feeds.some((feed) => feed.terminal === terminal && feed.place.isOtherShell);
+
 const filesOf = (feed: Feed): typeof world.openFiles =>
   world.openFiles.filter(({ terminal = feed.terminal }) => terminal === feed.terminal);
 
 export function promptBlocker(feed: Feed = world): PromptBlocker {
   if (filesOf(feed).length > 0) return 'editor';
   const last = feed.transcript.slice(feed.transcript.lastIndexOf('\n') + 1);
-  if (feed.isAtPrompt) return last === '> ' ? 'unfinished' : 'running';
+  if (feed.isAtPrompt && last === '> ') return 'unfinished';
+  if (feed.isAtPrompt) return isOtherShell(feed) ? 'shell' : 'running';
   // The prompt of `ssh` or of `kubectl exec -it`.
   if (/[$#] $/.test(last.replaceAll(ESCAPES, ''))) return 'shell';
   return world.playback.isPlaying || lifecycle.isResuming ? 'running' : 'paused';

@@ -11,6 +11,7 @@ import type { OpenFile } from '../../../worker/protocol.ts';
 import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { fromHome } from './from-home.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
 import type { Paging } from './pager/paging.ts';
@@ -41,6 +42,13 @@ export interface RunOptions {
   /** Whether the command is only typed, for the learner to finish. */
   readonly isDraft?: boolean | undefined;
   readonly takesFocus?: boolean;
+  /**
+   * A command runs in the user's own shell, and in the home folder. One of a series that has `cd`
+   * runs where the shell is: inside the folders with these names, or `anywhere`.
+   */
+  readonly runsIn?: readonly string[] | 'anywhere' | undefined;
+  /** Called when the drafts are saved. The command is not sent if it returns false. */
+  readonly isStillWanted?: () => Promise<boolean>;
 }
 
 /** Takes a terminal's input while an editor has the terminal, or is about to. */
@@ -318,11 +326,11 @@ export class ConsoleTerminal {
     if (offersAids.current) lines.forEach(appendToHistory);
     this.editorInput?.onLine(lines.join('\n'));
     this.view?.paging?.entered(lines.join('\n'));
-    void this.#enter(lines.join('\n'));
+    void this.#enter(lines.join('\n'), job);
   }
 
   /** Sends a line, unless the lesson forbids it. A forbidden line still enters the history. */
-  async #enter(text: string): Promise<void> {
+  async #enter(text: string, job?: ClickedCommand): Promise<void> {
     const check = () =>
       guide.current.restrictsCommands ? world.director?.refusedIn(text) : undefined;
     // During a replay or a setup the line takes its place in the queue first, and is checked there.
@@ -333,6 +341,7 @@ export class ConsoleTerminal {
         .then(() => this.#shared.beforeLine?.(this.feed))
         .catch(console.warn);
       await this.#prepared;
+      if (!isHeld && job?.isStillWanted && !(await job.isStillWanted())) return this.#takeBack();
       const columns = this.#shared.shown.length > 1 ? (this.view?.columns ?? 0) : 0;
       await world.act({
         type: 'line',
@@ -343,11 +352,16 @@ export class ConsoleTerminal {
       if (isHeld) refused = await check();
     }
     if (refused === undefined) return;
+    this.#takeBack();
+    showNotice({ text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true });
+  }
+
+  /** Forgets the line that was entered, and was not sent. */
+  #takeBack(): void {
     if (this.feed.isAtPrompt) this.#finish(undefined);
     this.sent = [];
     this.view?.redraw();
     this.editorInput?.release();
-    showNotice({ text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true });
   }
 
   /** Completes the line, and then handles the input that has arrived meanwhile, such as Enter. */
@@ -413,18 +427,32 @@ export class ConsoleTerminal {
     // During a replay or a lesson's setup, clicked and typed commands wait in one queue.
     const isHeld = lifecycle.isSettingUp || (lifecycle.isResuming && this.feed.isAtPrompt);
     if (job === undefined || !(this.#isFree || isHeld)) return;
+    if (this.feed.place.isOtherShell && job.runsIn !== 'anywhere') return;
     this.waiting = others;
     this.#type(job);
     if (isHeld) this.#finishTyping();
   }
 
+  /** Returns the line that runs a clicked command from the folder that the shell is in. */
+  #lineFor({ command, isDraft, runsIn = [] }: ClickedCommand): string {
+    if (isDraft || runsIn === 'anywhere') return command;
+    const { directory } = this.feed.place;
+    const willMove = heldInputs.linesOf(this.feed.terminal).some(({ text }) => /\bcd /.test(text));
+    const isInPlace =
+      directory === undefined
+        ? !willMove || runsIn.length > 0
+        : directory.split('/').some((name) => runsIn.includes(name));
+    return isInPlace ? command : fromHome(command);
+  }
+
   /** Types a command slowly enough to be read. What the learner had typed comes back after it. */
   #type(job: ClickedCommand): void {
-    const { command, isDraft = false, takesFocus = true } = job;
+    const { isDraft = false, takesFocus = true } = job;
+    const command = this.#lineFor(job);
     this.view?.paging?.quit();
     const before = this.editor.line;
     this.#typing = job;
-    this.#shared.typed = new Set(this.#shared.typed).add(command);
+    this.#shared.typed = new Set(this.#shared.typed).add(job.command);
     // The user may have gone to another terminal while the command waited.
     if (takesFocus && this.#shared.active === this) this.view?.focus();
     this.hasBorrowedFocus = !isDraft && before.text === '';

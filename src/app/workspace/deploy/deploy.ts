@@ -5,6 +5,7 @@ import { type HomeFile, ImportError, topNameOf } from '../../../lib/file-import.
 import { latestRelease } from '../../../lib/kubernetes/releases.ts';
 import { releaseOfWorld, worldAt } from '../../../lib/kubernetes/world-name.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openDrafts } from '../../state/sessions/open-drafts.svelte.ts';
 import { openFresh } from '../../state/sessions/sandbox-sessions.ts';
 import { staysOpen } from '../../state/sessions/switch-session.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -62,6 +63,7 @@ export async function deployInCloud(
   const files = ((await world.director?.homeFiles()) ?? []).filter(isOwn);
   const release = releaseOfWorld(world.playback.world ?? '') ?? latestRelease;
   if (lifecycle.session.requestId !== left.requestId) return;
+  const drafts = openDrafts.current.all;
   if (!(await openFresh(worldAt('cloud', release)))) return;
   const opened = lifecycle.session;
   if (!(await staysOpen(opened)) || !world.playback.world?.startsWith('cloud')) return;
@@ -69,6 +71,7 @@ export async function deployInCloud(
     const input = await inputFor(files);
     if (!(await staysOpen(opened))) return;
     await world.act(input);
+    await openDrafts.add(drafts);
   } catch (problem) {
     if (!(problem instanceof ImportError)) throw problem;
     return notify(homeFileMessages.current.refused(problem.problem), 'bad');

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The frame around a file that a program has opened: its name, buttons, notes and the way out. */
-  import { onDestroy, type Snippet, untrack } from 'svelte';
+  import { type Snippet, untrack } from 'svelte';
   import type { OpenFile } from '../../../worker/protocol.ts';
   import CodeText from '../../ui/CodeText.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -62,8 +62,6 @@
     return () => unsavedEditors.delete(awaited);
   });
 
-  onDestroy(() => awaited.draft.store());
-
   /** Goes on to the program's next file, or ends it. */
   function close(): void {
     const { names, index } = awaited.forKeyMode;
@@ -79,8 +77,6 @@
     if (error === undefined) close();
   }
 </script>
-
-<svelte:window onpagehide={() => awaited.draft.rescue()} />
 
 <section
   class="editor awaited"

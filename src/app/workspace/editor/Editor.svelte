@@ -3,18 +3,20 @@
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
+  import { openDrafts } from '../../state/sessions/open-drafts.svelte.ts';
   import { notify } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
+  import { askToConfirm } from '../../ui/ask-to-confirm.ts';
   import Button from '../../ui/Button.svelte';
   import { guide, offersAids } from '../guide.ts';
   import { messages } from './messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { watchDrafts } from '../../session/drafts.ts';
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
   import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand, lineOfError } from './apply.ts';
+  import { pathOfName } from './file-name.ts';
   import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
   import { type Format, mayBePatch, isYaml, otherFormatOf, yamlFormatOf } from './format.ts';
@@ -34,6 +36,7 @@
     isConsoleVisible = false,
     mayTakeFocus,
     onapplied,
+    onwaiting,
     onclose,
     children,
   }: {
@@ -45,6 +48,8 @@
     mayTakeFocus: () => boolean;
     /** Called unless kubectl reports an error, whose line the editor then shows. */
     onapplied?: () => void;
+    /** Called if Apply waits for the console, which says why. */
+    onwaiting?: () => void;
     onclose?: () => void;
     /** Further buttons for the toolbar. */
     children?: Snippet;
@@ -60,7 +65,7 @@
   let compareHost: HTMLElement;
   let editor = $state.raw<ManifestEditor | undefined>();
   let hasFailed = $state(false);
-  let hasDrafts = $state(false);
+  const hasDrafts = $derived(openDrafts.current.isLoaded);
   /** Whether a text field has the file until Monaco has loaded. */
   let hasField = $state(lifecycle.isResuming);
   let field = $state<HTMLTextAreaElement>();
@@ -83,7 +88,7 @@
   let wantsFocus = $state<() => boolean>();
   /** Counts the files that were asked for by name. */
   let opened = 0;
-  let requested: { path: string; task: string | undefined } | undefined;
+  let requested: { path: string; owner: string | number } | undefined;
   /** The terms to scroll to, as soon as their file is in view. */
   let subject = $state.raw<EditorRequest | undefined>();
 
@@ -111,7 +116,6 @@
 
   onMount(() => {
     let isGone = false;
-    void files.load().then(() => (hasDrafts = true));
     void lifecycle.started.then(() => (hasSession = true));
     void start().catch((problem: unknown) => {
       hasFailed = true;
@@ -163,7 +167,8 @@
 
   $effect(() => offerToSnapshot(() => files.toSnapshot(isVisible)));
   $effect(() => {
-    if (hasDrafts && lifecycle.snapshot) files.showSnapshot(lifecycle.snapshot);
+    const { snapshot } = lifecycle;
+    if (hasDrafts && snapshot) untrack(() => files.showSnapshot(snapshot));
   });
 
   // Each session has its own files.
@@ -172,7 +177,7 @@
     if (!isReady || lifecycle.isResuming) return;
     const before = opened;
     void untrack(() => files.list()).then(() => {
-      const isRequested = requested?.path === files.path && requested.task === guide.current.task;
+      const isRequested = requested?.path === files.path && requested.owner === ownerOfFiles();
       const isKept = before !== opened || (isVisible && isRequested);
       if (!isKept) files.chooseFile();
     });
@@ -183,7 +188,8 @@
     const { path, text: draft, takesFocus } = request;
     if (request.terms !== undefined) subject = request;
     request = undefined;
-    if (path !== undefined) untrack(() => open(path, draft));
+    if (path !== undefined)
+      untrack(() => (draft === undefined ? open(path) : void offer(path, draft)));
     if (takesFocus) wantsFocus = mayTakeFocus;
   });
 
@@ -231,13 +237,25 @@
     wantsFocus = undefined;
   });
 
-  function open(path: string, draft?: string): void {
+  /** A lesson that starts again has the same files. Another sandbox has not. */
+  const ownerOfFiles = (): string | number => guide.current.task ?? openDrafts.current.id;
+
+  function open(path: string): void {
     opened += 1;
-    requested = { path, task: guide.current.task };
+    requested = { path, owner: ownerOfFiles() };
     files.path = path;
-    if (draft !== undefined) files.write(draft, path);
     void files.list();
     void files.refresh();
+  }
+
+  /** Makes a text from elsewhere a file's draft. It asks first if that would replace the user's. */
+  async function offer(path: string, next: string): Promise<void> {
+    open(path);
+    const { replaceText, askToReplaceDraft, askToReplaceSaved } = messages.current;
+    await files.offer(path, next, (isDraft) =>
+      askToConfirm(replaceText, (isDraft ? askToReplaceDraft : askToReplaceSaved)(path)),
+    );
+    await files.list();
   }
 
   function typed(at: string, next: string): void {
@@ -254,20 +272,25 @@
     void save();
   }
 
-  async function save(): Promise<void> {
-    if (!lifecycle.isResuming) await files.save();
-    else void files.save();
-    message = messages.current.saved;
+  /** Returns whether the laptop gets the text. */
+  async function save(): Promise<boolean> {
+    const { path } = files;
+    const words = messages.current;
+    const outcome = await files.save(() =>
+      askToConfirm(words.replaceFile, words.askToReplaceFile(path)),
+    );
+    if (outcome === 'saved') message = words.saved;
+    if (outcome === 'unwritable') notify(words.cannotWrite(path), 'bad');
+    return outcome === 'saved';
   }
 
   /** Saves what was typed, so that every command sees it, and reports the result. */
   async function saveBeforeCommand(feed: TerminalFeed): Promise<void> {
     answer = undefined;
-    const { saved, replaced, conflicts } = await files.saveAll(feed, isVisible);
+    const { saved, conflicts } = await files.saveAll(feed, isVisible);
     const words = messages.current;
     if (saved.length > 0) message = words.savedForCommand(saved.join(', '));
     if (conflicts.length > 0) notify(words.notSavedForCommand(conflicts.join(', ')), 'bad');
-    else if (replaced.length > 0) notify(words.replacedByDraft(replaced.join(', ')), 'good');
   }
 
   async function fix(): Promise<void> {
@@ -285,16 +308,30 @@
     answer = undefined;
     leaveComparison();
     const clusters = [...world.model.machines.values()].flatMap(({ cluster }) => cluster ?? []);
-    const applied = { key, command: applyCommand(files.path, clusters) };
-    await save();
-    const output = await shell.run(applied.command, { takesFocus: false });
+    const applied = { key, path: files.path };
+    const isSaved = await save();
+    const output = isSaved ? await runApply(applied.path, clusters) : undefined;
     isApplying = false;
-    if (key !== applied.key) return;
+    if (!isSaved || key !== applied.key) return;
     answer = output === undefined ? undefined : answerIn(output);
     // "Saved" would come back, and be read aloud, when the answer goes.
     if (answer) message = '';
     if (answer?.isError) await revealError(answer);
     else onapplied?.();
+  }
+
+  function runApply(path: string, clusters: readonly string[]): Promise<string | undefined> {
+    const sent = files.text;
+    const command = applyCommand(path, clusters);
+    // While the command waits for the prompt, another one may change the file.
+    const isStillWanted = async (): Promise<boolean> => {
+      const isIntact = await files.willHave(path, sent);
+      if (!isIntact) notify(messages.current.notApplied(path), 'bad');
+      return isIntact;
+    };
+    const running = shell.run(command, { takesFocus: false, isStillWanted });
+    if (shell.waiting.some((job) => job.command === command)) onwaiting?.();
+    return running;
   }
 
   async function revealError(error: ApplyAnswer): Promise<void> {
@@ -332,23 +369,25 @@
     editor?.leaveComparison();
   }
 
-  function nameFile(name: string): void {
+  async function nameFile(name: string): Promise<void> {
+    const path = pathOfName(name);
+    if (name !== '' && path === undefined) return notify(messages.current.cannotWrite(name), 'bad');
     isNaming = false;
-    // A file that exists is opened, not overwritten.
-    if (name !== '') open(name, files.names.includes(name) ? undefined : '');
     wantsFocus = () => true;
+    if (name === '' || path === undefined) return;
+    open(path);
+    // A file that exists is opened, not overwritten.
+    await files.offer(path, '', async () => false);
+    if (!lifecycle.isResuming && (await world.director?.canWrite(path)) === false)
+      notify(messages.current.cannotWrite(name), 'bad');
   }
-
-  $effect(() => watchDrafts(() => void files.load()));
 </script>
-
-<svelte:window onpagehide={files.rescue} />
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <section class="editor" data-mirror="left" aria-label={i18n.current.editor} onkeydown={press}>
   <div class="row">
     {#if isNaming}
-      <FileNameField onname={nameFile} oncancel={() => (isNaming = false)} />
+      <FileNameField onname={(name) => void nameFile(name)} oncancel={() => (isNaming = false)} />
     {:else}
       <select
         aria-label={i18n.current.file}

@@ -27,7 +27,8 @@
 
   const state = $derived.by(() => {
     if (files.isReadOnly) return messages.current.shownFile;
-    if (files.isOutdated) return messages.current.fileChanged;
+    if (files.isOutdated)
+      return files.hasUnknownBase ? messages.current.earlierDraft : messages.current.fileChanged;
     // kubectl's answer implies that the file was saved.
     return (answer ? '' : message) || (files.isUnsaved ? messages.current.unsavedDraft : '');
   });

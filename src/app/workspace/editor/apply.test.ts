@@ -9,6 +9,15 @@ describe('Apply', () => {
     expect(applyCommand("Mei's $x.yaml")).toBe(`kubectl apply -f 'Mei'\\''s $x.yaml'`);
   });
 
+  it.each([
+    ['我的 应用.yaml', `-f '我的 应用.yaml'`],
+    ['-', '-f ./-'],
+    ['-x/kustomization.yaml', '-k ./-x'],
+    ['a,b.yaml', `-f '"a,b.yaml"'`],
+  ])('names the file %s so that kubectl reads it', (path, source) => {
+    expect(applyCommand(path)).toBe(`kubectl apply ${source}`);
+  });
+
   it('sends a file in the folder of a cluster to that cluster', () => {
     const clusters = ['member1', 'member2'];
     expect(applyCommand('member2/web.yaml', clusters)).toBe(

@@ -13,8 +13,15 @@ export interface ApplyAnswer {
 const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\r/g;
 const SUCCESS = /^(\S+\/\S+ (created|configured|unchanged|serverside-applied)\b|Warning: )/;
 
-const quoted = (path: string): string =>
-  /^[\w./@+,:-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;
+const quoted = (word: string): string =>
+  /^[\w./@+,:-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+
+/** kubectl would take such a name for an option, its standard input or a URL. */
+const asPath = (path: string): string => (/^-|^\w+:/.test(path) ? `./${path}` : path);
+
+/** The value of `-f` is a list in CSV. */
+const asListItem = (path: string): string =>
+  /[,"]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path;
 
 /**
  * A kustomization is not a manifest: kubectl applies its folder.
@@ -23,7 +30,9 @@ const quoted = (path: string): string =>
 export function applyCommand(path: string, clusters: readonly string[] = []): string {
   const cluster = clusters.find((name) => path.startsWith(`${name}/`));
   const [isKustomization, folder = '.'] = /^(?:(.+)\/)?kustomization\.ya?ml$/.exec(path) ?? [];
-  const source = isKustomization ? `-k ${quoted(folder)}` : `-f ${quoted(path)}`;
+  const source = isKustomization
+    ? `-k ${quoted(asPath(folder))}`
+    : `-f ${quoted(asListItem(asPath(path)))}`;
   return withContext(`kubectl apply ${source}`, cluster);
 }
 

@@ -2,9 +2,11 @@
 import type { Input, OpenFile } from '../../../worker/protocol.ts';
 import { saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
+import { askToConfirm } from '../../ui/ask-to-confirm.ts';
 import { guide } from '../guide.ts';
 import { AwaitedDraft } from './awaited-draft.ts';
 import type { KeyModeFile, KeyModeHost } from './key-mode.ts';
+import { messages } from './messages.ts';
 import { typeAheadOf } from './type-ahead.ts';
 
 type Request = Omit<Extract<Input, { type: 'edited' }>, 'type' | 'machine' | 'path'>;
@@ -92,11 +94,18 @@ export class AwaitedFile {
   write: KeyModeHost['write'] = async ({ path, text = this.text ?? '', renames } = {}) => {
     const saved = this.file.text;
     const isCrlf = saved.includes('\r\n') && !/(^|[^\r])\n/.test(saved);
-    const { error } = await this.#ask({
+    const request: Request = {
       action: renames ? 'save-as' : 'write',
       text: (saved.startsWith(BOM) ? BOM : '') + (isCrlf ? text.replaceAll('\n', '\r\n') : text),
       ...(path !== undefined && path !== this.file.name && { target: path }),
-    });
+    };
+    const { replaceFile, askToReplaceFile, keptChangedFile } = messages.current;
+    const reply = await this.#ask({ ...request, keepsChanges: true });
+    let { error } = reply;
+    if (reply.hasChanged) {
+      const isWanted = await askToConfirm(replaceFile, askToReplaceFile(this.file.name ?? ''));
+      error = isWanted ? (await this.#ask(request)).error : keptChangedFile;
+    }
     this.isRestored &&= this.isModified;
     // The draft is gone, so only the session has the text now.
     void saver.saveNow();

@@ -1,30 +1,26 @@
 /**
- * The file in the editor, and the drafts: what was typed and is not on the laptop yet. Drafts are
- * stored in this browser at once, separately for each lesson, and saved before each command.
+ * The file in the editor, and the drafts: what was typed and is not on the laptop yet. Drafts belong
+ * to the open session, and are saved before each command.
  */
-import { SvelteMap } from 'svelte/reactivity';
 import { manifestOf, startingPoints } from '../../../lib/starting-points.ts';
-import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
+import { FILE_DRAFT } from '../../session/draft-keys.ts';
+import { type Draft, versionOf } from '../../session/drafts.ts';
 import type { SnapshotParts } from '../../session/snapshot-parts.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
+import { openDrafts } from '../../state/sessions/open-drafts.svelte.ts';
 import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { guide } from '../guide.ts';
 import { waitForCommandStart } from './command-start.ts';
 
 const FIRST = 'nginx-deployment.yaml';
-/** Drafts of lessons and of `kubectl edit` have a prefix; those of the sandbox are plain paths. */
-const PREFIXED = /^(lesson|edit):/;
-const STORE_AFTER_MS = 250;
 /** A saved text has reached the laptop after this many simulated ms, in any thread. */
 const WRITE_MS = 100;
 
 /** The paths that `saveAll` has handled. */
 interface SaveReport {
   readonly saved: string[];
-  /** Saved over a file, from a draft that was not started from it in this visit. */
-  readonly replaced: string[];
   /** Not saved, because the file has changed since the draft was started. */
   readonly conflicts: string[];
 }
@@ -42,38 +38,38 @@ const exampleIn = (names: readonly string[]): string | undefined =>
 
 const simulatedTime = async (): Promise<number> => (await world.director?.stats())?.now ?? 0;
 
+/** Identifies a file of the open session. Work that has waited finds by it that the session has changed. */
+const keyOf = (path: string): string => `${openDrafts.current.id}:${path}`;
+
+const draftOf = (path: string): Draft | undefined => openDrafts.current.all[FILE_DRAFT + path];
+
+const setDraft = (path: string, draft: Draft | undefined): void =>
+  openDrafts.current.set(FILE_DRAFT + path, draft);
+
+/** Whether saving a draft would undo a change of its file. Without a base, that may be so for any file. */
+const isInConflict = (
+  { text, base = versionOf(undefined), sent }: Draft,
+  onLaptop: string | undefined,
+): boolean => text !== onLaptop && ![base, sent].includes(versionOf(onLaptop));
+
 export class EditorFiles {
   names = $state.raw<readonly string[]>([]);
   path = $state(FIRST);
-  #drafts = $state.raw<ReadonlyMap<string, string>>(new Map());
   /** The file as it was last read from the laptop. */
   #read = $state.raw<{ readonly key: string; readonly text: string | undefined }>();
-  /** By draft: what the laptop had when the draft was started. */
-  readonly #bases = new SvelteMap<string, string | undefined>();
-  /** The drafts that were typed in this session. Others come from storage, or from going back in time. */
+  /** The drafts that were typed in this visit. Others come from storage, or from going back in time. */
   readonly #typed = new Set<string>();
-  /** The drafts from storage. Their file may have changed since they were started. */
-  readonly #inherited = new Set<string>();
   /** By draft: its text when its conflict was last reported. */
   readonly #reported = new Map<string, string>();
+  /** By file: the last text that came from elsewhere, which is not the user's own work. */
+  readonly #offered = new Map<string, string>();
   readonly #pending = new Map<string, PendingWrite>();
   /** By file: what the user saved last, and on which replay of the history. */
   readonly #saved = new Map<string, { readonly text: string; readonly resets: number }>();
-  /** The drafts as this tab last read or wrote them in the database. */
-  readonly #stored = new Map<string, string | undefined>();
-  readonly #unstored = new Set<string>();
-  /** The drafts that this tab has written or discarded. */
-  readonly #touched = new Set<string>();
   /** The manifest of the session's starting point. */
   #example: string | undefined;
   /** That manifest when the shown file was last chosen. */
   #knownExample: string | undefined;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-
-  get #prefix(): string {
-    const owner = lifecycle.isForeign ? 'foreign/' : '';
-    return guide.current.task === undefined ? '' : `lesson:${owner}${guide.current.task}:`;
-  }
 
   /** "Show me" plays on its own branch, and leaves the user's drafts alone. */
   get isReadOnly(): boolean {
@@ -82,57 +78,56 @@ export class EditorFiles {
 
   /** Identifies the text that is shown. */
   get key(): string {
-    return (this.isReadOnly ? 'shown:' : '') + this.#prefix + this.path;
+    return (this.isReadOnly ? 'shown:' : '') + keyOf(this.path);
+  }
+
+  get #draft(): Draft | undefined {
+    return this.isReadOnly ? undefined : draftOf(this.path);
+  }
+
+  get #isRead(): boolean {
+    return this.#read?.key === this.key;
   }
 
   get onLaptop(): string | undefined {
-    return this.#read?.key === this.key ? this.#read.text : undefined;
+    return this.#isRead ? this.#read?.text : undefined;
   }
 
   /** Undefined until the file has been read. */
   get text(): string | undefined {
-    const text = this.#drafts.get(this.key);
-    return text ?? (this.#read?.key === this.key ? (this.#read.text ?? '') : undefined);
+    return this.#draft?.text ?? (this.#isRead ? (this.onLaptop ?? '') : undefined);
   }
 
   get isUnsaved(): boolean {
-    return this.#drafts.has(this.key);
+    return this.#draft !== undefined;
   }
 
   /** Whether something else has written or deleted the file since the draft was started. */
   get isOutdated(): boolean {
-    const { key, onLaptop } = this;
-    const base = this.#bases.has(key) ? this.#bases.get(key) : onLaptop;
-    return this.isUnsaved && this.#read?.key === key && base !== onLaptop;
+    return this.#draft !== undefined && this.#isRead && isInConflict(this.#draft, this.onLaptop);
+  }
+
+  /** Whether the draft is from a release that did not store which file it was started from. */
+  get hasUnknownBase(): boolean {
+    return this.#draft?.base === undefined;
   }
 
   hasDraft(path: string): boolean {
-    return this.#drafts.has(this.#prefix + path);
+    return draftOf(path) !== undefined;
   }
 
   /** Returns what a snapshot needs to show the file again. */
   toSnapshot(isVisible: boolean): SnapshotParts {
-    return { editor: { isVisible, path: this.path, names: this.names, read: this.#read } };
+    const read = this.#isRead ? { text: this.onLaptop } : undefined;
+    return { editor: { isVisible, path: this.path, names: this.names, read } };
   }
 
-  /** Takes the laptop's file from a snapshot, until it can be read. Call it after `load`. */
+  /** Takes the laptop's file from a snapshot, until it can be read. */
   showSnapshot({ editor }: SnapshotParts): void {
-    if (editor) ({ path: this.path, names: this.names, read: this.#read } = editor);
-    if (editor) this.#knownExample = exampleIn(editor.names);
-  }
-
-  /** Reads the stored drafts. Another tab changes neither the shown text nor a file edited here. */
-  async load(): Promise<void> {
-    const found = await loadDrafts().catch(() => new Map<string, string>());
-    const added = [...found].filter(
-      ([key, text]) =>
-        !this.#touched.has(key) && key !== this.#read?.key && text !== this.#drafts.get(key),
-    );
-    for (const [key, text] of added) {
-      this.#stored.set(key, text);
-      this.#inherited.add(key);
-    }
-    if (added.length > 0) this.#drafts = new Map([...this.#drafts, ...added]);
+    if (editor === undefined) return;
+    ({ path: this.path, names: this.names } = editor);
+    this.#read = editor.read && { key: this.key, text: editor.read.text };
+    this.#knownExample = exampleIn(editor.names);
   }
 
   /** Lists the editable files on the laptop, and the drafts. */
@@ -145,10 +140,9 @@ export class EditorFiles {
   }
 
   get #draftPaths(): string[] {
-    const prefix = this.#prefix;
-    return [...this.#drafts.keys()]
-      .filter((key) => (prefix === '' ? !PREFIXED.test(key) : key.startsWith(prefix)))
-      .map((key) => key.slice(prefix.length));
+    return Object.keys(openDrafts.current.all)
+      .filter((name) => name.startsWith(FILE_DRAFT))
+      .map((name) => name.slice(FILE_DRAFT.length));
   }
 
   /** Shows the manifest of a new starting point, or another file if the shown one is gone. */
@@ -175,9 +169,8 @@ export class EditorFiles {
     const isAhead = this.#saved.has(key) && (await simulatedTime()) < now;
     if (key !== this.key || resets !== world.resets || isAhead) return;
     const saved = this.#saved.get(key);
-    const draft = this.#drafts.get(key);
+    const draft = this.#draft?.text;
     if (key !== this.#read?.key || text !== this.#read.text) this.#read = { key, text };
-    if (draft !== undefined && !this.#bases.has(key)) this.#bases.set(key, text);
     this.#saved.delete(key);
     if (text !== undefined && text === (draft ?? saved?.text)) {
       if (draft !== undefined) this.discard();
@@ -192,19 +185,20 @@ export class EditorFiles {
   /** Ends the drafts that have reached the laptop. One that a command replaced at once is kept. */
   async #confirmWrites(): Promise<void> {
     for (const [key, write] of this.#pending) {
+      const { path, text, resets } = write;
       const isDue = (await simulatedTime()) > write.at + WRITE_MS;
-      const found = await world.director?.readFile(write.path);
-      if (this.#pending.get(key) !== write) continue;
-      const { text, resets } = write;
+      const found = await world.director?.readFile(path);
+      if (this.#pending.get(key) !== write || key !== keyOf(path)) continue;
+      const draft = draftOf(path);
       if (resets !== world.resets) {
         this.#pending.delete(key);
-        if (this.#drafts.get(key) === text) this.#typed.delete(key);
+        if (draft?.text === text) this.#typed.delete(key);
       } else if (isDue || found === text) {
         this.#pending.delete(key);
         if (this.#read?.key === key) this.#read = { key, text: found };
-        if (this.#drafts.has(key)) this.#bases.set(key, text);
         if (found === text) this.#saved.set(key, { text, resets });
-        if (this.#drafts.get(key) === text && (found === text || text === '')) this.discard(key);
+        if (draft?.text === text && (found === text || text === '')) this.discard(path);
+        else if (draft) setDraft(path, { text: draft.text, base: versionOf(text) });
       }
     }
   }
@@ -216,32 +210,77 @@ export class EditorFiles {
     this.#typed.clear();
   }
 
-  /** Makes a text the draft of the file that is shown, or of the one at `path`. */
-  write(text: string, path?: string): void {
-    const key = path === undefined ? this.key : this.#prefix + path;
-    if (!this.#drafts.has(key) && this.#read?.key === key) this.#bases.set(key, this.#read.text);
-    this.#drafts = new Map(this.#drafts).set(key, text);
+  /** Makes a text the draft of the file that is shown. */
+  write(text: string): void {
+    if (this.isReadOnly) return;
+    setDraft(this.path, { ...(this.#draft ?? { base: versionOf(this.onLaptop) }), text });
+    this.#typed.add(this.key);
+  }
+
+  /**
+   * Makes a text from elsewhere, such as a dropped file, the draft of a file.
+   * @param mayReplace asked if the user has another draft, or another file, of that name.
+   */
+  async offer(
+    path: string,
+    text: string,
+    mayReplace: (isDraft: boolean) => Promise<boolean>,
+  ): Promise<void> {
+    const key = keyOf(path);
+    const found = await this.#readLatest(path);
+    if (key !== keyOf(path)) return;
+    const own = draftOf(path)?.text ?? found;
+    // An empty text only creates a file.
+    if (own === text || (text === '' && own !== undefined)) return;
+    const isOwnWork = own !== undefined && own !== '' && own !== this.#offered.get(key);
+    if (isOwnWork && !(await mayReplace(this.hasDraft(path)))) return;
+    if (key !== keyOf(path)) return;
+    setDraft(path, { text, base: versionOf(found) });
     this.#typed.add(key);
-    this.#storeSoon(key);
+    this.#offered.set(key, text);
   }
 
-  discard(key = this.key): void {
-    const drafts = new Map(this.#drafts);
-    drafts.delete(key);
-    this.#drafts = drafts;
-    for (const byDraft of [this.#bases, this.#typed, this.#inherited, this.#reported])
-      byDraft.delete(key);
-    this.#storeSoon(key);
+  discard(path = this.path): void {
+    setDraft(path, undefined);
+    this.#typed.delete(keyOf(path));
+    this.#reported.delete(keyOf(path));
   }
 
-  /** Writes the file to the laptop. The draft goes when `refresh` finds it there. */
-  async save(): Promise<void> {
-    const { path, text } = this;
-    if (text === undefined || this.isReadOnly) return;
-    if (lifecycle.isResuming) return this.#sendLater(path, text);
-    if (text === this.onLaptop) return;
-    await this.#send(path, text);
+  /** Returns the text that the next command would find in a file. */
+  async #readLatest(path: string): Promise<string | undefined> {
+    await this.#confirmWrites();
+    const found = await world.director?.readFile(path);
+    return this.#pending.get(keyOf(path))?.text ?? found;
+  }
+
+  /** Whether the next command finds a text in a file, or what the user has made of it since. */
+  async willHave(path: string, text: string | undefined): Promise<boolean> {
+    const found = await this.#readLatest(path);
+    const latest = draftOf(path) ?? this.#saved.get(keyOf(path));
+    return found === (latest?.text ?? text);
+  }
+
+  /**
+   * Writes the file to the laptop. The draft goes when `refresh` finds it there.
+   * @param mayReplace asked if the file has changed since the draft was started.
+   */
+  async save(mayReplace: () => Promise<boolean>): Promise<'saved' | 'unwritable' | 'cancelled'> {
+    const { key, path } = this;
+    if (this.text === undefined || this.isReadOnly) return 'cancelled';
+    if (lifecycle.isResuming) {
+      if (this.isOutdated && !(await mayReplace())) return 'cancelled';
+      if (key !== this.key) return 'cancelled';
+      void this.#sendLater(path, this.text);
+      return 'saved';
+    }
+    const found = await this.#readLatest(path);
+    if ((await world.director?.canWrite(path)) === false) return 'unwritable';
+    const draft = draftOf(path) ?? { text: found ?? '', base: versionOf(found) };
+    const isChanged = !this.#pending.has(key) && isInConflict(draft, found);
+    if ((isChanged && !(await mayReplace())) || key !== keyOf(path)) return 'cancelled';
+    if (draft.text !== found && !(await this.#send(path, draft.text))) return 'cancelled';
     await this.refresh();
+    return 'saved';
   }
 
   /**
@@ -250,29 +289,33 @@ export class EditorFiles {
    * @param feed the terminal that is about to run a command.
    */
   async saveAll(feed: TerminalFeed, isInView: boolean): Promise<SaveReport> {
-    const report: SaveReport = { saved: [], replaced: [], conflicts: [] };
+    const report: SaveReport = { saved: [], conflicts: [] };
     if (guide.current.isDemonstrating === true) return report;
     const paths = (): string[] =>
       this.#draftPaths.filter(
-        (path) => this.#typed.has(this.#prefix + path) || (isInView && path === this.path),
+        (path) => this.#typed.has(keyOf(path)) || (isInView && path === this.path),
       );
     if (lifecycle.isResuming)
-      for (const path of paths())
-        void this.#sendLater(path, this.#drafts.get(this.#prefix + path) ?? '');
+      for (const path of paths()) {
+        if (path === this.path && this.isOutdated) report.conflicts.push(path);
+        else if (this.#typed.has(keyOf(path)) || this.#isRead)
+          void this.#sendLater(path, draftOf(path)?.text ?? '');
+      }
     if (lifecycle.isResuming || lifecycle.isOpening) return report;
     await this.#confirmWrites();
     for (const path of paths()) {
-      const key = this.#prefix + path;
+      const key = keyOf(path);
       const found = await world.director?.readFile(path);
-      const text = this.#drafts.get(key);
+      if (key !== keyOf(path)) break;
+      const draft = draftOf(path);
       const pending = this.#pending.get(key);
-      if (text === undefined || text === (pending?.text ?? found)) continue;
-      if (!pending && this.#bases.has(key) && this.#bases.get(key) !== found) {
+      if (draft === undefined || draft.text === (pending?.text ?? found)) continue;
+      const { text } = draft;
+      if (!pending && isInConflict(draft, found)) {
         if (this.#reported.get(key) !== text) report.conflicts.push(path);
         this.#reported.set(key, text);
         continue;
       }
-      if (found !== undefined && this.#inherited.has(key)) report.replaced.push(path);
       report.saved.push(path);
       await this.#send(path, text);
       if (text !== '') void this.#keepIfReplaced(feed, path, text);
@@ -285,14 +328,14 @@ export class EditorFiles {
    * `refresh` ends the draft if it happens to read the file between the save and the command.
    */
   async #keepIfReplaced(feed: TerminalFeed, path: string, text: string): Promise<void> {
-    const key = this.#prefix + path;
+    const key = keyOf(path);
     const { resets } = world;
     if (!(await waitForCommandStart(feed))) return;
     const found = await world.director?.readFile(path);
     const isIntact = found === (this.#saved.get(key)?.text ?? text);
-    if (isIntact || this.#drafts.has(key) || resets !== world.resets) return;
-    this.write(text, path);
-    this.#bases.set(key, text);
+    if (isIntact || this.hasDraft(path) || resets !== world.resets || key !== keyOf(path)) return;
+    setDraft(path, { text, base: versionOf(text) });
+    this.#typed.add(key);
   }
 
   /** Adds a write to the inputs that wait for a replay, unless the file will have that text anyway. */
@@ -302,37 +345,15 @@ export class EditorFiles {
     if (text !== (last?.type === 'file' ? last.text : known)) await this.#send(path, text);
   }
 
-  async #send(path: string, text: string): Promise<void> {
-    const key = this.#prefix + path;
+  /** Returns false if the input was dropped, as when its session did not open. */
+  async #send(path: string, text: string): Promise<boolean> {
+    const key = keyOf(path);
     const input = { type: 'file', path, text } as const;
+    const draft = draftOf(path);
+    if (draft) setDraft(path, { ...draft, sent: versionOf(text) });
     await world.act(input);
-    if (heldInputs.dropped.includes(input)) return;
-    this.#inherited.delete(key);
+    if (heldInputs.dropped.includes(input)) return false;
     this.#pending.set(key, { path, text, at: await simulatedTime(), resets: world.resets });
+    return true;
   }
-
-  #storeSoon(key: string): void {
-    this.#touched.add(key);
-    this.#unstored.add(key);
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(this.store, STORE_AFTER_MS);
-  }
-
-  /** Stores the drafts while the page closes. */
-  rescue = (): void => {
-    for (const key of this.#unstored) {
-      const text = this.#drafts.get(key);
-      if (text !== undefined) rescueDraft(key, text);
-    }
-    this.store();
-  };
-
-  store = (): void => {
-    for (const key of this.#unstored) {
-      const text = this.#drafts.get(key);
-      saveDraft(key, text, this.#stored.get(key)).catch(() => this.#unstored.add(key));
-      this.#stored.set(key, text);
-    }
-    this.#unstored.clear();
-  };
 }

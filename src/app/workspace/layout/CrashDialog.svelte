@@ -12,7 +12,7 @@
   } from '../../state/sessions/crash-recovery.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { shell } from '../console/console.svelte.ts';
-  import { saveBugReport } from '../../session/bug-report.ts';
+  import { saveBugReport } from '../../state/sharing/bug-report.ts';
   import type { RecoveryOption } from '../../session/recovery.ts';
   import { crashMessages } from './crash-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

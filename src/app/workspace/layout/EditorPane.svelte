@@ -57,6 +57,7 @@
         isConsoleVisible={panes.isShown('console')}
         mayTakeFocus={() => panes.mayEditorTakeFocus()}
         onapplied={() => panes.showEffect()}
+        onwaiting={() => panes.showOutput()}
         onclose={close}
       >
         <MaximiseButton pane="editor" />
