@@ -57,6 +57,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
     'lib',
     'worker/protocol',
     'worker/director.worker',
+    'worker/spreadsheet/class-list.worker',
     'worker/builtins',
     'worker/editor-yaml',
     'worker/fault-syntax',

@@ -1,7 +1,7 @@
 /**
  * `npm test` runs the checks and the quick tests, `npm run test:full [-- PART…]` the slow ones, and
  * `npm run test:all` both. They first install what is missing. `npm test -- PATTERN` runs Vitest's
- * matching files, from any set.
+ * matching files, from any set. With `--page-is-built`, the slow tests use the page that `npm test` built.
  */
 import { rmSync } from 'node:fs';
 import { ensureBrowser, tryToGetJsc } from './browsers.mjs';
@@ -14,7 +14,8 @@ import { printSummary, reportFailures } from './testing/summary.mjs';
 
 const isAll = process.argv.includes('--all');
 const isFull = isAll || process.argv.includes('--full');
-const words = process.argv.slice(2).filter((word) => word !== '--full' && word !== '--all');
+const isPageBuilt = process.argv.includes('--page-is-built');
+const words = process.argv.slice(2).filter((word) => !/^--(full|all|page-is-built)$/.test(word));
 const allParts = Object.keys(fullParts);
 const patterns = words.filter((word) => !isFull || !allParts.includes(word));
 const parts = allParts.filter((name) => isFull && (words.length === 0 || words.includes(name)));
@@ -48,6 +49,8 @@ async function selectSteps() {
   if (count > 1)
     console.log(`This run has sample ${number} of ${count}. To repeat it, set SAMPLE=${number}.`);
   const full = (await Promise.all(parts.map((name) => fullParts[name](selection)))).flat();
+  for (const step of full)
+    if (isPageBuilt && step.after === buildPage) step.after = buildCommandLine;
   // Of the steps that share the cores, the long ones come first, so that they end together.
   return withBuilds([
     ...[...full, ...quick].filter(({ usesAllCores }) => !usesAllCores),

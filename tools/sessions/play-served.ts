@@ -33,7 +33,10 @@ export async function playServed(
   const ended = new Promise((resolve) => server.once('exit', resolve));
   try {
     const output = await waitUntilServing(server);
-    const page = new WebSocket(new URL('live', urlIn(output, 'app').replace('http', 'ws')));
+    const app = urlIn(output, 'app');
+    const cookies = (await fetch(app, { redirect: 'manual' })).headers.getSetCookie();
+    const headers = { cookie: cookies.map((cookie) => cookie.split(';')[0]).join('; ') };
+    const page = new WebSocket(new URL('live', app.replace('http', 'ws')), { headers });
     const user = await connectUser(page);
     for (const step of steps) {
       if (isRequest(step)) await sendRequest(urlIn(output, 'API'), step, user);

@@ -24,6 +24,8 @@
  * `{/web-\S+/}` is read off the screen: the first such words of the newest output that has them, or their
  * group.
  */
+import { defaultWorld, resolveWorldName } from '../../src/lib/kubernetes/world-name.ts';
+
 export interface Step {
   readonly line: string;
   /** The following lines that start with `|`. */
@@ -51,7 +53,7 @@ export function readScenario(text: string): Scenario {
     else steps.push({ line, text: '' });
   }
   return {
-    world: settings.get('world') ?? 'three-nodes',
+    world: resolveWorldName(settings.get('world') ?? defaultWorld),
     seed: Number(settings.get('seed') ?? 1),
     isServed: settings.has('served'),
     isShared: settings.has('shared'),

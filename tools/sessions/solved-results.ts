@@ -54,7 +54,7 @@ export const markOfScore = ({ goals, points }: TaskScore): Mark => ({
   points,
 });
 
-/** Marks a session as the page and `lesson results --verify` do. */
+/** Marks a session as the page and `lesson results` do. */
 export function markByReplay(session: SessionFile): Mark {
   const id = session.lesson?.id ?? '';
   const name = parseTaskName(id);

@@ -38,7 +38,7 @@ async function listGatedEntries() {
 
 /** Splits the seeds into ten runs that share the cores. The slowest world starts first. */
 function chaosSteps([first, last]) {
-  const fifths = ['ha@latest', ...Array(3).fill('three-nodes@latest'), 'three-nodes'];
+  const fifths = ['ha', ...Array(3).fill('three-nodes'), 'three-nodes@1.33'];
   const worlds = fifths.flatMap((world) => [world, world]);
   const startOf = (index) => first + Math.round(((last - first + 1) * index) / worlds.length);
   return worlds.flatMap((world, index) => {
