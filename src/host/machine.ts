@@ -11,6 +11,7 @@ import { CallTracer } from './net/call-tracer.ts';
 import { Downloads } from './net/downloads.ts';
 import { currentRevision } from '../lib/corrections.ts';
 import { CommandTracer, reportChange } from './processes/command-tracer.ts';
+import { ExecFiles } from './runtime/exec-files.ts';
 import { UsersFiles } from './files/users-files.ts';
 import { WorkBudget } from './cpu/work-budget.ts';
 import { KernelLog } from './kernel-facts/kernel-log.ts';
@@ -60,6 +61,7 @@ export class Machine {
   description: MachineDescription;
   readonly files: MachineFiles;
   readonly usersFiles: UsersFiles;
+  readonly execFiles = new ExecFiles();
   readonly calls: CallTracer;
   readonly commands: CommandTracer;
   readonly budget = new WorkBudget();

@@ -69,7 +69,7 @@ export const corrections = {
 export const restoredCorrections = {
   /** A Pod's files obey AppArmor's rules for any path, also in volumes, and a rule needs its comma. */
   appArmorPaths: '1.1.0',
-  /** `ash`, `dash`, `fgrep` and `killall5` run, and git can be installed. */
+  /** `ash`, `dash`, `fgrep` and `killall5` run, git can be installed, and `127.1` is an address. */
   commandNames: '1.1.0',
   /** `kubectl drain --disable-eviction --dry-run=server` deletes no Pod. */
   drainDryRun: '1.1.0',
@@ -79,7 +79,7 @@ export const restoredCorrections = {
   exGlobal: '1.1.0',
   /** `hey` runs more slowly if `-q` exceeds the limit, instead of refusing. */
   heySlowsDown: '1.1.0',
-  /** `jobs` lists the shell's jobs in a substitution or a pipeline. */
+  /** `jobs` lists the shell's jobs in a substitution or a pipeline, and takes job specs. */
   jobsInSubshells: '1.1.0',
   /** kubectl reads a manifest in JSON by the rules of JSON. */
   jsonManifests: '1.1.0',
@@ -93,10 +93,12 @@ export const restoredCorrections = {
   mongoData: '1.1.0',
   /** nginx applies `proxy_cache`, and exits if it cannot create the folder. */
   nginxProxyCache: '1.1.0',
-  /** `node` runs JavaScript, `npm` works, and the package archives have both. */
+  /** `node` runs JavaScript, `npm` works, the package archives have both, and `kubectl proxy` passes on a watch. */
   nodeRunsCode: '1.1.0',
   /** A package installs all of its programs, and Rocky Linux has httpd-tools. */
   packagePrograms: '1.1.0',
+  /** `kubeadm init phase addon coredns` keeps the installed Corefile and replica count. */
+  phaseKeepsCorefile: '1.1.0',
   /** The images of PostgreSQL 11 and older have /docker-entrypoint.sh. */
   postgresRootEntryPoint: '1.1.0',
   /** `psql -c` runs the last of several statements even if no semicolon ends it. */

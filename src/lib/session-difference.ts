@@ -49,8 +49,8 @@ export interface WorkloadDifference {
 
 export type SessionDifference =
   | WorkloadDifference
-  /** A command that now fails, succeeds, or prints something else. */
-  | { readonly what: 'fails' | 'succeeds' | 'output'; readonly command: string }
+  /** A command that now fails, succeeds, prints something else, or does not end. */
+  | { readonly what: 'fails' | 'succeeds' | 'output' | 'unfinished'; readonly command: string }
   /** A typed name that no object has now. */
   | { readonly what: 'unassigned'; readonly word: string }
   /** An object, such as `Deployment default/web`, that is now missing, changed or extra. */
@@ -85,6 +85,7 @@ export const englishDifferences: DifferenceWords = {
   fails: (command) => `“${command}” worked then and fails now.`,
   succeeds: (command) => `“${command}” failed then and works now.`,
   output: (command) => `“${command}” prints something else now.`,
+  unfinished: (command) => `“${command}” has not finished now, so its work may be missing.`,
   unassigned: (word) => `Nothing is called ${word} any more.`,
   missing: (object) => `${object} is missing.`,
   changed: (object) => `${object} has changed.`,
@@ -161,6 +162,7 @@ export function describeDifference(difference: SessionDifference, words: Differe
     case 'fails':
     case 'succeeds':
     case 'output':
+    case 'unfinished':
       return words[difference.what](difference.command);
     case 'unrecorded':
       return words.unrecorded(difference.count, difference.largest);

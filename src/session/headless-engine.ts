@@ -9,6 +9,7 @@ import type { WorldDefinition } from '../world/definition.ts';
 import { World, type WorldOptions } from '../world/world.ts';
 import { CommandOutcomes } from './migration/command-outcomes.ts';
 import type { ReplayEngine } from './migration/replay-engine.ts';
+import { SystemEdits } from './migration/system-edits.ts';
 import { isMove, type TimelineEntry } from './timeline-entry.ts';
 
 export interface HeadlessOptions extends WorldOptions {
@@ -20,6 +21,7 @@ export class HeadlessEngine implements ReplayEngine {
   readonly epoch: number;
   readonly observer = { cluster: new ClusterState() };
   readonly outcomes = new CommandOutcomes();
+  readonly edits: SystemEdits;
   onEntry: ((entry: TraceEntry) => void) | undefined;
   private inputs: readonly TimelineEntry[];
   private enteredCount = 0;
@@ -27,12 +29,14 @@ export class HeadlessEngine implements ReplayEngine {
   constructor({ inputs, sink, ...options }: HeadlessOptions) {
     this.epoch = options.epoch;
     this.inputs = inputs;
+    this.edits = new SystemEdits(options.definition);
     this.world = new World({
       ...options,
       logsTransitions: false,
       sink: (entry) => {
         this.observer.cluster.apply(entry);
         this.outcomes.handleEntry(entry);
+        this.edits.handleEntry(entry);
         sink?.(entry);
         this.onEntry?.(entry);
       },

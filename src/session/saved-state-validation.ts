@@ -18,6 +18,15 @@ const areWorkloads = (value: unknown): boolean =>
     (group) => isObject(group) && [group['ready'], group['restarts']].every(Number.isInteger),
   );
 
+const arePairs = (value: unknown): boolean =>
+  Array.isArray(value) &&
+  value.every(
+    (pair) => Array.isArray(pair) && typeof pair[0] === 'string' && typeof pair[1] === 'string',
+  );
+
+const areDigests = (value: unknown): boolean =>
+  value === undefined || (isObject(value) && arePairs(value['edits']) && arePairs(value['files']));
+
 const isObjectRecord = (value: unknown): boolean =>
   isObject(value) &&
   typeof value['kind'] === 'string' &&
@@ -49,6 +58,7 @@ export function savedStateProblem({ record, book }: Record<string, unknown>): st
     (isObject(end) &&
       Array.isArray(end['objects']) &&
       end['objects'].every(isObjectRecord) &&
+      areDigests(end['digests']) &&
       hasFiles(end));
   const isRight =
     isMarked &&

@@ -97,13 +97,23 @@ export interface SavedState {
   readonly running?: readonly number[];
   /** For each typed line and script, its `OutputDigest`, or '' if its output is not compared. */
   readonly outputs?: readonly string[];
-  /** The Pods and containers that were ready, by `Workload.group`. Releases up to 1.2.0 stored none. */
+  /** The Pods and containers, by `Workload.group`. Releases up to 1.2.0 stored none. */
   readonly ready?: Readonly<Record<string, RecordedWorkloads>>;
   /** The user's objects and files. It and `outputs` are omitted where space is short, as in a link. */
   readonly end?: RecordedFiles & {
     /** The user's objects as manifests, without the fields that the cluster adds. */
     readonly objects: readonly RecordedObject[];
+    /** Releases up to 1.2.0 stored none. */
+    readonly digests?: WorkDigests;
   };
+}
+
+/** The work that is compared but not copied, as pairs of a name and a digest. Replicas share a name. */
+export interface WorkDigests {
+  /** The changes to objects that the cluster came with. */
+  readonly edits: readonly (readonly [name: string, digest: string])[];
+  /** The files that `exec` wrote in containers and their volumes. */
+  readonly files: readonly (readonly [name: string, digest: string])[];
 }
 
 /** How many replicas were ready, and how often all of them had restarted. */

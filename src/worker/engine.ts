@@ -18,6 +18,7 @@ import {
 } from '../views/queries/machine-query.ts';
 import { Observer } from '../views/observer/observer.ts';
 import type { ObservedWorld } from '../views/observed-world.ts';
+import { SystemEdits } from '../session/migration/system-edits.ts';
 import { CommandOutcomes } from '../session/migration/command-outcomes.ts';
 import type { HistoryFingerprint, TimedMove } from './protocol.ts';
 import { withEarlierValues } from '../lesson/earlier-values.ts';
@@ -44,6 +45,7 @@ export const unlimited: AdvanceLimits = { stopsAtInterest: false, isOver: () => 
 
 export interface Engine extends ObservedWorld {
   readonly outcomes: CommandOutcomes;
+  readonly edits: SystemEdits;
   /** The furthest time that any machine has reached. New inputs must come after it. */
   readonly reached: Ms;
   /** Whether an entry that starts a new sentence is held back until the next advance. */
@@ -87,6 +89,7 @@ export class HistoryRecorder {
   readonly observer: Observer;
   lesson: Progress | undefined;
   readonly outcomes = new CommandOutcomes();
+  readonly edits: SystemEdits;
   readonly narrationBuffer = new NarrationBuffer();
   interestMs: number | undefined;
   isHalted = false;
@@ -97,6 +100,7 @@ export class HistoryRecorder {
 
   constructor({ definition, epoch, lesson, book }: EngineOptions) {
     this.observer = new Observer(definition, epoch);
+    this.edits = new SystemEdits(definition);
     this.observer.cluster.startRevision = revisionOf(book);
     this.setLesson(lesson);
   }
@@ -142,6 +146,7 @@ export class HistoryRecorder {
     this.viewRecorder?.handleEntry(entry);
     this.lesson?.handleEntry(entry);
     this.outcomes.handleEntry(entry);
+    this.edits.handleEntry(entry);
     const lasts = interestOf(entry);
     if (lasts !== undefined) this.interestMs = Math.max(this.interestMs ?? 0, lasts);
     this.onEntry?.(entry);
@@ -226,6 +231,9 @@ export class InlineEngine implements Engine {
   }
   get outcomes(): CommandOutcomes {
     return this.recorder.outcomes;
+  }
+  get edits(): SystemEdits {
+    return this.recorder.edits;
   }
   get now(): Ms {
     return this.world.now;

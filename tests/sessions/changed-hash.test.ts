@@ -18,7 +18,7 @@ const histories = new Map();
 const keyOf = ({ inputs }) => JSON.stringify(inputs);
 for (const file of readdirSync(import.meta.dirname, { recursive: true }).toSorted()) {
   // The other test files of this folder open these.
-  if (!file.endsWith('.json') || /solved|finished|wrong-answers/.test(file)) continue;
+  if (!file.endsWith('.json') || /solved|finished|wrong-answers|skipped-addon/.test(file)) continue;
   for (const history of historiesIn(
     JSON.parse(readFileSync(join(import.meta.dirname, file), 'utf8')),
   )) {

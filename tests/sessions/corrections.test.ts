@@ -38,8 +38,6 @@ interface Row {
   readonly mark?: Mark;
   /** Whether only a result or a long link loses the work, because the migration restores it. */
   readonly isRestorable?: true;
-  /** Whether the loss shows only in objects that the cluster came with, which no saved state has. */
-  readonly isUnrecorded?: true;
   /** Whether the correction acts before the first input. */
   readonly actsAtBoot?: true;
   /** For a teacher's lesson: the folder that contains it. */
@@ -102,12 +100,10 @@ const rows: readonly Row[] = [
     { name: 'auditAndEncryptionChecks', work: team },
     {
       name: 'signerRefusesBundle',
-      isUnrecorded: true,
       work: ['kubectl get pods -l app=web -o name | wc -l', '1'],
     },
     {
       name: 'upgradeReplacesAddons',
-      isUnrecorded: true,
       work: ['kubectl -n kube-system get deploy coredns -o jsonpath={..limits.memory}', '300Mi'],
     },
     {
@@ -145,7 +141,9 @@ const rows: readonly Row[] = [
   ...ofRelease('b20d641b', [
     // A command failed at once, and would now keep the terminal.
     { name: 'commandNames', work: note },
+    { name: 'commandNames-address', work: note },
     { name: 'nodeRunsCode', work: note },
+    { name: 'nodeRunsCode-proxy', work: note },
     { name: 'nodeRunsCode-image', work: dockerNote },
     { name: 'packagePrograms', work: note },
     { name: 'postgresRootEntryPoint', work: dockerNote },
@@ -178,6 +176,13 @@ const rows: readonly Row[] = [
     },
     // `kill $(jobs -p)` left a port forward running.
     { name: 'jobsInSubshells', work: [note[0], '1'] },
+    // `jobs -p %1` listed all jobs, so `kill` also stopped the port forward.
+    { name: 'jobsInSubshells-specs', work: [note[0], '0'] },
+    // The learner repaired a broken Corefile with kubeadm.
+    {
+      name: 'phaseKeepsCorefile',
+      work: ['kubectl exec notes -- getent hosts kubernetes.default | wc -l', '1'],
+    },
     // The last statement drops the table.
     {
       name: 'psqlLastStatement',
@@ -266,13 +271,14 @@ describe.each(rows.filter(({ work }) => work))('$name in $file', (row) => {
     expect(printedBy(row.isRestorable ? migrated(corrected) : opened.session, script)).not.toBe(
       output,
     );
-    expect(opened.differences.length > 0).toBe(!row.isUnrecorded);
+    expect(opened.differences).not.toEqual([]);
   });
 });
 
 test.each([
   ['static-pod', { what: 'stopped', object: 'Pod default/site-worker-1' }],
   ['nginx-unprivileged', { what: 'unchecked', object: 'Pod default/site' }],
+  ['commandNames-address', { what: 'unfinished', command: expect.stringContaining('/note') }],
 ])('the saved state of 1.0.0 shows the loss in %s', (name, difference) => {
   const row = rows.find(({ file }) => file.endsWith(name))!;
   expect(openInLaterRelease(forced(readResult(row.file), row)).differences).toEqual([difference]);
@@ -309,6 +315,7 @@ test.each([
   ['37c7164/unaffected/metrics-server', 'kubectl top nodes --no-headers | wc -l', '3'],
   ['37c7164/unaffected/local-path', ...noteAt('/data/note')],
   ['b20d641b/unaffected/json-with-comma', ...note],
+  ['b20d641b/unaffected/stopped-addons', ...noteAt('/data/note')],
   ['b20d641b/unaffected/later-gate', ...note],
   ['b20d641b/unaffected/default-roles', ...note],
   [
@@ -321,6 +328,16 @@ test.each([
   const { session, differences } = openInLaterRelease(readResult(file));
   expect(differences).toEqual([]);
   expect(printedBy(session, script)).toBe(output);
+});
+
+test('a cluster that got kube-proxy after kubeadm init opens whole without a correction', () => {
+  const { session, differences } = openInLaterRelease(
+    readResult('b20d641b/unaffected/skipped-addon'),
+  );
+  expect(differences).toEqual([
+    { what: 'reverted', object: 'ConfigMap kube-system/kubeadm-config' },
+  ]);
+  expect(printedBy(session, note[0])).toBe(note[1]);
 });
 
 describe.each(rows.filter(({ work }) => !work))('$name', (row) => {

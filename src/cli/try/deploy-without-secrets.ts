@@ -9,7 +9,7 @@ import type { HomeFile } from '../../lib/file-import.ts';
 import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { topFolderOf } from '../../lib/import/listing.ts';
 import { nameOf } from '../../session/migration/compare-states.ts';
-import { maskGeneratedValues } from '../../session/migration/output-digest.ts';
+import { maskGeneratedValues } from '../../lib/output-digest.ts';
 import { usersManifests } from '../../session/migration/saved-state.ts';
 import { assumptionsOf } from '../../trace/assumptions.ts';
 import type { SelectedWorld } from '../open-world.ts';

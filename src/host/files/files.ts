@@ -574,6 +574,20 @@ export class Files {
     return () => this.watchers.delete(changed);
   }
 
+  /** Like `watch`, but also in the writable mounts. Gives the path here, and the tree and path that changed. */
+  watchWithMounts(changed: (seenAs: string, tree: Files, path: string) => void): () => void {
+    const stops = this.mounts
+      .filter(({ isReadOnly }) => !isReadOnly)
+      .map(({ files, from, at }) => {
+        const root = from === '/' ? '' : from;
+        return files.watch((path) => {
+          if (`${path}/`.startsWith(`${root}/`)) changed(at + path.slice(root.length), files, path);
+        });
+      });
+    stops.push(this.watch((path) => changed(path, this, path)));
+    return () => stops.forEach((stop) => stop());
+  }
+
   /** Calls back whenever a written file's text is read, until the file changes. */
   watchReads(path: string, onRead: () => void): void {
     const entry = this.upper.get(normalizePath(path));

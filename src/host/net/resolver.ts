@@ -8,6 +8,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { Inbox } from '../processes/inbox.ts';
 import { select } from '../processes/program.ts';
 import type { Process } from '../processes/process.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { isIp } from './address.ts';
 import { type DnsAnswer, isDnsAnswer, type RecordType } from './dns.ts';
 import { noteHollowHost } from './hollow-notes.ts';
@@ -90,7 +91,7 @@ export function* resolveWithTtl(
   if (isIp(name)) return uncached(name);
   // The C library reads 127.1 as 127.0.0.1.
   const padded = name.replace(/^\d+(?=\.\d+$)/, '$&.0').replace(/^\d+\.\d+(?=\.\d+$)/, '$&.0');
-  if (isIp(padded)) return uncached(padded);
+  if (isIp(padded) && hasCorrection(process.machine, 'commandNames')) return uncached(padded);
   const known = addressInHosts(process, name);
   if (known !== undefined) return uncached(known);
   const config = resolverConfig(process);

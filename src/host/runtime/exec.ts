@@ -100,6 +100,7 @@ export function startExec<S extends ContainerSandbox>(
     ...(tty === undefined ? {} : { tty }),
   });
   setStandInScope(process, scope);
+  if (origin === undefined && process.isRunning) machine.execFiles.follow(container, process);
   return success(process);
 }
 

@@ -17,6 +17,7 @@ export const englishMarkNotes = {
     fails: (command: string): string => `First difference: “${command}” worked then and fails now.`,
     succeeds: (command: string): string =>
       `First difference: “${command}” failed then and works now.`,
+    unfinished: (command: string): string => `First difference: “${command}” does not finish now.`,
     output: (command: string): string =>
       `First difference: “${command}” prints something else now.`,
   },

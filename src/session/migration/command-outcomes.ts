@@ -4,13 +4,15 @@ import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { recordOf } from '../../trace/records.ts';
 import type { TimedInput } from '../../world/inputs/input.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
-import { OutputDigest } from './output-digest.ts';
+import { OutputDigest } from '../../lib/output-digest.ts';
 
 export interface CommandOutcome extends TimedInput {
   /** Always false for a line in `ssh` or in another program, whose exit code is not known. */
   readonly hasFailed: boolean;
   /** A remote shell that waits at its prompt is not running anything. */
   readonly isRunning: boolean;
+  /** Whether it is a line that an earlier command, which still runs, has kept from the shell. */
+  readonly isUnread?: boolean;
   /** Its digest. Empty if it is running or was interrupted, and for a hidden script such as a setup. */
   readonly output: string;
 }
@@ -28,6 +30,8 @@ class TerminalLog {
   typedAt: Ms | undefined;
   isAtPrompt = true;
   remotePrompt: string | undefined;
+  /** Whether the running command has shown a prompt of its own. */
+  hasBeenRemote = false;
 
   get isWaiting(): boolean {
     const { isAtPrompt, remotePrompt, sections } = this;
@@ -71,13 +75,15 @@ export class CommandOutcomes {
       if (record.isClosed) log.interrupt();
       if (log.typedAt !== undefined && record.last.status !== 0) this.failed.add(log.typedAt);
       log.typedAt = undefined;
+      log.hasBeenRemote = false;
     } else if (fields.type === 'terminal') {
       const { isEcho = false } = (fields['source'] ?? {}) as { readonly isEcho?: boolean };
       this.terminal(String(fields['terminal'])).show(at, String(fields['text']), isEcho);
     } else if (fields.type === 'screen') {
       const { terminal, event } = fields as ScreenRecord;
-      if (event.is === 'remote-prompt') this.terminal(terminal).remotePrompt = event.text;
-      if (event.is === 'remote-line') this.terminal(terminal).remotePrompt = undefined;
+      const log = this.terminal(terminal);
+      if (event.is === 'remote-prompt') [log.remotePrompt, log.hasBeenRemote] = [event.text, true];
+      if (event.is === 'remote-line') log.remotePrompt = undefined;
     } else if (fields.type === 'output') {
       this.script(Number(fields['run'])).output.write(String(fields['text']));
     } else if (fields.type === 'ran') {
@@ -108,12 +114,13 @@ export class CommandOutcomes {
       } else if (input.type === 'line') {
         const log = this.terminal(input.terminal);
         const isRunning = !untaken.has(input.terminal) && !log.isWaiting;
+        const isUnread = isRunning && !log.hasBeenRemote && at > (log.typedAt ?? at);
         const sections = untaken.get(input.terminal) ?? [...log.sections];
         untaken.set(input.terminal, sections);
         const own = sections.splice(sections.findLastIndex((each) => each.at < at) + 1);
         const isCompared = !isRunning && !own.some(({ isInterrupted }) => isInterrupted);
         const output = isCompared ? OutputDigest.of(own.map((each) => each.output)) : '';
-        outcomes.push({ at, input, hasFailed: this.failed.has(at), isRunning, output });
+        outcomes.push({ at, input, hasFailed: this.failed.has(at), isRunning, isUnread, output });
       }
     }
     return outcomes.toReversed();

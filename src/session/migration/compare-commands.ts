@@ -1,3 +1,4 @@
+import { revisions } from '../../lib/corrections.ts';
 import type { SessionDifference } from '../../lib/session-difference.ts';
 import { describeInput, type Input } from '../../world/inputs/input.ts';
 import type { SavedState } from '../session-file.ts';
@@ -9,10 +10,14 @@ export function compareCommands(
   replayed: readonly CommandOutcome[],
 ): SessionDifference[] {
   const [failed, running] = [new Set(savedState.failed), new Set(savedState.running)];
+  const knowsRunning = (savedState.revision ?? 0) >= revisions['1.1.0'];
   return replayed.flatMap(
-    ({ at, input, hasFailed, isRunning, output }, index): SessionDifference[] => {
+    ({ at, input, hasFailed, isRunning, isUnread, output }, index): SessionDifference[] => {
       if (running.has(at)) return [];
       const command = describeCommand(input);
+      // Older saved states do not say what ran, but people seldom save during a script or type into a running program.
+      if (isRunning && (knowsRunning || isUnread || input.type === 'script'))
+        return [{ what: 'unfinished', command }];
       if (!isRunning && hasFailed !== failed.has(at))
         return [{ what: hasFailed ? 'fails' : 'succeeds', command }];
       const recorded = savedState.outputs?.[index];

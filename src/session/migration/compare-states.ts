@@ -1,7 +1,7 @@
 /** Compares the user's objects and files in a saved state with those of a replay. */
 import { isObject } from '../../lib/json.ts';
 import type { RecordedObject } from '../session-file.ts';
-import { maskGeneratedValues } from './output-digest.ts';
+import { maskGeneratedValues } from '../../lib/output-digest.ts';
 import type { UsersState } from './saved-state.ts';
 import { isDeepEqual } from '../../api/equal.ts';
 

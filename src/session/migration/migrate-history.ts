@@ -17,7 +17,8 @@ import { type Observation, replayAndObserve } from './observed-replay.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { replayHistory } from './replay-history.ts';
 import { isRestorable, restoreState } from './restore-state.ts';
-import { compareWorkloads } from './workloads.ts';
+import { compareDigests } from './work-digests.ts';
+import { compareWorkloads, missingWorkloads } from './workloads.ts';
 
 /** A running command may be this much further in a replay than it was when it was recorded. */
 const maxLeadMs: Ms = 30_000;
@@ -76,7 +77,7 @@ export function* migrateHistory<Engine extends ReplayEngine>(
     ...(savedState.end?.leftOut
       ? [{ ...savedState.end.leftOut, what: 'unrecorded' } as const]
       : []),
-    ...compareCommands(savedState, atSave.commands),
+    ...(yield* unrestorableDifferences(driver, savedState, atSave)),
     ...unrecordedDifferences(history, savedState),
   ];
   const workloads = lostWorkloads(savedState, atSave, restored?.after).filter(
@@ -84,6 +85,32 @@ export function* migrateHistory<Engine extends ReplayEngine>(
   );
   const differences = [...workloads, ...found];
   return { ...history, differences, isRestored: restored !== undefined };
+}
+
+/**
+ * Compares the commands, and the work of which a saved state has no copy. A replay may be a little late, so
+ * what seems to be lacking is looked for again after `maxLeadMs`.
+ */
+function* unrestorableDifferences<Engine extends ReplayEngine>(
+  driver: ReplayDriver<Engine>,
+  savedState: SavedState,
+  atSave: Observation,
+): Generator<Ms, SessionDifference[]> {
+  const lackingIn = ({ digests, workloads }: Observation): StateDifference[] => [
+    ...compareDigests(savedState.end?.digests, digests),
+    ...missingWorkloads(savedState, workloads),
+  ];
+  const lacking = lackingIn(atSave);
+  const commands = compareCommands(savedState, atSave.commands);
+  if (lacking.length === 0 && !commands.some(({ what }) => what === 'unfinished')) return commands;
+  const { at } = savedState.mark;
+  const inputs = driver.inputs.filter((entry) => entry.at <= at);
+  const [, [later]] = yield* replayAndObserve({ ...driver, inputs }, savedState, [at + maxLeadMs]);
+  const left = new Set(lackingIn(later).map(({ object }) => object));
+  return [
+    ...lacking.filter(({ object }) => left.has(object)),
+    ...compareCommands(savedState, later.commands),
+  ];
 }
 
 /** Returns the workloads that differ at the saved state's time, unless restoring has started them again. */

@@ -6,6 +6,7 @@ import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engin
 import { replayHistory } from './replay-history.ts';
 import { type UsersState, usersManifests } from './saved-state.ts';
 import { filesNamedIn } from './recorded-files.ts';
+import { digestsOf } from './work-digests.ts';
 import { type Workload, workloadsOf } from './workloads.ts';
 
 export interface Observation extends UsersState {
@@ -39,6 +40,7 @@ export function* replayAndObserve<Engine extends ReplayEngine, const Times exten
         seen.push({
           objects: usersManifests(engine),
           ...filesNamedIn(savedState.end ?? { files: {} }, engine),
+          digests: digestsOf(engine),
           commands: engine.outcomes.of(inputs, at),
           workloads: workloadsOf(engine),
           choices: Object.fromEntries(engine.world.shard.choices.made),

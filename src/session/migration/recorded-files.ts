@@ -62,7 +62,7 @@ function listFiles(
   { length, ignored }: FileLimits,
 ): NamedFile[] {
   return definition.machines.flatMap(({ name, role }) =>
-    (machines.get(name)?.usersFiles.list(length) ?? remoteFiles?.get(name) ?? [])
+    (machines.get(name)?.usersFiles.list(length) ?? remoteFiles?.get(name)?.usersFiles ?? [])
       .filter(({ path }) => !path.startsWith(manifestPrefix) && !ignored?.test(path))
       .map((file) => ({
         ...file,

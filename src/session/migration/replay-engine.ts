@@ -7,6 +7,13 @@ import type { TimelineEntry } from '../timeline-entry.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
 import type { TypedWord } from './typed-words.ts';
 import type { UsersFile } from '../../host/files/users-files.ts';
+import type { FileDigest } from '../../host/runtime/exec-files.ts';
+import type { SystemEdits } from './system-edits.ts';
+
+export interface RemoteFiles {
+  readonly usersFiles?: readonly UsersFile[];
+  readonly execFiles?: readonly FileDigest[];
+}
 
 /** The state of a world that a session's saved state is taken from. */
 export interface ObservedWorld {
@@ -14,9 +21,10 @@ export interface ObservedWorld {
   readonly epoch: number;
   readonly machines: ReadonlyMap<string, Machine>;
   /** The user's files on the machines that other threads run, as of the last fingerprint. */
-  readonly remoteFiles?: ReadonlyMap<string, readonly UsersFile[]>;
+  readonly remoteFiles?: ReadonlyMap<string, RemoteFiles>;
   readonly observer: { readonly cluster: ClusterState };
   readonly outcomes: CommandOutcomes;
+  readonly edits: SystemEdits;
 }
 
 /** A whole world in this thread, whose future inputs can be replaced. */

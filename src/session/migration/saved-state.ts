@@ -7,6 +7,7 @@ import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { typedWords } from './typed-words.ts';
 import type { ObservedWorld } from './replay-engine.ts';
 import { selectFiles } from './recorded-files.ts';
+import { digestsOf } from './work-digests.ts';
 import { recordWorkloads, workloadsOf } from './workloads.ts';
 
 /** The maximum number of recorded choices that were never typed. */
@@ -101,6 +102,7 @@ export type UsersState = NonNullable<SavedState['end']>;
 export const usersState = (engine: ObservedWorld): UsersState => ({
   objects: usersManifests(engine),
   ...selectFiles(engine),
+  digests: digestsOf(engine),
 });
 
 export const usersManifests = (engine: ObservedWorld): RecordedObject[] =>

@@ -6,8 +6,8 @@ import type { Ms, RecordedChoices } from '../../kernel/index.ts';
 import type { WorkloadDifference } from '../../lib/session-difference.ts';
 import { findEngine } from '../../programs/docker/engine/engine.ts';
 import type { RecordedWorkloads, SavedState } from '../session-file.ts';
-import { nameOf } from './compare-states.ts';
-import { maskGeneratedValues } from './output-digest.ts';
+import { nameOf, type StateDifference } from './compare-states.ts';
+import { maskGeneratedValues } from '../../lib/output-digest.ts';
 import type { ObservedWorld } from './replay-engine.ts';
 
 /** A Pod, or a container of Docker on the laptop. */
@@ -106,7 +106,7 @@ const byGroup = (workloads: readonly Workload[]): Map<string, Workload[]> => {
   return groups;
 };
 
-/** Returns the groups that have a ready member, for a saved state. */
+/** Returns the groups for a saved state. */
 export const recordWorkloads = (
   workloads: readonly Workload[],
 ): Record<string, RecordedWorkloads> =>
@@ -119,7 +119,6 @@ export const recordWorkloads = (
           { ready, restarts: members.reduce((sum, one) => sum + one.restarts, 0) },
         ] as const;
       })
-      .filter(([, { ready }]) => ready > 0)
       .slice(-maxGroups),
   );
 
@@ -142,7 +141,7 @@ export function compareWorkloads(
   const reported = new Set(neverStarted.map(maskGeneratedValues));
   const others = ready
     ? Object.entries(ready).flatMap(([group, saved]) =>
-        compareGroup(group, saved, groups.get(group)),
+        saved.ready === 0 ? [] : compareGroup(group, saved, groups.get(group)),
       )
     : replayed
         .filter((one) => one.hasCrashed)
@@ -151,6 +150,17 @@ export function compareWorkloads(
     ...neverStarted.map((object) => ({ what: 'stopped', object }) as const),
     ...others.filter(({ object }) => !reported.has(maskGeneratedValues(object))),
   ];
+}
+
+/** Returns the groups that existed without a ready member, and that a replay lacks. */
+export function missingWorkloads(
+  { ready = {} }: SavedState,
+  replayed: readonly Workload[],
+): StateDifference[] {
+  const groups = byGroup(replayed);
+  return Object.entries(ready).flatMap(([object, saved]) =>
+    saved.ready === 0 && !groups.has(object) ? { what: 'missing', object } : [],
+  );
 }
 
 function compareGroup(

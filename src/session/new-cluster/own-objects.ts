@@ -1,10 +1,11 @@
 /** Finds the objects that a user has created or changed, as manifests that another cluster accepts. */
 import type { ApiObject } from '../../api/object.ts';
-import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { TraceEntry } from '../../kernel/index.ts';
 import { isObject } from '../../lib/json.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { recordOf } from '../../trace/records.ts';
 import { isDerived, manifestOf } from '../migration/saved-state.ts';
+import { isSystemWrite } from '../migration/system-edits.ts';
 import type { RecordedObject } from '../session-file.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 
@@ -14,7 +15,6 @@ export interface OwnObject {
   readonly isNew: boolean;
 }
 
-const systemUser = /^system:(?!serviceaccount:(?!kube-))/;
 /** Users also write a Service's endpoints, and change the default ServiceAccount. */
 const alsoWrittenByHand = /^(?:Endpoints|EndpointSlice|ServiceAccount)$/;
 /** Matches the labels, annotations and taints with which controllers tie an object to their cluster. */
@@ -29,23 +29,19 @@ const boundFields: Readonly<Record<string, readonly string[]>> = {
 };
 
 export class OwnObjects {
-  private readonly openAt: Ms;
-  /** The user as whom minikube sets up its cluster and its add-ons. */
-  private readonly installer: string | undefined;
+  private readonly definition: WorldDefinition;
   /** By uid, in the order of the user's first write: the object as the user created it. */
   private readonly written = new Map<string, ApiObject | undefined>();
 
-  constructor({ openAt, setup }: WorldDefinition) {
-    this.installer = setup === 'minikube' ? 'kubernetes-admin' : undefined;
-    this.openAt = openAt;
+  constructor(definition: WorldDefinition) {
+    this.definition = definition;
   }
 
   handleEntry(entry: TraceEntry): void {
     const record = recordOf(entry);
-    if (record?.type !== 'write' || entry.at < this.openAt) return;
-    const { object, verb, user, because } = record;
-    if (systemUser.test(user) || user === this.installer || String(because).startsWith('kubeadm'))
-      return;
+    if (record?.type !== 'write' || entry.at < this.definition.openAt) return;
+    const { object, verb, user } = record;
+    if (isSystemWrite(record, this.definition)) return;
     // An add-on's own changes happen again, but its finished installer may not run again.
     const isAddOn = user.startsWith('system:');
     if (isAddOn && verb !== 'create') return;

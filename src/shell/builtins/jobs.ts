@@ -4,6 +4,7 @@
  */
 import { type Signal, processGroupOf, select, signalNumbers } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 import { waitForForeground } from '../processes/children.ts';
 import type { Interpreter } from '../interpreter/interpreter.ts';
 import { type Job, isRunning, lastProcess } from '../processes/job-table.ts';
@@ -15,9 +16,11 @@ export function signalJob({ processes }: Job, signal: Signal): void {
 
 // oxlint-disable-next-line require-yield -- builtins are coroutines, though most never wait
 export function* jobs(args: readonly string[], shell: Interpreter): Coroutine<number> {
-  const { state, streams } = shell;
+  const { state, streams, process } = shell;
   const table = state.jobs.all.length > 0 ? state.jobs : (state.parentJobs ?? state.jobs);
-  const specs = args.slice(1).filter((word) => !word.startsWith('-'));
+  const specs = hasCorrection(process.machine, 'jobsInSubshells')
+    ? args.slice(1).filter((word) => !word.startsWith('-'))
+    : [];
   const named = specs.map((word) => table.find(word.replace(/^%?/, '%')) ?? word);
   const options = args
     .slice(1)

@@ -59,6 +59,7 @@ import { type Table, machineTables, podTables, processTable } from './inspect/ta
 import { sampleUsage, type UsageSample } from '../usage/usage-reader.ts';
 import type { DecisionFacts } from '../observer/observer.ts';
 import type { Completion } from '../../lib/terminal/tab-completion.ts';
+import type { FileDigest } from '../../host/runtime/exec-files.ts';
 import type { UsersFile } from '../../host/files/users-files.ts';
 
 export type MachineQuery =
@@ -116,6 +117,7 @@ export interface MachineDetails extends ShellDetails {
   readonly snapshot?: MachineSnapshot;
   readonly system?: SystemReading;
   readonly usersFiles?: readonly UsersFile[];
+  readonly execFiles?: readonly FileDigest[];
   readonly contents?: PodContents;
   readonly layers?: MachineData;
   readonly firewall?: readonly FirewallRule[];
@@ -164,7 +166,11 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
     case 'snapshot':
       return { ...noDetails, snapshot: readSnapshot(machine, request) };
     case 'users-files':
-      return { ...noDetails, usersFiles: machine.usersFiles.list(request.maxLength) };
+      return {
+        ...noDetails,
+        usersFiles: machine.usersFiles.list(request.maxLength),
+        execFiles: machine.execFiles.list(),
+      };
     case 'layers':
       return { ...noDetails, layers: readLayers(machine) };
     case 'firewall':

@@ -21,7 +21,7 @@ import {
 import type { Observer } from '../../views/observer/observer.ts';
 import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
 import type { HistoryFingerprint, TimedMove } from '../protocol.ts';
-import type { UsersFile } from '../../host/files/users-files.ts';
+import type { RemoteFiles } from '../../session/migration/replay-engine.ts';
 import { recordLimits } from '../../session/migration/recorded-files.ts';
 
 /** A shard that has taken over its machines. */
@@ -36,7 +36,7 @@ export class ParallelEngine implements Engine {
   readonly definition: WorldDefinition;
   readonly epoch: number;
   readonly machines: ReadonlyMap<string, Machine>;
-  readonly remoteFiles = new Map<string, readonly UsersFile[]>();
+  readonly remoteFiles = new Map<string, RemoteFiles>();
   private readonly recorder: HistoryRecorder;
   private readonly coordinator: LockstepCoordinator;
   private readonly shards: readonly ActiveShard[];
@@ -103,6 +103,9 @@ export class ParallelEngine implements Engine {
   }
   get outcomes() {
     return this.recorder.outcomes;
+  }
+  get edits() {
+    return this.recorder.edits;
   }
   get reached(): Ms {
     return Math.max(this.now, this.coordinator.reached);
@@ -178,7 +181,7 @@ export class ParallelEngine implements Engine {
     const fetched = this.definition.machines
       .filter(({ name }) => !this.machines.has(name))
       .map(async ({ name }) =>
-        this.remoteFiles.set(name, (await this.queryMachine(name, query))?.usersFiles ?? []),
+        this.remoteFiles.set(name, (await this.queryMachine(name, query)) ?? {}),
       );
     // A worker that is ended meanwhile never answers.
     await new Promise<unknown>((resolve, reject) => {

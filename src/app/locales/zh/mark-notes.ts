@@ -7,6 +7,7 @@ export const messages: typeof english = {
   firstDifference: {
     fails: (command) => `第一处差异：“${command}”当时成功，现在失败。`,
     succeeds: (command) => `第一处差异：“${command}”当时失败，现在成功。`,
+    unfinished: (command) => `第一处差异：“${command}”现在没有运行完。`,
     output: (command) => `第一处差异：“${command}”现在的输出不同。`,
   },
   replayed: (stored, counted) => `保存的成绩：${stored}。重放的成绩：${counted}。`,

@@ -7,6 +7,7 @@ export const messages: typeof english = {
   fails: (command) => `“${command}”当时成功，现在失败。`,
   succeeds: (command) => `“${command}”当时失败，现在成功。`,
   output: (command) => `“${command}”现在的输出不同。`,
+  unfinished: (command) => `“${command}”现在没有运行完，它的结果可能缺失。`,
   unassigned: (word) => `已没有名为 ${word} 的对象。`,
   missing: (object) => `缺少 ${object}。`,
   changed: (object) => `${object} 已改变。`,

@@ -21,6 +21,7 @@ import type { InitContext } from './init-context.ts';
 import { patchedAddonObject } from './patches.ts';
 import { waitForControlPlane, waitForKubelet } from './waiting.ts';
 import type { Phase } from './workflow.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 import { withKeptSettings } from './kept-addon-settings.ts';
 
 type InitPhase = Phase<InitContext>;
@@ -176,7 +177,10 @@ export const addonPhase: InitPhase = {
         const { call, cluster } = context;
         if (cluster.dns.disabled) return;
         const mayBeInstalled =
-          call.words.args.includes('phase') && !call.isDryRun && !call.boolFlag('print-manifest');
+          call.words.args.includes('phase') &&
+          !call.isDryRun &&
+          !call.boolFlag('print-manifest') &&
+          hasCorrection(call.process.machine, 'phaseKeepsCorefile');
         const objects = mayBeInstalled
           ? yield* withKeptSettings(call, yield* ensureAdminClient(context), dnsObjects(cluster))
           : dnsObjects(cluster);

@@ -6,6 +6,7 @@
  * ends, unless the client is a Node.js program. The proxy cannot listen on a Unix socket.
  */
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 import { bindTcp, listenAddress } from '../../../host/net/bind.ts';
 import { errnoMessage } from '../../../host/files/errno.ts';
 import type { Json } from '../../../lib/json.ts';
@@ -190,7 +191,8 @@ function* handleRequest(
   const path = keepsPrefix ? request.path : `/${request.path.slice(config.apiPrefix.length)}`;
   try {
     const { response, open } = yield* forward(context, incoming, path);
-    if (open !== undefined) {
+    const passesWatch = hasCorrection(context.process.machine, 'nodeRunsCode');
+    if (open !== undefined && (passesWatch || response.body === null)) {
       if (request.acceptsStream) incoming.connection.send(streamHead(response, request), '200 OK');
       else context.printError(streamNote);
       return { ...incoming, open, head: response, text: '' };

@@ -2,7 +2,7 @@
  * A digest of a command's output, without what varies between two equivalent histories: times, ids,
  * addresses, spacing and the order of lines. Sessions store it, so its rules must not change.
  */
-import { fnv1a } from '../../kernel/fnv.ts';
+import { fnv1a } from '../kernel/fnv.ts';
 
 const maxLines = 2_000;
 const maxLineLength = 1_000;
@@ -54,6 +54,12 @@ export class OutputDigest {
     const total = parts.reduce((all, { sum, lastLine }) => (all + sum + hashOf(lastLine)) | 0, 0);
     return (total >>> 0).toString(36);
   }
+}
+
+export function digestOf(text: string): string {
+  const digest = new OutputDigest();
+  digest.write(text);
+  return OutputDigest.of([digest]);
 }
 
 function hashOf(line: string): number {
