@@ -6,8 +6,8 @@ import type { Application } from './application.ts';
 import { zoneLabel } from './blame.ts';
 import { Change, type NewObject } from './change.ts';
 import { zonesOf } from './plan.ts';
-import { manifestOf } from '../session/migration/saved-state.ts';
 import type { Workload } from './workloads.ts';
+import { manifestOf } from '../session/migration/recorded-object.ts';
 
 const stopDelaySeconds = 5;
 const graceSeconds = 30;

@@ -6,9 +6,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { describeDifference, englishDifferences } from '../../src/lib/session-difference.ts';
-import { nameOf } from '../../src/session/migration/compare-states.ts';
 import { parseSession, type SessionFile } from '../../src/session/session-file.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
+import { nameOf } from '../../src/session/migration/recorded-object.ts';
 
 test('a session that relied on wrong answers keeps its objects and files, and says what differs', async () => {
   const text = readFileSync(join(import.meta.dirname, 'cd656bc/wrong-answers.json'), 'utf8');

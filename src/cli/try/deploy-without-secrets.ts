@@ -8,7 +8,6 @@ import type { Pod } from '../../api/types.gen.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { topFolderOf } from '../../lib/import/listing.ts';
-import { nameOf } from '../../session/migration/compare-states.ts';
 import { maskGeneratedValues } from '../../lib/output-digest.ts';
 import { usersManifests } from '../../session/migration/saved-state.ts';
 import { assumptionsOf } from '../../trace/assumptions.ts';
@@ -20,6 +19,7 @@ import type { DeployPlan } from './plan.ts';
 import { isPasswordKey, valuesOfSecrets } from './secret-values.ts';
 import type { ValueReplacer } from './value-replacer.ts';
 import type { TryWords } from './words.ts';
+import { nameOf } from '../../session/migration/recorded-object.ts';
 
 export interface SafeDeployment {
   readonly deployed: Deployed;

@@ -2,7 +2,6 @@
 import { digestOf } from '../../lib/output-digest.ts';
 import { readAhead } from '../files/file-reads.ts';
 import type { Files } from '../files/files.ts';
-import type { Process } from '../processes/process.ts';
 
 /** A file's workload and path, as in `deployment/web:/data/note`, and the digest of its text. */
 export type FileDigest = readonly [name: string, digest: string];
@@ -32,7 +31,7 @@ export class ExecFiles {
   private readonly written = new Map<string, WrittenFile>();
 
   /** Also notes a server's writes meanwhile, since a database's client changes its data that way. */
-  follow(container: ExecTarget, process: Process): void {
+  follow(container: ExecTarget, process: { onExit(listener: () => void): unknown }): void {
     const stop = container.files.watchWithMounts((seenAs, tree, path) => {
       if (this.written.size >= maxFiles || systemPath.test(seenAs)) return;
       const name = `${container.workloadName}:${seenAs}`;

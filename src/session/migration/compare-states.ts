@@ -4,16 +4,13 @@ import type { RecordedObject } from '../session-file.ts';
 import { maskGeneratedValues } from '../../lib/output-digest.ts';
 import type { UsersState } from './saved-state.ts';
 import { isDeepEqual } from '../../api/equal.ts';
+import { nameOf } from './recorded-object.ts';
 
 export interface StateDifference {
   readonly what: 'missing' | 'changed' | 'extra' | 'file';
   /** An object's `nameOf`, or a file's path. */
   readonly object: string;
 }
-
-/** Returns an object's kind and name: `Deployment default/web`, or `Node a (member2)`. */
-export const nameOf = ({ kind, metadata: { name, namespace }, cluster }: RecordedObject): string =>
-  `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}${cluster ? ` (${cluster})` : ''}`;
 
 /** @param isExpected whether an object that only the replay has is no difference. */
 export function compareStates(

@@ -7,7 +7,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import type { CorrectedTopic, SessionDifference } from '../../lib/session-difference.ts';
-import { nameOf } from './compare-states.ts';
+import { nameOf } from './recorded-object.ts';
 
 interface Guess {
   readonly topic: CorrectedTopic;

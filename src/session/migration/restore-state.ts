@@ -3,11 +3,12 @@ import { type Ms, minute, timeResolution } from '../../kernel/index.ts';
 import type { SessionDifference } from '../../lib/session-difference.ts';
 import type { SavedState } from '../session-file.ts';
 import { inputsOf, mergeEntries, movesOf, nextInputTime } from '../timeline-entry.ts';
-import { compareStates, nameOf, type StateDifference } from './compare-states.ts';
+import { compareStates, type StateDifference } from './compare-states.ts';
 import { type Observation, replayAndObserve } from './observed-replay.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { restoreInputs } from './restore-inputs.ts';
 import type { UsersState } from './saved-state.ts';
+import { nameOf } from './recorded-object.ts';
 
 /** The simulated time that restored objects get to appear. */
 const restoreTimeoutMs: Ms = 2 * minute;

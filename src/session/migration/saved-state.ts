@@ -9,6 +9,7 @@ import type { ObservedWorld } from './replay-engine.ts';
 import { selectFiles } from './recorded-files.ts';
 import { digestsOf } from './work-digests.ts';
 import { recordWorkloads, workloadsOf } from './workloads.ts';
+import { manifestOf } from './recorded-object.ts';
 
 /** The maximum number of recorded choices that were never typed. */
 const maxChoices = 400;
@@ -110,11 +111,3 @@ export const usersManifests = (engine: ObservedWorld): RecordedObject[] =>
     const cluster = engine.observer.cluster.clusterOf(object);
     return { ...manifestOf(object), ...(cluster && { cluster }) };
   });
-
-/** Returns an object as a manifest, without status and server-managed metadata. */
-export function manifestOf(object: ApiObject): ApiObject {
-  const { status: _status, ...rest } = object as ApiObject & { readonly status?: unknown };
-  const { name, namespace, labels, annotations } = object.metadata;
-  const metadata = { name, namespace, labels, annotations };
-  return JSON.parse(JSON.stringify({ ...rest, metadata })) as ApiObject;
-}

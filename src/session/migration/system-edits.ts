@@ -3,8 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { recordOf, type WriteRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
-import { nameOf } from './compare-states.ts';
-import { manifestOf } from './saved-state.ts';
+import { manifestOf, nameOf } from './recorded-object.ts';
 
 type Setup = Pick<WorldDefinition, 'openAt' | 'setup'>;
 

@@ -6,9 +6,10 @@ import type { Ms, RecordedChoices } from '../../kernel/index.ts';
 import type { WorkloadDifference } from '../../lib/session-difference.ts';
 import { findEngine } from '../../programs/docker/engine/engine.ts';
 import type { RecordedWorkloads, SavedState } from '../session-file.ts';
-import { nameOf, type StateDifference } from './compare-states.ts';
+import type { StateDifference } from './compare-states.ts';
 import { maskGeneratedValues } from '../../lib/output-digest.ts';
 import type { ObservedWorld } from './replay-engine.ts';
+import { nameOf } from './recorded-object.ts';
 
 /** A Pod, or a container of Docker on the laptop. */
 export interface Workload {

@@ -7,7 +7,7 @@ import { storeFiles } from '../../lib/import/stored-files.ts';
 import { type MoveReport, waitingObjectsFile } from '../../lib/new-cluster.ts';
 import type { Input, TimedInput } from '../../world/inputs/input.ts';
 import { HeadlessEngine, type HeadlessOptions } from '../headless-engine.ts';
-import { isUnchanged, nameOf } from '../migration/compare-states.ts';
+import { isUnchanged } from '../migration/compare-states.ts';
 import { selectFiles } from '../migration/recorded-files.ts';
 import { listsOf, restoreInputs } from '../migration/restore-inputs.ts';
 import { type RecordedFiles, type SessionFile, sessionHeader } from '../session-file.ts';
@@ -15,6 +15,7 @@ import { inputsOf, nextInputTime } from '../timeline-entry.ts';
 import { type OwnObject, OwnObjects } from './own-objects.ts';
 import { moveLimits, placeFiles } from './placed-files.ts';
 import { standInInputs } from './stand-in-inputs.ts';
+import { nameOf } from '../migration/recorded-object.ts';
 
 export interface MovedWork {
   readonly session: SessionFile;

@@ -4,10 +4,11 @@ import type { TraceEntry } from '../../kernel/index.ts';
 import { isObject } from '../../lib/json.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { recordOf } from '../../trace/records.ts';
-import { isDerived, manifestOf } from '../migration/saved-state.ts';
+import { isDerived } from '../migration/saved-state.ts';
 import { isSystemWrite } from '../migration/system-edits.ts';
 import type { RecordedObject } from '../session-file.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
+import { manifestOf } from '../migration/recorded-object.ts';
 
 export interface OwnObject {
   readonly manifest: RecordedObject;

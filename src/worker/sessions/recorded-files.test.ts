@@ -34,12 +34,14 @@ describe('a record', () => {
     echo 'set et' > .vimrc; printf '\xff\x00\x80' > /tmp/bytes; ln -s d/g link
     echo date > d/run; chmod 750 d/run; echo x > gone; rm gone
     ssh worker-1 'sudo mkdir -p /opt/a; echo b | sudo tee /opt/a/b; sudo chown 7:8 /opt/a/b'`;
+  const digests = { edits: [], files: [] };
   let session;
   beforeAll(() => void ({ session } = play('bare', script(work))));
 
   test('has the files of all folders and machines', () => {
     expect(session.record.end).toEqual({
       objects: [],
+      digests,
       files: {
         [`${home}/.vimrc`]: 'set et\n',
         [`${home}/d/g`]: 'a\na\na\n',
@@ -64,12 +66,12 @@ describe('a record', () => {
   ])('restores the %s that a command no longer gives', (_, command, path) => {
     const { engine, differences } = reopen(session, work.replace(command, 'false'));
     expect(differences).toEqual([{ what: 'reverted', object: `${home}/${path}` }]);
-    expect({ objects: [], ...selectFiles(engine) }).toEqual(session.record.end);
+    expect({ objects: [], digests, ...selectFiles(engine) }).toEqual(session.record.end);
   });
 
   test('restores folders, links, owners and bytes', () => {
     const { engine } = reopen(session, 'true');
-    expect({ objects: [], ...selectFiles(engine) }).toEqual(session.record.end);
+    expect({ objects: [], digests, ...selectFiles(engine) }).toEqual(session.record.end);
   });
 
   test('of an earlier release is compared by content only, and through links', () => {

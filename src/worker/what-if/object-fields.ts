@@ -2,10 +2,10 @@
 import type { ApiObject } from '../../api/object.ts';
 import { isList, isObject, type Json } from '../../lib/json.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
-import { nameOf } from '../../session/migration/compare-states.ts';
 import { isDerived } from '../../session/migration/saved-state.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { FieldDifference } from './comparison.ts';
+import { nameOf } from '../../session/migration/recorded-object.ts';
 
 /** Objects by kind and name, since their uids differ between branches. */
 export type ObjectSnapshot = ReadonlyMap<string, ApiObject>;
