@@ -37,7 +37,7 @@ const sql = (statement: string) => `kubectl exec deploy/db -- psql -U postgres -
 const table = sql('create table t (a text)');
 const scaleDns = 'kubectl -n kube-system scale deployment coredns --replicas=1';
 const taint = 'kubectl taint node control-plane a=b:PreferNoSchedule';
-const deleteRole = 'kubectl delete clusterrole system:heapster';
+const deleteConfig = 'kubectl -n kube-system delete configmap kubeadm-config';
 
 test.each([
   [write('/note'), 'true', 'file', 'pod/web:/note'],
@@ -58,13 +58,13 @@ test.each([
   [scaleDns, 'true', 'changed', 'Deployment kube-system/coredns'],
   ['true', scaleDns, 'changed', 'Deployment kube-system/coredns'],
   [taint, 'true', 'changed', 'Node control-plane'],
-  [deleteRole, 'true', 'changed', 'ClusterRole system:heapster'],
+  [deleteConfig, 'true', 'changed', 'ConfigMap kube-system/kubeadm-config'],
 ])('%s is compared with %s', (saved, replayed, what, object) => {
   expect(differencesBetween(saved, replayed)).toContainEqual({ what, object });
 });
 
 test('the same work at another time has no differences', () => {
-  const work = [write('/note', '$(date +%T)'), table, scaleDns, taint, deleteRole].join('\n');
+  const work = [write('/note', '$(date +%T)'), table, scaleDns, taint, deleteConfig].join('\n');
   expect(differencesBetween(work, `sleep 7; ${work}`)).toEqual([]);
 });
 

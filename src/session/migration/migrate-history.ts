@@ -77,7 +77,7 @@ export function* migrateHistory<Engine extends ReplayEngine>(
     ...(savedState.end?.leftOut
       ? [{ ...savedState.end.leftOut, what: 'unrecorded' } as const]
       : []),
-    ...(yield* unrestorableDifferences(driver, savedState, atSave)),
+    ...(yield* unrestorableDifferences(driver, savedState, atSave, states)),
     ...unrecordedDifferences(history, savedState),
   ];
   const workloads = lostWorkloads(savedState, atSave, restored?.after).filter(
@@ -90,17 +90,21 @@ export function* migrateHistory<Engine extends ReplayEngine>(
 /**
  * Compares the commands, and the work of which a saved state has no copy. A replay may be a little late, so
  * what seems to be lacking is looked for again after `maxLeadMs`.
+ * @param known the objects that differ. They explain the absence of their Pods.
  */
 function* unrestorableDifferences<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   savedState: SavedState,
   atSave: Observation,
+  known: readonly StateDifference[],
 ): Generator<Ms, SessionDifference[]> {
   const lackingIn = ({ digests, workloads }: Observation): StateDifference[] => [
     ...compareDigests(savedState.end?.digests, digests),
     ...missingWorkloads(savedState, workloads),
   ];
-  const lacking = lackingIn(atSave);
+  const lacking = lackingIn(atSave).filter(
+    ({ object }) => !known.some((each) => explains(each, object)),
+  );
   const commands = compareCommands(savedState, atSave.commands);
   if (lacking.length === 0 && !commands.some(({ what }) => what === 'unfinished')) return commands;
   const { at } = savedState.mark;
@@ -131,7 +135,9 @@ function lostWorkloads(
 function explains(difference: SessionDifference, workload: string): boolean {
   const object = 'object' in difference ? difference.object : undefined;
   if (object === undefined || difference.what !== 'missing') return object === workload;
-  return object === workload || workload.startsWith(`Pod ${object.split(' ')[1]}-`);
+  const stem = `Pod ${object.split(' ')[1]}`;
+  // A group's name has a star for each random part.
+  return object === workload || workload.startsWith(`${stem}-`) || workload.startsWith(`${stem}*`);
 }
 
 /** Leaves out what has just changed in the replay, because that may be a running command's work. */
