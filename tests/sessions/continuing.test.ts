@@ -131,3 +131,15 @@ test('a correction leaves the earlier command as it was, and applies to a new on
     'blog/values.yaml:0\nlater/values.yaml:1\n',
   );
 });
+
+test('several threads record the files in all containers, and the edits', async () => {
+  const { openAt: until } = worldByName('three-nodes');
+  const page = await open({ ...session, ...sessionHeader('three-nodes'), inputs: [], until }, 2);
+  await page.type(`kubectl run note --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`);
+  await page.harness.pass(4_000);
+  await page.type('kubectl exec note -- touch /note; kubectl label node worker-1 a=b');
+  expect(page.director.runner.host.engine.machines.has('worker-1')).toBe(false);
+  const { digests } = (await page.director.export()).record.end;
+  expect(digests.files.flat()).toContain('pod/note:/note');
+  expect(digests.edits.flat()).toContain('Node worker-1');
+});

@@ -1,6 +1,7 @@
 /** A saved state has no copy of some work. A replay that loses it must still say so. */
 import { expect, test } from 'vitest';
 import { minute, second } from '../../src/kernel/index.ts';
+import { revisions } from '../../src/lib/corrections.ts';
 import { HeadlessEngine } from '../../src/session/headless-engine.ts';
 import { sessionHeader } from '../../src/session/session-file.ts';
 import { withSavedState } from '../../src/worker/sessions/with-saved-state.ts';
@@ -70,4 +71,31 @@ test('the same work at another time has no differences', () => {
 
 test('a script that no longer ends is named', () => {
   expect(differencesBetween('true', 'sleep 600')).toMatchObject([{ what: 'unfinished' }]);
+});
+
+const typed = (text: string) => ({ type: 'line', terminal: 'console', text }) as const;
+
+test.each([
+  ['a line that no shell reads', [typed('sleep 600'), typed('touch a')], ['unfinished']],
+  ['a command that the learner left running', [typed('sleep 600')], []],
+  ['a command that runs in ssh', [typed('ssh worker-1'), typed('sleep 600')], []],
+  ["a lesson's setup", [{ type: 'script', run: 0, script: 'sleep 600' } as const], []],
+])('a saved state of 1.0.0, with %s', (_, entered, expected) => {
+  const inputs = entered.map((input, i) => ({ at: definition.openAt + (i + 1) * 5_000, input }));
+  const until = definition.openAt + minute;
+  const record = {
+    mark: { at: until, hash: '' },
+    revision: revisions['1.0.0'],
+    book: {},
+    failed: [],
+  };
+  const session = {
+    ...sessionHeader(definition.name),
+    seed: 1,
+    epoch: defaultEpoch,
+    inputs,
+    until,
+    record,
+  };
+  expect(openInLaterRelease(session).differences.map(({ what }) => what)).toEqual(expected);
 });

@@ -15,8 +15,9 @@ export function compareCommands(
     ({ at, input, hasFailed, isRunning, isUnread, output }, index): SessionDifference[] => {
       if (running.has(at)) return [];
       const command = describeCommand(input);
-      // Older saved states do not say what ran, but people seldom save during a script or type into a running program.
-      if (isRunning && (knowsRunning || isUnread || input.type === 'script'))
+      const isUsersScript = input.type === 'script' && input.run > 0;
+      // Older saved states do not say what ran, but people seldom save during their script or type into a running program.
+      if (isRunning && (knowsRunning || isUnread || isUsersScript))
         return [{ what: 'unfinished', command }];
       if (!isRunning && hasFailed !== failed.has(at))
         return [{ what: hasFailed ? 'fails' : 'succeeds', command }];
