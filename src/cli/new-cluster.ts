@@ -5,9 +5,9 @@ import { describeMove, englishMoveWords as words } from '../lib/new-cluster.ts';
 import { HeadlessEngine } from '../session/headless-engine.ts';
 import { moveWork } from '../session/new-cluster/move-work.ts';
 import type { SessionFile } from '../session/session-file.ts';
-import { finish } from '../worker/sessions/migrate-session.ts';
 import { descriptions } from './descriptions.ts';
 import { openSession, printList } from './open-session.ts';
+import { finish } from '../lib/work.ts';
 
 export function offerNewCluster({ book }: SessionFile): void {
   const rules = missingStartRules(revisionOf(book)).map((name) => words.rules[name]);

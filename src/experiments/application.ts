@@ -9,7 +9,7 @@ import type { Assumptions } from '../lib/assumptions.ts';
 import { type Obstacle, testLimits } from '../lib/experiments/report.ts';
 import type { VisitorTarget } from '../lib/traffic/visitors.ts';
 import { assumptionsOf } from '../trace/assumptions.ts';
-import type { ClusterCopy, Work } from './cluster-copy.ts';
+import type { ClusterCopy } from './cluster-copy.ts';
 import { pipeJson } from './commands.ts';
 import { type Entry, findEntries } from './entries.ts';
 import {
@@ -19,6 +19,7 @@ import {
   writeTestFile,
 } from './stored-data.ts';
 import { findWorkloads, type Workload } from './workloads.ts';
+import type { Work } from '../lib/work.ts';
 
 /** The start-up time of a stand-in that has none. No real program listens at once. */
 export const assumedStartSeconds = 5;
@@ -68,7 +69,7 @@ export function* waitWhileChanging(
   const stallMs = stallMsOf(copy, workloads);
   const seen = new Set<string>();
   let changedAt = copy.now;
-  yield* copy.waitUntil(() => {
+  yield* copy.user.waitUntil(() => {
     // A container in a crash loop returns to a state that it has had before.
     for (const { metadata, spec, status } of workloads.flatMap(({ pods }) => pods)) {
       const ready = status?.conditions?.filter((each) => each.status === 'True').length;
@@ -111,7 +112,7 @@ export function* findApplication(
     workloads.map((each) => [each, servingAssumptionsOf(copy, each)]),
   );
   const givenStartTime = yield* assumeStartTimes(copy, [...startingAssumptions.values()].flat());
-  yield* copy.wait(startMarginOf(copy, workloads));
+  yield* copy.user.wait(startMarginOf(copy, workloads));
   const { entries, failing } = yield* findEntries(copy, workloads, targets);
   if (entries.length === 0 && failing.length > 0)
     return obstacle('requests-fail', [...failing, ...unready]);

@@ -12,15 +12,14 @@ import type { ClusterState } from '../trace/cluster-state.ts';
 import { recordOf } from '../trace/records.ts';
 import { VisitorLog } from '../trace/visitor-log.ts';
 import type { Input, TimedInput, World } from '../world/index.ts';
+import type { Work } from '../lib/work.ts';
+import { ScriptedUser } from '../session/scripted-user.ts';
 
 /** A history that needs no more migration. */
 export type History = Pick<
   HeadlessOptions,
   'definition' | 'seed' | 'epoch' | 'inputs' | 'book' | 'descriptions'
 >;
-
-/** Work that yields after each slice of simulated time. */
-export type Work<Result = void> = Generator<void, Result>;
 
 export interface Visits {
   readonly target: VisitorTarget;
@@ -38,16 +37,18 @@ export class ClusterCopy {
   readonly added: TimedInput[] = [];
   /** The last version of every Pod, also of a deleted one, by uid. */
   readonly knownPods = new Map<string, Pod>();
-  /** The terminal's text since the last typed line. */
-  output = '';
+  readonly user = new ScriptedUser({
+    now: () => this.now,
+    enter: (input) => this.enter(input),
+    advance: () => this.playSlice(),
+    pollMs: sliceMs,
+  });
   onRequest: ((request: VisitorRequest) => void) | undefined;
   onPodChange: ((pod: Pod) => void) | undefined;
   private readonly engine: HeadlessEngine;
   private readonly entries: TimelineEntry[];
   private readonly book: History['book'];
   private readonly visitors: VisitorLog;
-  private readonly busyTerminals = new Set<string>();
-  private readonly exitCodes = new Map<string, number>();
   private terminal = terminalName(1);
 
   private constructor(history: History, until: Ms) {
@@ -65,11 +66,11 @@ export class ClusterCopy {
     const copy = new ClusterCopy(history, until);
     for (; copy.now < until; yield) copy.engine.advance(Math.min(until, copy.now + second));
     let number = 1;
-    while (copy.busyTerminals.has(terminalName(number))) number += 1;
+    while (!copy.user.terminal(terminalName(number)).isAtPrompt) number += 1;
     copy.terminal = terminalName(number);
     // A terminal that is not open yet shows its first prompt now, and not after the first line.
     copy.enter({ type: 'line', terminal: copy.terminal, text: '' });
-    yield* copy.wait(sliceMs);
+    yield* copy.user.wait(sliceMs);
     return copy;
   }
 
@@ -84,8 +85,9 @@ export class ClusterCopy {
     );
   }
 
-  get isAtPrompt(): boolean {
-    return !this.busyTerminals.has(this.terminal);
+  /** The terminal's text since the last typed line. */
+  get output(): string {
+    return this.user.terminal(this.terminal).output;
   }
 
   /** Adds an input, which the world gets with the next wait. */
@@ -97,40 +99,21 @@ export class ClusterCopy {
     }
   }
 
-  *wait(ms: Ms): Work {
-    const end = this.now + ms;
-    yield* this.waitUntil(() => this.now >= end, ms);
-  }
-
-  /** Returns whether the condition was met in time. */
-  *waitUntil(condition: () => boolean, limitMs: Ms): Work<boolean> {
-    for (const end = this.now + limitMs; !condition(); yield) {
-      if (this.now >= end) return false;
-      this.engine.advance(this.now + sliceMs);
-    }
-    return true;
-  }
-
   /** Types a line in the console, so that a user who opens the run sees it. */
-  type(text: string): void {
-    this.output = '';
-    this.busyTerminals.add(this.terminal);
-    this.enter({ type: 'line', terminal: this.terminal, text });
+  *type(text: string): Work {
+    yield* this.user.type(text, this.terminal);
   }
 
   /** Types a line, and returns whether it has succeeded. */
   *run(text: string): Work<boolean> {
-    this.type(text);
-    const hasEnded = yield* this.waitUntil(() => this.isAtPrompt, commandTimeoutMs);
+    const status = yield* this.user.run(text, commandTimeoutMs, this.terminal);
     yield* this.interrupt();
-    return hasEnded && this.exitCodes.get(this.terminal) === 0;
+    return status === 0;
   }
 
   /** Presses Ctrl+C if a command still runs. */
   *interrupt(): Work {
-    if (this.isAtPrompt) return;
-    this.enter({ type: 'interrupt', terminal: this.terminal });
-    yield* this.waitUntil(() => this.isAtPrompt, commandTimeoutMs);
+    yield* this.user.interrupt(commandTimeoutMs, this.terminal);
   }
 
   /** Sends visitors to these targets, and to no others. */
@@ -139,22 +122,23 @@ export class ClusterCopy {
     for (const { target } of this.visits)
       if (!ids.has(visitorStreamId(target))) this.enter({ type: 'visitors', to: target, rate: 0 });
     for (const { target, rate } of wanted) this.enter({ type: 'visitors', to: target, rate });
-    yield* this.wait(sliceMs);
+    yield* this.user.wait(sliceMs);
+  }
+
+  private *playSlice(): Work {
+    this.engine.advance(this.now + sliceMs);
+    yield;
   }
 
   private handleEntry(entry: TraceEntry): void {
     this.ownObjects.handleEntry(entry);
     const request = this.visitors.take(entry);
     if (request !== undefined) this.onRequest?.(request);
-    const { type, terminal, text } = entry.record;
-    if (type === 'terminal' && terminal === this.terminal) this.output += String(text);
+    this.user.handleEntry(entry);
     const record = recordOf(entry);
     if (record?.type === 'write' && record.object.kind === 'Pod') {
       this.knownPods.set(record.object.metadata.uid, record.object as Pod);
       this.onPodChange?.(record.object as Pod);
     }
-    if (record?.type !== 'prompt') return;
-    this.busyTerminals[record.isAtPrompt ? 'delete' : 'add'](record.terminal);
-    this.exitCodes.set(record.terminal, record.last.status);
   }
 }

@@ -15,9 +15,10 @@ import {
 } from '../lib/traffic/visitors.ts';
 import { assumptionsOf } from '../trace/assumptions.ts';
 import { isIngressController, isTraefik } from '../trace/ingress-controller.ts';
-import type { ClusterCopy, Visits, Work } from './cluster-copy.ts';
+import type { ClusterCopy, Visits } from './cluster-copy.ts';
 import { isDatabasePort } from './stored-data.ts';
 import type { Workload } from './workloads.ts';
+import type { Work } from '../lib/work.ts';
 
 /** A Service that an entry's requests reach. */
 export interface ReachedService {
@@ -237,9 +238,9 @@ function* sendRequests(copy: ClusterCopy, candidates: readonly Visits[]): Work<T
   const start = copy.now;
   copy.onRequest = (request) => void (request.sentAt > start && requests.push(request));
   yield* copy.setVisits(candidates.map(({ target }) => ({ target, rate: trialRate })));
-  yield* copy.wait(4 * second);
+  yield* copy.user.wait(4 * second);
   yield* copy.setVisits([]);
-  yield* copy.wait(visitorTimeoutMs);
+  yield* copy.user.wait(visitorTimeoutMs);
   copy.onRequest = undefined;
   return candidates.map((visits) => ({
     visits,

@@ -8,11 +8,12 @@ import { shellLine } from '../lib/shell-word.ts';
 import { defaultVisitorRate, visitorTimeoutMs } from '../lib/traffic/visitors.ts';
 import { type Application, startMarginOf, waitWhileChanging } from './application.ts';
 import { type Blame, type Disturbance, pinningField } from './blame.ts';
-import type { Visits, Work } from './cluster-copy.ts';
+import type { Visits } from './cluster-copy.ts';
 import { kubectl, resourceOf } from './commands.ts';
 import { reaches, shareRate } from './entries.ts';
 import { Trial } from './trial.ts';
 import type { Workload } from './workloads.ts';
+import type { Work } from '../lib/work.ts';
 
 /** How long an outage is watched if nothing will end it. */
 const outageMs: Ms = 10 * second;
@@ -89,7 +90,7 @@ function* rollOut(trial: Trial, { workloads }: Disturbance): Work {
   for (let round = 1; round <= rounds; round++) {
     yield* copy.run(kubectl(name.namespace, 'rollout', 'restart', resourceOf(name)));
     if (!(yield* awaitReplacement(trial, workload, 'rollout'))) break;
-    yield* copy.wait(visitorTimeoutMs + second);
+    yield* copy.user.wait(visitorTimeoutMs + second);
     if (trial.failed > 0 || trial.sent === 0) break;
   }
   yield* trial.stopVisitors();
@@ -146,10 +147,10 @@ function* drain(trial: Trial, { workloads, nodes }: Disturbance): Work {
   yield* trial.writeData();
   yield* trial.sendVisitors(visitsFor(application, workloads));
   if (nodes.length > 1) yield* copy.run(shellLine(['kubectl', 'cordon', ...nodes]));
-  copy.type(
+  yield* copy.type(
     nodes.length > 1 ? `( ${nodes.map(command).join(' & ')}; wait )` : command(nodes[0] ?? ''),
   );
-  yield* copy.wait(2 * second);
+  yield* copy.user.wait(2 * second);
   // With two nodes gone, a budget may rightly stop the drain.
   yield* trial.waitFor(() =>
     workloads.every(
@@ -183,13 +184,13 @@ function* loseNodes(trial: Trial, { workloads, nodes }: Disturbance): Work {
   yield* trial.sendVisitors(visitsFor(trial.application, workloads));
   for (const machine of nodes) copy.enter({ type: 'fault', fault: { do: 'power-off', machine } });
   yield* trial.waitFor(() => readyCount() === 0);
-  yield* copy.wait(outageMs);
-  yield* copy.waitUntil(() => trial.hasOnlyOutages, minute);
+  yield* copy.user.wait(outageMs);
+  yield* copy.user.waitUntil(() => trial.hasOnlyOutages, minute);
   yield* trial.stopVisitors(0);
   for (const machine of nodes) copy.enter({ type: 'fault', fault: { do: 'power-on', machine } });
-  yield* copy.waitUntil(() => readyCount() === nodes.length, 3 * minute);
+  yield* copy.user.waitUntil(() => readyCount() === nodes.length, 3 * minute);
   // The cluster's DNS and Ingress controller start again too.
-  yield* copy.wait(30 * second);
+  yield* copy.user.wait(30 * second);
 }
 
 /** Returns the message of a condition that keeps a workload's autoscaler from adding Pods. */
@@ -208,14 +209,14 @@ function* tripleLoad(trial: Trial): Work {
   yield* copy.setVisits(
     usual.map(({ target, rate }) => ({ target, rate: Math.round(30 * rate) / 10 })),
   );
-  yield* copy.wait(loadMs);
+  yield* copy.user.wait(loadMs);
   const isDecided = ({ autoscaler }: Workload): boolean =>
     autoscaler === undefined ||
     (trial.isQuiet &&
       autoscaler.status?.conditions?.some(
         (each) => each.type === 'ScalingActive' && each.status === 'True',
       )) === true;
-  yield* copy.waitUntil(
+  yield* copy.user.waitUntil(
     () => workloads.every((each) => isDecided(each) || scalingProblemOf(each) !== undefined),
     scalingMs,
   );
@@ -249,6 +250,6 @@ export function* perform(
 export function* recover({ copy, workloads }: Application): Work<boolean> {
   if (workloads.some(({ current }) => current === undefined)) return false;
   const isSettled = yield* waitWhileChanging(copy, workloads);
-  if (isSettled) yield* copy.wait(startMarginOf(copy, workloads));
+  if (isSettled) yield* copy.user.wait(startMarginOf(copy, workloads));
   return isSettled;
 }

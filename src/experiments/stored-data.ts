@@ -5,9 +5,10 @@ import { normalizePath } from '../host/files/file-paths.ts';
 import type { Image } from '../host/runtime/image.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
 import { shellWord } from '../lib/shell-word.ts';
-import type { ClusterCopy, Work } from './cluster-copy.ts';
+import type { ClusterCopy } from './cluster-copy.ts';
 import { execIn } from './commands.ts';
 import type { Workload } from './workloads.ts';
+import type { Work } from '../lib/work.ts';
 
 export interface DataDirectory {
   readonly container: string;

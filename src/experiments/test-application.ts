@@ -12,7 +12,7 @@ import {
 import type { VisitorTarget } from '../lib/traffic/visitors.ts';
 import type { TimedInput } from '../world/index.ts';
 import { type Application, findApplication } from './application.ts';
-import { ClusterCopy, type History, type Work } from './cluster-copy.ts';
+import { ClusterCopy, type History } from './cluster-copy.ts';
 import { reaches } from './entries.ts';
 import { Findings } from './findings.ts';
 import { perform, recover } from './perform.ts';
@@ -20,6 +20,7 @@ import { planExperiments, type PlannedExperiment, reasonToSkip, workloadsOn } fr
 import { kindsOf, type ProposedRemedy, proposeRemedy } from './remedies.ts';
 import type { Trial } from './trial.ts';
 import { idOf, type Workload } from './workloads.ts';
+import type { Work } from '../lib/work.ts';
 
 export type { History };
 

@@ -5,10 +5,11 @@ import { visitorStreamId } from '../lib/traffic/visitor-input.ts';
 import { type VisitorRequest, visitorTimeoutMs } from '../lib/traffic/visitors.ts';
 import { type Application, startMarginOf, waitWhileChanging } from './application.ts';
 import { type Blame, Blamer, type Disturbance } from './blame.ts';
-import type { Visits, Work } from './cluster-copy.ts';
+import type { Visits } from './cluster-copy.ts';
 import type { Entry, ReachedService } from './entries.ts';
 import { type DataDirectory, findLostFile, writeTestFile } from './stored-data.ts';
 import type { Workload } from './workloads.ts';
+import type { Work } from '../lib/work.ts';
 
 export interface TrialLoss {
   readonly blame: Blame;
@@ -118,7 +119,7 @@ export class Trial {
     copy.onPodChange = (pod) => this.blamer.watch(pod);
     yield* copy.setVisits(visits);
     // The chart shows served requests before the first failure.
-    yield* copy.wait(2 * second);
+    yield* copy.user.wait(2 * second);
   }
 
   /** Waits for a condition while the disturbed Pods change. Returns whether it was met. */
@@ -129,8 +130,8 @@ export class Trial {
   /** Lets the visitors go on until they are served again, or for at most this time. */
   *stopVisitors(limitMs = startMarginOf(this.application.copy, this.disturbance.workloads)): Work {
     const { copy } = this.application;
-    yield* copy.wait(Math.min(limitMs, quietMs));
-    yield* copy.waitUntil(() => this.isQuiet, limitMs);
+    yield* copy.user.wait(Math.min(limitMs, quietMs));
+    yield* copy.user.waitUntil(() => this.isQuiet, limitMs);
     this.endedAt = copy.now;
     copy.onRequest = copy.onPodChange = undefined;
     yield* copy.setVisits([]);

@@ -5,6 +5,9 @@ import type { PacedWorld } from '../cli/paced-world.ts';
 import { type Ms, roundTime } from '../kernel/index.ts';
 import { exceededLimit, maxPlayedMs, maxYears } from '../session/session-limits.ts';
 import type { World } from '../world/index.ts';
+import type { Work } from '../lib/work.ts';
+import { waitUntil } from '../session/scripted-user.ts';
+import { finishAsync } from '../cli/finish-async.ts';
 
 /** Simulated ms between checks of a condition. */
 const sliceMs = 5;
@@ -34,19 +37,32 @@ export class Clock {
   /** Waits for at most `ms`. A served world keeps its speed, so that real clients can react in time. */
   async waitFor(isDone: () => boolean, ms: Ms): Promise<void> {
     const until = Math.min(this.world.now + roundTime(ms), maxPlayedMs);
-    if (!this.paced?.speed) return await this.runAtFullSpeed(until, isDone);
-    while (!isDone() && this.world.now < until) await setTimeout(pollMs);
+    if (!this.paced?.speed) await this.runAtFullSpeed(until, isDone);
+    else
+      await this.drive(until, isDone, function* () {
+        yield setTimeout(pollMs);
+      });
   }
 
   private async runAtFullSpeed(until: Ms, isDone: () => boolean): Promise<void> {
     const { world } = this;
-    const continues = (): boolean => !isDone() && world.now < until;
-    while (continues()) {
-      const pauseAt = performance.now() + budgetMs;
-      while (continues() && performance.now() < pauseAt)
-        world.runUntil(Math.min(until, world.now + sliceMs));
+    const pause = async (): Promise<void> => {
       this.paced?.setAnchor();
       await setImmediate();
-    }
+    };
+    let pauseAt = performance.now() + budgetMs;
+    await this.drive(until, isDone, function* (ms) {
+      world.runUntil(world.now + ms);
+      if (performance.now() < pauseAt) return;
+      yield pause();
+      pauseAt = performance.now() + budgetMs;
+    });
+    await pause();
+  }
+
+  private async drive(until: Ms, isDone: () => boolean, advance: (ms: Ms) => Work): Promise<void> {
+    const { world } = this;
+    const time = { now: () => world.now, advance, pollMs: sliceMs };
+    await finishAsync(waitUntil(time, isDone, until - world.now));
   }
 }

@@ -1,17 +1,19 @@
-/**
- * A scripted user of a fresh cluster: types commands, waits for the prompt, and reads the output.
- */
+/** A fresh cluster with a scripted user, for code that need not pause: tests and `lesson check`. */
 import type { Descriptions } from '../api/open-api.ts';
 import type { VisitRequest } from '../programs/browser/browser.ts';
-import { type PageResponse, visitOf, type VisitRecord } from '../programs/browser/record.ts';
+import type { PageResponse } from '../programs/browser/record.ts';
 import type { RecordedChoices, TraceSink } from '../kernel/index.ts';
 import { parseFault } from '../world/inputs/parse-fault.ts';
-import { type Input, type TimedInput, World, worldByName } from '../world/index.ts';
+import { type Input, mainTerminal, type TimedInput, World, worldByName } from '../world/index.ts';
 import { commandTimeoutMs, parseInterruption, stayingCommand } from './interruption.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
+import { finish } from '../lib/work.ts';
+import { ScriptedUser } from './scripted-user.ts';
 
 /** Appended to the output of a command that did not return to the prompt. */
 export const stillRunning = '(still running)\n';
+
+const pollMs = 20;
 
 /** Matches a shell prompt, at the start of a line or after output without a final newline. */
 const prompt =
@@ -34,9 +36,15 @@ export class Player {
   readonly world: World;
   /** All inputs entered so far. */
   readonly inputs: TimedInput[] = [];
-  private readonly printed = new Map<string, string>();
-  private readonly prompts = new Map<string, boolean>();
-  private lastVisit: VisitRecord | undefined;
+  private readonly user = new ScriptedUser({
+    now: () => this.world.now,
+    enter: (input) => {
+      this.plan({ at: this.world.now, input });
+      this.advance(0);
+    },
+    advance: (ms) => this.advance(ms),
+    pollMs,
+  });
 
   constructor({ world: name, sink, ...options }: PlayerOptions) {
     const definition = worldByName(name);
@@ -46,20 +54,12 @@ export class Player {
       definition,
       logsTransitions: false,
       sink: (entry) => {
-        const { type, terminal, text } = entry.record as unknown as Record<string, string>;
-        if (terminal !== undefined) {
-          if (type === 'terminal') {
-            this.printed.set(terminal, (this.printed.get(terminal) ?? '') + text);
-          } else if (type === 'prompt') {
-            this.prompts.set(terminal, entry.record['isAtPrompt'] === true);
-          }
-        }
-        this.lastVisit = visitOf(entry) ?? this.lastVisit;
+        this.user.handleEntry(entry);
         sink?.(entry);
       },
     });
     this.world.runUntil(definition.openAt);
-    this.printed.clear();
+    this.takeOutput(mainTerminal);
   }
 
   /** Schedules an input, now or later. */
@@ -79,19 +79,19 @@ export class Player {
    * @param timeoutMs the simulated ms after which the command is left running.
    */
   command(terminal: string, typed: string, timeoutMs = commandTimeoutMs): string {
-    const { world } = this;
+    const { world, user } = this;
     const staying = stayingCommand(typed);
     const { text, afterMs } = parseInterruption(staying ?? typed);
     // Output of background jobs in the meantime comes before the command's.
     this.advance(1000);
     const before = this.takeOutput(terminal);
-    this.plan({ at: world.now, input: { type: 'line', terminal, text } });
+    finish(user.type(text, terminal));
     if (staying !== undefined) return before + this.readResponse(terminal);
     if (afterMs !== undefined) {
       const at = world.now + afterMs;
       this.plan({ at, input: { type: 'interrupt', terminal } });
     }
-    const end = this.untilPrompt(terminal, timeoutMs);
+    const end = finish(user.waitForPrompt(timeoutMs, terminal)) === undefined ? stillRunning : '';
     const output = this.takeOutput(terminal);
     const echoEnd = output.indexOf('\n') + 1;
     return `${before}${output.slice(echoEnd)}${end}`;
@@ -128,14 +128,14 @@ export class Player {
   visit(url: string, more: Omit<VisitRequest, 'url'> = {}): string {
     this.enter({ type: 'visit', ...more, url });
     this.advance(1000);
-    const visit = this.lastVisit;
+    const { visit } = this.user;
     if (visit?.state === 'loaded') return visit.page.body;
     return visit?.state === 'failed' ? visit.problem : stillRunning;
   }
 
   /** The page that the laptop's browser shows, if it has loaded. */
   get page(): PageResponse | undefined {
-    return this.lastVisit?.state === 'loaded' ? this.lastVisit.page : undefined;
+    return this.user.page;
   }
 
   enter(input: Input): void {
@@ -143,21 +143,10 @@ export class Player {
     this.advance(1);
   }
 
-  private untilPrompt(terminal: string, timeoutMs: number): string {
-    const { world } = this;
-    const latest = world.now + timeoutMs;
-    this.prompts.set(terminal, false);
-    world.runUntil(world.now);
-    while (this.prompts.get(terminal) !== true) {
-      if (world.now >= latest) return stillRunning;
-      world.runUntil(world.now + 20);
-    }
-    return '';
-  }
-
   private takeOutput(terminal: string): string {
-    const text = this.printed.get(terminal) ?? '';
-    this.printed.set(terminal, '');
+    const state = this.user.terminal(terminal);
+    const text = state.output;
+    state.output = '';
     return text.replace(prompt, '');
   }
 }

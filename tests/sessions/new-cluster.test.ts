@@ -3,9 +3,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { currentRevision, revisionKey, revisionOf, revisions } from '../../src/lib/corrections.ts';
 import { moveWork } from '../../src/session/new-cluster/move-work.ts';
 import { readSession } from '../../src/session/session-file.ts';
-import { finish } from '../../src/worker/sessions/migrate-session.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { continueSession } from './continue-session.ts';
+import { finish } from '../../src/lib/work.ts';
 
 function move(world: string, script: string) {
   const definition = worldByName(world);

@@ -11,7 +11,7 @@ import { WebSocket } from 'ws';
 import { parse } from 'yaml';
 import { durationMs } from '../../src/session/player.ts';
 import type { PageMessage, ServedMessage } from '../../src/worker/protocol.ts';
-import { SimulatedUser } from './simulated-user.ts';
+import { ScenarioPlayer } from './scenario-player.ts';
 import type { Step, Scenario } from './scenario.ts';
 
 /** Simulated ms per real ms. */
@@ -69,12 +69,12 @@ function urlIn(output: string, what: string): string {
 }
 
 /** Returns a simulated user who sends the page's messages over the socket. */
-async function connectUser(socket: WebSocket): Promise<SimulatedUser> {
+async function connectUser(socket: WebSocket): Promise<ScenarioPlayer> {
   let calls = 0;
   const send = (message: PageMessage) => socket.send(JSON.stringify(message));
   const call = async (method: 'act' | 'seek', given: unknown) =>
     send({ id: (calls += 1), call: method, with: [given] });
-  const user = new SimulatedUser({
+  const user = new ScenarioPlayer({
     director: { act: (input) => call('act', input), seek: (at) => call('seek', at) },
     pass: (ms) => setTimeout(ms / speed),
   });
@@ -93,7 +93,7 @@ const request = /^(GET|POST|PUT|PATCH|DELETE) (\S+)(?: {2}# \^C after (\w+))?$/;
 
 const isRequest = ({ line }: Step): boolean => /^[A-Z]+ \//.test(line);
 
-async function sendRequest(server: string, step: Step, user: SimulatedUser): Promise<void> {
+async function sendRequest(server: string, step: Step, user: ScenarioPlayer): Promise<void> {
   const line = user.fillPatterns(step.line);
   const [, method = '', path = '', after] = request.exec(line) ?? [];
   const body = step.text === '' ? null : JSON.stringify(parse(user.fillPatterns(step.text)));

@@ -8,7 +8,6 @@ import {
 import type { Deployment, Pod, Secret } from '../../api/types.gen.ts';
 import { minute, type Ms, second, type TraceEntry } from '../../kernel/index.ts';
 import type { ClusterFeatures } from '../../lib/deployables/fit.ts';
-import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { assumptionsOf } from '../../trace/assumptions.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { ConsoleNotes } from '../../trace/console-notes.ts';
@@ -16,6 +15,8 @@ import { findPlaceholders, type Placeholder } from '../../trace/placeholders.ts'
 import { recordOf } from '../../trace/records.ts';
 import type { ScriptWorld } from '../script-world.ts';
 import { type ClassSubstitute, findClassSubstitutes } from './storage-classes.ts';
+import { finish } from '../../lib/work.ts';
+import { ScriptedUser } from '../../session/scripted-user.ts';
 
 export const maxWaitMinutes = 15;
 /** Without progress for this long, beyond the Pods' own delays, an application is stuck. */
@@ -23,7 +24,6 @@ const patienceMs: Ms = 90 * second;
 /** The time for a provisioner that the application has brought. */
 const provisioningMs: Ms = 30 * second;
 const sliceMs: Ms = 100;
-const terminal = terminalName(1);
 
 export interface CommandResult {
   /** Undefined if the command did not end in time. */
@@ -37,8 +37,12 @@ export class Deployer {
   /** Every version of the Secrets that were written. */
   readonly secrets: Secret[] = [];
   private readonly played: ScriptWorld;
-  private output = '';
-  private code: number | undefined;
+  private readonly user = new ScriptedUser({
+    now: () => this.played.world.now,
+    enter: (input) => this.played.enter(input),
+    advance: (ms) => this.played.advance(ms),
+    pollMs: sliceMs,
+  });
 
   constructor(played: ScriptWorld) {
     this.played = played;
@@ -56,19 +60,13 @@ export class Deployer {
       this.secrets.push(record.object as Secret);
     // The report says what stand-ins are, and names each assumption that matters.
     if (!/stand-?in/i.test(String(fields['id']))) this.notes.take(entry);
-    if (fields['terminal'] !== terminal) return;
-    if (fields.type === 'terminal') this.output += String(fields['text']);
-    if (record?.type === 'prompt' && record.isAtPrompt) this.code = record.last.status;
+    this.user.handleEntry(entry);
   }
 
   run(command: string): CommandResult {
-    const { played } = this;
-    [this.output, this.code] = ['', undefined];
-    played.enter({ type: 'line', terminal, text: command });
-    const end = played.world.now + maxWaitMinutes * minute;
-    while (this.code === undefined && played.world.now < end) played.advance(sliceMs);
+    const code = finish(this.user.run(command, maxWaitMinutes * minute));
     // The first line is the command's echo, and the last one is the next prompt.
-    return { code: this.code, output: this.output.split('\n').slice(1, -1).join('\n') };
+    return { code, output: this.user.terminal().output.split('\n').slice(1, -1).join('\n') };
   }
 
   /** Runs until the application is ready or stuck. Yields what its Pods wait for and Kubarium can supply, each once. */

@@ -31,6 +31,8 @@ import { visitorsInput } from '../visitors-action.ts';
 import { visitorStreamId } from '../../lib/traffic/visitor-input.ts';
 import { runTrials } from '../trial/run-trials.ts';
 import { bookOfLesson } from '../lesson-world.ts';
+import { finish } from '../../lib/work.ts';
+import { waitUntil, type WorldTime } from '../../session/scripted-user.ts';
 
 /** Simulated ms between two checks of a condition. */
 const pollMs = 100;
@@ -71,6 +73,15 @@ export class Learner {
   private readonly player: Player;
   private readonly cluster = new ClusterState();
   private readonly evaluator: LessonEvaluator;
+  /** Between commands, the lesson's faults and requests arrive. */
+  private readonly time: WorldTime = {
+    now: () => this.now,
+    advance: (ms) => {
+      this.player.advance(ms);
+      this.catchUp();
+    },
+    pollMs,
+  };
   private terminal = mainTerminal;
   private terminals = 0;
   /** The step whose setup ran last. Attempts are restored to the state after it. */
@@ -301,13 +312,7 @@ export class Learner {
 
   /** Runs until a condition is true or `ms` have passed. Returns whether it became true. */
   until(condition: () => boolean, ms: Ms): boolean {
-    const end = this.now + ms;
-    while (!condition()) {
-      if (this.now >= end) return false;
-      this.player.advance(Math.min(pollMs, end - this.now));
-      this.catchUp();
-    }
-    return true;
+    return finish(waitUntil(this.time, condition, ms));
   }
 
   /** Runs until the cluster has settled. */

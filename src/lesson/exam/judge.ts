@@ -18,6 +18,8 @@ import { RequestJudge } from './request-judge.ts';
 import { revisionOf, startedWith } from '../../lib/corrections.ts';
 import type { Relapse } from '../review/review.ts';
 import { probeThresholdMs, replacePods } from '../review/trials.ts';
+import { finish } from '../../lib/work.ts';
+import { ScriptedUser } from '../../session/scripted-user.ts';
 
 /** A state counts once it has lasted this long, so a crashing Pod is not ready by chance. */
 const stableMs: Ms = 5_000;
@@ -100,7 +102,9 @@ export class TaskJudge {
   private confirmMs = minConfirmMs;
   /** The workloads whose new Pods did not become ready. Undefined unless the Pods were replaced. */
   notReplaced: readonly Relapse[] | undefined;
-  private running = { run: firstRun, output: '', code: undefined as number | undefined };
+  private lastRun = firstRun;
+  /** Runs the goals' commands, once the task is handed in. */
+  private user: ScriptedUser | undefined;
 
   /** @param edition that of the session's `begin` move. */
   constructor(task: Task, edition: number | undefined) {
@@ -110,16 +114,14 @@ export class TaskJudge {
   }
 
   handleEntry(entry: TraceEntry): void {
-    const { at, record } = entry;
+    const { at } = entry;
     this.progress.advanceTo(at);
     this.cluster.apply(entry);
     this.recovery.handleEntry(entry);
     this.progress.handleEntry(entry);
     this.requests.handleEntry(entry);
     this.observe(at);
-    if (record['run'] !== this.running.run) return;
-    if (record.type === 'output') this.running.output += String(record['text']);
-    else if (record.type === 'ran') this.running.code = Number(record['code']);
+    this.user?.handleEntry(entry);
   }
 
   /** Marks the end of the setup. */
@@ -365,13 +367,15 @@ export class TaskJudge {
   }
 
   private runScript(text: string, world: World, limitMs: Ms): { code: number; output: string } {
-    const run = this.running.run + 1;
-    const running = (this.running = { run, output: '', code: undefined as number | undefined });
-    const end = world.now + limitMs;
+    this.user = new ScriptedUser({
+      now: () => world.now,
+      enter: (input) => world.enter({ at: world.now + 1, input }),
+      advance: (ms) => world.runUntil(world.now + ms),
+      pollMs,
+    });
     const script = judgeScript(text, this.task.conditions);
-    world.enter({ at: world.now + 1, input: { type: 'script', run, script } });
-    while (running.code === undefined && world.now < end) world.runUntil(world.now + pollMs);
-    return { code: running.code ?? timedOut, output: running.output.trim() };
+    const { code, output } = finish(this.user.runScript(++this.lastRun, script, limitMs));
+    return { code: code ?? timedOut, output: output.trim() };
   }
 
   private scoreCommand(id: string, test: CommandTest, world: World, handedInAt: Ms): GoalScore {

@@ -3,13 +3,14 @@ import { expect, test } from 'vitest';
 import { descriptions } from '../../cli/descriptions.ts';
 import { ScriptWorld } from '../../cli/script-world.ts';
 import type { FileChoice } from '../../lib/import/shared-files.ts';
-import { finish, restoreSession } from '../../worker/sessions/migrate-session.ts';
+import { restoreSession } from '../../worker/sessions/migrate-session.ts';
 import { withSavedState } from '../../worker/sessions/with-saved-state.ts';
 import { worldByName } from '../../world/definition.ts';
 import { HeadlessEngine } from '../headless-engine.ts';
 import { moveWork } from '../new-cluster/move-work.ts';
 import type { SessionFile } from '../session-file.ts';
 import { leaveOutFiles } from './leave-out-files.ts';
+import { finish } from '../../lib/work.ts';
 
 const definition = worldByName('one-node@1.37')!;
 const settings = '{apiVersion: v1, kind: ConfigMap, metadata: {name: settings}}';

@@ -6,19 +6,24 @@ import { type WorldDefinition, worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
 import { builders } from './index.ts';
 import { queryDiagram } from './query.ts';
+import { finish } from '../../lib/work.ts';
+import { ScriptedUser } from '../../session/scripted-user.ts';
 
 export class DiagramHarness {
   readonly engine: InlineEngine;
   private readonly inputs: TimelineEntry[] = [];
-  private prompts = 0;
+  private readonly user = new ScriptedUser({
+    now: () => this.engine.now,
+    enter: (input) => void this.inputs.push({ at: this.engine.now + 1, input }),
+    advance: (ms) => this.advance(ms),
+    pollMs: 250,
+  });
 
   constructor(world = 'three-nodes') {
     const definition = worldByName(world) as WorldDefinition;
     const { inputs } = this;
     this.engine = new InlineEngine({ definition, seed: 1, epoch: Date.UTC(2026, 0, 5), inputs });
-    this.engine.onEntry = ({ record }) => {
-      if (record.type === 'prompt' && record['isAtPrompt'] === true) this.prompts += 1;
-    };
+    this.engine.onEntry = (entry) => this.user.handleEntry(entry);
     this.advance(definition.openAt);
   }
 
@@ -28,23 +33,14 @@ export class DiagramHarness {
 
   /** Types command lines on the console, and waits for the prompt after each. */
   run(...lines: readonly string[]): void {
-    for (const line of lines) {
-      const { prompts, engine } = this;
-      const end = engine.now + 300_000;
-      this.inputs.push({
-        at: engine.now + 1,
-        input: { type: 'line', terminal: 'console', text: line },
-      });
-      while (this.prompts === prompts) {
-        if (engine.now > end) throw new Error(`"${line}" did not finish`);
-        this.advance(250);
-      }
-    }
+    for (const line of lines)
+      if (finish(this.user.run(line, 300_000)) === undefined)
+        throw new Error(`"${line}" did not finish`);
   }
 
   /** Gives the world an input, such as a fault or a visit in the browser. */
   give(input: Input): void {
-    this.inputs.push({ at: this.engine.now + 1, input });
+    finish(this.user.enter(input));
     this.advance(1_000);
   }
 

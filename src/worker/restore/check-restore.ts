@@ -16,11 +16,11 @@ import { homeFilesOf, readFileAt } from '../../views/queries/console-queries.ts'
 import { type Input, worldByName } from '../../world/index.ts';
 import { unlimited } from '../engine.ts';
 import { Timeline } from '../playback/timeline.ts';
-import { finish } from '../sessions/migrate-session.ts';
 import { EarnedSteps, replayAttempt } from './earned-steps.ts';
 import { inCopyFolder } from '../../lib/copy-folders.ts';
 import { type PlayContext, SolutionPlayer } from './solution-player.ts';
 import { buildWorkingCluster, playSteps } from './working-cluster.ts';
+import { finish } from '../../lib/work.ts';
 
 export function checkRestore(
   source: LessonSource,
@@ -141,11 +141,11 @@ function deleteObjects(player: SolutionPlayer): void {
   const client = {
     world: engine.world,
     state: engine.observer.cluster,
-    enter: (input: Input): void => finish(player.enter(input)),
+    enter: (input: Input): void => finish(player.user.enter(input)),
   };
   for (const object of usersManifests(engine))
     adminRequests(client, object.cluster)('DELETE', object, undefined);
-  finish(player.wait(1_000));
+  finish(player.user.wait(1_000));
 }
 
 /** Overwrites the visible files of the home folder, and adds one. Returns them. */
@@ -157,7 +157,7 @@ function damageFiles(player: SolutionPlayer, { id }: Step): readonly HomeFile[] 
     path,
     text: `[damaged in ${id}\n`,
   }));
-  finish(player.enter({ type: 'files', files }));
+  finish(player.user.enter({ type: 'files', files }));
   return files;
 }
 

@@ -13,9 +13,10 @@ import type { RestoreMove, SessionFile } from '../../session/session-file.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import { Timeline } from '../playback/timeline.ts';
 import { inlineDriver } from '../sessions/inline-driver.ts';
-import type { PlayContext, Sliced } from './solution-player.ts';
+import type { PlayContext } from './solution-player.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 import { pinRevisions } from '../../session/session-revision.ts';
+import type { Work } from '../../lib/work.ts';
 
 /** The moves that a mark reads. */
 const markedMoves: ReadonlySet<LessonMove['do']> = new Set(['begin', 'answer', 'quiz']);
@@ -45,7 +46,7 @@ export class EarnedSteps {
   }
 
   /** Returns the steps that a branch's earlier attempts solve. Each attempt is replayed once. */
-  *verify(entries: readonly TimelineEntry[], context: PlayContext): Sliced<readonly string[]> {
+  *verify(entries: readonly TimelineEntry[], context: PlayContext): Work<readonly string[]> {
     const earned: string[] = [];
     const restore = restoreOf(entries);
     for (const attempt of restore?.move.attempts ?? []) {
@@ -84,7 +85,7 @@ function attemptOf(session: SessionFile, { id, steps }: LessonView): SessionFile
 export function* replayAttempt(
   attempt: SessionFile,
   { lesson, descriptions, limits }: PlayContext,
-): Sliced<readonly string[]> {
+): Work<readonly string[]> {
   if (attempt.lesson?.id !== lesson.id || !isInLessonWorld(attempt, lesson.world)) return [];
   const timeline = Timeline.fromSession(pinRevisions(shiftToCurrentOpening(attempt)));
   timeline.lesson = lesson;

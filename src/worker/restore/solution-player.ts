@@ -21,9 +21,7 @@ import {
   pauseBefore,
 } from '../../lesson/solution-limits.ts';
 import { parseTerminalComment, terminalName } from '../../lib/terminal/terminal-name.ts';
-import { type PageResponse, visitOf } from '../../programs/browser/record.ts';
 import { parseInterruption, stayingCommand } from '../../session/interruption.ts';
-import { type Input, mainTerminal } from '../../world/index.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import { type AdvanceLimits, InlineEngine } from '../engine.ts';
 import {
@@ -37,9 +35,8 @@ import { Timeline } from '../playback/timeline.ts';
 import { Learner } from '../../lesson/check/learner.ts';
 import { runTrials } from '../../lesson/trial/run-trials.ts';
 import { bookOfLesson } from '../../lesson/lesson-world.ts';
-
-/** Work that yields whenever a slice of real time is used up. */
-export type Sliced<Result = void> = Generator<unknown, Result>;
+import type { Work } from '../../lib/work.ts';
+import { ScriptedUser } from '../../session/scripted-user.ts';
 
 export interface PlayContext {
   readonly lesson: Lesson;
@@ -57,8 +54,13 @@ export class SolutionPlayer {
   /** The pause at the beginning of each step. */
   readonly readingMs: Ms;
   private slice: AdvanceLimits;
-  private isAtPrompt = true;
-  private page: PageResponse | undefined;
+  readonly user = new ScriptedUser({
+    now: () => this.engine.now,
+    enter: (input) =>
+      this.advanceTo(this.timeline.record(this.engine.now, (at) => ({ at, input }))),
+    advance: (ms) => this.advanceBy(ms),
+    pollMs: pollInterval,
+  });
 
   /** @param number the solution's index. The checker gives each further one a longer pause. */
   constructor(
@@ -75,13 +77,7 @@ export class SolutionPlayer {
     const { inputs } = this.timeline.current;
     this.engine = new InlineEngine(this.timeline.engineOptions(inputs, context.descriptions));
     this.progress = this.engine.lesson as Progress;
-    this.engine.onEntry = (entry) => {
-      const { record } = entry;
-      if (record.type === 'prompt' && record['terminal'] === mainTerminal)
-        this.isAtPrompt = record['isAtPrompt'] === true;
-      const visit = visitOf(entry);
-      if (visit !== undefined) this.page = visit.state === 'loaded' ? visit.page : undefined;
-    };
+    this.engine.onEntry = (entry) => this.user.handleEntry(entry);
   }
 
   get view(): LessonView {
@@ -94,114 +90,97 @@ export class SolutionPlayer {
   }
 
   /** Boots the world and runs the lesson's setup. Returns whether that completed. */
-  *setUp(): Sliced<boolean> {
+  *setUp(): Work<boolean> {
     const { openAt } = this.engine.definition;
     this.timeline.current.inputs.push(...setupInputs(this.context.lesson, openAt));
     yield* this.advanceTo(openAt + pollInterval);
-    return yield* this.until(() => this.progress.isReady, lessonSetupLimit);
+    return yield* this.user.waitUntil(() => this.progress.isReady, lessonSetupLimit);
   }
 
   /** Runs a step's setup. Returns whether it completed. */
-  *prepare({ id, setup }: Step): Sliced<boolean> {
+  *prepare({ id, setup }: Step): Work<boolean> {
     if (setup === undefined) return true;
     recordStepSetup(this.engine, this.timeline, id, setup);
     yield* this.advanceTo(this.engine.now + pollInterval);
-    return yield* this.until(() => this.progress.isPrepared, stepSetupLimit);
+    return yield* this.user.waitUntil(() => this.progress.isPrepared, stepSetupLimit);
   }
 
   /** Plays the actions of the step that has begun. Returns whether they solve it. */
-  *solve({ predict }: Step, actions: readonly LearnerAction[], timeoutMs: Ms): Sliced<boolean> {
-    yield* this.wait(this.readingMs);
+  *solve({ predict }: Step, actions: readonly LearnerAction[], timeoutMs: Ms): Work<boolean> {
+    yield* this.user.wait(this.readingMs);
     for (const action of actions) if (!(yield* this.perform(action))) return false;
-    if (!(yield* this.until(() => this.isSolved, timeoutMs))) return false;
+    if (!(yield* this.user.waitUntil(() => this.isSolved, timeoutMs))) return false;
     if (predict === undefined) return true;
     const hasOutcome = (): boolean => this.view.prediction?.outcome !== undefined;
-    yield* this.until(hasOutcome, timeoutMs + predict.afterMs + deadlineMarginMs);
+    yield* this.user.waitUntil(hasOutcome, timeoutMs + predict.afterMs + deadlineMarginMs);
     return true;
   }
 
   /** Makes moves, all at the same time. */
-  *move(...moves: readonly LessonMove[]): Sliced {
+  *move(...moves: readonly LessonMove[]): Work {
     for (const move of moves) recordMove(this.timeline, this.engine.now, move);
     yield* this.advanceTo(this.timeline.current.until);
   }
 
-  *enter(input: Input): Sliced {
-    yield* this.advanceTo(this.timeline.record(this.engine.now, (at) => ({ at, input })));
-  }
-
-  *wait(ms: Ms): Sliced {
-    yield* this.until(() => false, ms);
-  }
-
   /** Returns false if the action names an object that does not appear, or does not finish. */
-  private *perform(action: LearnerAction): Sliced<boolean> {
-    yield* this.wait(pauseBefore(action));
+  private *perform(action: LearnerAction): Work<boolean> {
+    yield* this.user.wait(pauseBefore(action));
     const wanted = namesIn(actionText(action));
     const hasNames = (): boolean => wanted.every((name) => name in this.view.names);
-    if (!(yield* this.until(hasNames, marginMs))) return false;
+    if (!(yield* this.user.waitUntil(hasNames, marginMs))) return false;
     const { names } = this.view;
     const text = withNames(actionText(action), names);
     if ('command' in action) return yield* this.type(text);
     if ('fault' in action || 'visitors' in action) {
       const input = faultInput(action, names);
-      if (this.progress.allows(input)) yield* this.enter(input);
-    } else if ('write' in action) yield* this.enter({ type: 'file', path: action.write, text });
+      if (this.progress.allows(input)) yield* this.user.enter(input);
+    } else if ('write' in action)
+      yield* this.user.enter({ type: 'file', path: action.write, text });
     else if ('visit' in action) yield* this.visit(action);
-    else if ('waitMs' in action) yield* this.wait(action.waitMs);
+    else if ('waitMs' in action) yield* this.user.wait(action.waitMs);
     else yield* this.move(answerMove(action, names));
     return true;
   }
 
-  private *type(written: string): Sliced<boolean> {
+  private *type(written: string): Work<boolean> {
     const { text: command, terminal } = parseTerminalComment(written);
-    if (terminal > 1) {
-      yield* this.enter({ type: 'line', terminal: terminalName(terminal), text: command });
-      yield* this.wait(betweenCommandsMs);
+    const staying = terminal > 1 ? command : stayingCommand(command);
+    const { text, afterMs } = parseInterruption(staying ?? command);
+    const { user } = this;
+    yield* user.type(terminal > 1 ? command : text, terminalName(terminal));
+    if (staying !== undefined) {
+      yield* user.wait(betweenCommandsMs);
       return true;
     }
-    const staying = stayingCommand(command);
-    const { text, afterMs } = parseInterruption(staying ?? command);
-    const hasEnded = (): boolean => this.isAtPrompt;
-    this.isAtPrompt = false;
-    yield* this.enter({ type: 'line', terminal: mainTerminal, text });
-    if (staying !== undefined) yield* this.wait(betweenCommandsMs);
-    else if (afterMs !== undefined && !(yield* this.until(hasEnded, afterMs)))
-      yield* this.enter({ type: 'interrupt', terminal: mainTerminal });
-    return staying !== undefined || (yield* this.until(hasEnded, commandTimeoutMs));
+    const status = yield* user.waitForPrompt(afterMs ?? commandTimeoutMs);
+    return (afterMs === undefined ? status : yield* user.interrupt(commandTimeoutMs)) !== undefined;
   }
 
-  private *visit(action: VisitAction): Sliced {
+  private *visit(action: VisitAction): Work {
     const { names } = this.view;
-    yield* this.enter({ type: 'visit', ...visitRequest(action, names) });
-    yield* this.wait(pageLoadMs);
-    const request = formRequest(action, names, this.page, this.engine.world);
+    yield* this.user.enter({ type: 'visit', ...visitRequest(action, names) });
+    yield* this.user.wait(pageLoadMs);
+    const request = formRequest(action, names, this.user.page, this.engine.world);
     if (request === undefined) return;
-    yield* this.enter({ type: 'visit', ...request });
-    yield* this.wait(pageLoadMs);
+    yield* this.user.enter({ type: 'visit', ...request });
+    yield* this.user.wait(pageLoadMs);
   }
 
-  /** Plays until a condition is true or `ms` have passed. Returns whether it became true. */
-  private *until(condition: () => boolean, ms: Ms): Sliced<boolean> {
-    const { engine } = this;
-    const end = engine.now + ms;
-    while (!condition()) {
-      if (engine.now >= end) return false;
-      enterScriptedInputs(engine, this.timeline);
-      if (this.progress.isTrialDue(engine.now)) yield* this.runTrials();
-      const next = Math.min(engine.now + pollInterval, end);
-      yield* this.advanceTo(Math.max(next, this.timeline.current.until));
-    }
-    return true;
+  /** Lets time pass, with the lesson's own inputs and trials. */
+  private *advanceBy(ms: Ms): Work {
+    const { engine, timeline } = this;
+    enterScriptedInputs(engine, timeline);
+    if (this.progress.isTrialDue(engine.now)) yield* this.runTrials();
+    yield* this.advanceTo(Math.max(engine.now + ms, timeline.current.until));
   }
 
-  private *runTrials(): Sliced {
+  private *runTrials(): Work {
     const session = this.timeline.session(this.engine.now);
     const resume = (trials: Lesson): Learner => new Learner(trials, session);
     yield* this.move(runTrials(this.context.lesson, this.view, resume));
   }
 
-  private *advanceTo(at: Ms): Sliced {
+  private *advanceTo(at: Ms): Work {
     while (!this.engine.replay(at, this.slice)) {
       yield;
       this.slice = this.context.limits();

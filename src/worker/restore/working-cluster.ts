@@ -10,11 +10,12 @@ import type { Timeline } from '../playback/timeline.ts';
 import type { RestoreRequest } from '../protocol.ts';
 import type { EarnedSteps } from './earned-steps.ts';
 import { type FileCopy, keepFiles } from './kept-files.ts';
-import { type PlayContext, type Sliced, SolutionPlayer } from './solution-player.ts';
+import { type PlayContext, SolutionPlayer } from './solution-player.ts';
 import { fileUse } from './file-use.ts';
 import { isOutdated } from '../../lesson/lesson-world.ts';
 import { withEarlierValues } from '../../lesson/earlier-values.ts';
 import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
+import type { Work } from '../../lib/work.ts';
 
 type Solution = Solutions[number];
 
@@ -46,7 +47,7 @@ export function* buildWorkingCluster(
   { timeline, engine, earned }: LeftBranch,
   { solutions, waits, shown }: RestoreRequest,
   given: BuildContext,
-): Sliced<WorkingCluster | undefined> {
+): Work<WorkingCluster | undefined> {
   const written = given.lesson.world;
   const isShown = shown !== undefined;
   const isOld = isOutdated(timeline.world, written);
@@ -85,13 +86,13 @@ export function* buildWorkingCluster(
         ({ path, text }) => !earlier.some((file) => file.path === path && file.text === text),
       );
       const { files, copies } = keepFiles(changed, working, use);
-      if (files.length > 0) yield* player.enter({ type: 'files', files });
-      if (resize !== undefined) yield* player.enter(resize.input);
-      yield* player.wait(reportMs);
+      if (files.length > 0) yield* player.user.enter({ type: 'files', files });
+      if (resize !== undefined) yield* player.user.enter(resize.input);
+      yield* player.user.wait(reportMs);
       yield* player.move(...moves);
       if (player.isSolved) continue;
       // A demonstration acts at once, but its solution was checked after this pause.
-      if (isShown) yield* player.wait(player.readingMs);
+      if (isShown) yield* player.user.wait(player.readingMs);
       return { player, solution, copies };
     }
   }
@@ -108,7 +109,7 @@ export function* playSteps(
   solution: Solution,
   waits: LessonModule['waits'],
   { lesson, onProgress }: BuildContext,
-): Sliced<number> {
+): Work<number> {
   onProgress?.(0);
   if (!(yield* player.setUp())) return -1;
   for (const [index, step] of lesson.steps.slice(0, count).entries()) {

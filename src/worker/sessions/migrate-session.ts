@@ -19,6 +19,7 @@ import type {
   ReplayEngine,
 } from '../../session/migration/replay-engine.ts';
 import { replayHistory } from '../../session/migration/replay-history.ts';
+import { finish } from '../../lib/work.ts';
 
 export interface SynchronousEngine extends ReplayEngine {
   advance(until: Ms, limits: AdvanceLimits): boolean;
@@ -89,14 +90,6 @@ function driverFor<Engine extends SynchronousEngine>(
     open: (choices) => open({ definition, seed, epoch, inputs, book: choices }),
     advance: (engine, until) => engine.advance(until, unlimited),
   };
-}
-
-/** Runs sliced work to its end without a pause. */
-export function finish<Result>(steps: Generator<unknown, Result>): Result {
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-  }
 }
 
 function withHistory(

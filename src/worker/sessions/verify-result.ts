@@ -17,7 +17,7 @@ import { InlineEngine, unlimited } from '../engine.ts';
 import { findFirstDifference } from './first-difference.ts';
 import { hasLaterCommands } from './later-commands.ts';
 import { StepSummarizer } from './step-summarizer.ts';
-import { finish, migrateSession } from './migrate-session.ts';
+import { migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
 import { Learner } from '../../lesson/check/learner.ts';
 import { runTrials, type TriedStep } from '../../lesson/trial/run-trials.ts';
@@ -25,6 +25,7 @@ import { allStepsOf } from '../../lesson/results/editions.ts';
 import { gradedItemsOfSession, gradeOf } from '../../lesson/results/points.ts';
 import { type Grade, gradeKey } from '../../lib/grade.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
+import { finish } from '../../lib/work.ts';
 
 /** The idle time after the last action that is replayed: at first, and if a claim needs more. */
 const shortIdleMs = 10 * minute;

@@ -10,9 +10,9 @@ import type { ReplayCheckpoints } from '../playback/replay-checkpoints.ts';
 import { enterScriptedInputs } from '../playback/scripted-inputs.ts';
 import { type BranchState, Timeline } from '../playback/timeline.ts';
 import type { ReplayProgress } from '../protocol.ts';
-import type { Sliced } from '../restore/solution-player.ts';
 import { migrateBranch } from '../sessions/migrate-branch.ts';
 import { CommandLog } from './command-log.ts';
+import type { Work } from '../../lib/work.ts';
 
 export interface RunContext extends AdvanceOptions {
   readonly timeline: Timeline;
@@ -77,7 +77,7 @@ export class BranchRun {
   }
 
   /** Plays the recorded inputs up to a time. */
-  *advanceTo(at: Ms): Sliced {
+  *advanceTo(at: Ms): Work {
     while (!this.engine.replay(at, this.slice)) {
       yield;
       this.slice = this.context.limits();
@@ -85,12 +85,12 @@ export class BranchRun {
     this.timeline.reach(at);
   }
 
-  *advanceToBefore(at: Ms): Sliced {
+  *advanceToBefore(at: Ms): Work {
     yield* this.advanceTo(at - timeResolution);
   }
 
   /** Extends the branch until a time or a condition. A lesson enters its own inputs meanwhile. */
-  *playUntil(end: Ms, condition = (): boolean => false): Sliced<boolean> {
+  *playUntil(end: Ms, condition = (): boolean => false): Work<boolean> {
     const { engine, timeline } = this;
     while (!condition()) {
       if (engine.now >= end) return false;
@@ -108,10 +108,10 @@ export class BranchRun {
 
 /** Reports the joint progress of runs after each slice of their work. */
 export function* withProgress<Result>(
-  work: Sliced<Result>,
+  work: Work<Result>,
   runs: readonly [BranchRun, BranchRun],
   { onProgress }: RunContext,
-): Sliced<Result> {
+): Work<Result> {
   for (let step = work.next(); ; step = work.next()) {
     if (step.done === true) return step.value;
     const [one, other] = [runs[0].progress, runs[1].progress];

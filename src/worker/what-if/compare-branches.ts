@@ -5,7 +5,6 @@ import { type Ms, second } from '../../kernel/index.ts';
 import { nodeHoursIn } from '../../views/provider-views.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import type { BranchState } from '../playback/timeline.ts';
-import type { Sliced } from '../restore/solution-player.ts';
 import { type Alignment, alignBranches, type BranchSpan } from './align-branches.ts';
 import { type BranchInput, withEffect } from './branch-inputs.ts';
 import { BranchRun, type RunContext, withProgress } from './branch-run.ts';
@@ -23,6 +22,7 @@ import { type InputPair, isShared } from './pair-inputs.ts';
 import { SpanTraffic } from './span-traffic.ts';
 import { leadMs, maxExtensionMs, quietMs } from './time-limits.ts';
 import { unsettledPodUids, unsettledUids } from './unsettled.ts';
+import type { Work } from '../../lib/work.ts';
 
 type Runs = readonly [BranchRun, BranchRun];
 
@@ -30,7 +30,7 @@ export function* compareBranches(
   one: BranchState,
   other: BranchState,
   context: RunContext,
-): Sliced<BranchComparison> {
+): Work<BranchComparison> {
   const alignment = alignBranches(one, other);
   const start = (span: BranchSpan): [BranchRun, SpanTraffic] => {
     const run = new BranchRun(span.branch, Math.min(span.fork - leadMs, span.from), context);
@@ -43,7 +43,7 @@ export function* compareBranches(
   const [target, targetTraffic] = start(alignment.spans[1]);
   const runs = [source, target] as const;
 
-  function* play(): Sliced<BranchComparison> {
+  function* play(): Work<BranchComparison> {
     yield* source.advanceToBefore(alignment.spans[0].fork);
     // A Pod that was already unready at the fork may never become ready.
     const earlier = new Set(unsettledPodUids(source));
@@ -81,7 +81,7 @@ const onlyRead = (input: BranchInput | undefined, { engine }: BranchRun): boolea
  * Plays both runs to the ends of their spans, and stops before each input of the first. Returns a
  * function that describes the inputs, since a command may still end in an extended span.
  */
-function* compareInputs({ spans, pairs }: Alignment, runs: Runs): Sliced<() => ComparedInput[]> {
+function* compareInputs({ spans, pairs }: Alignment, runs: Runs): Work<() => ComparedInput[]> {
   const [source, target] = runs;
   const translator = new InputTranslator(source, target);
   const notes = new Map<InputPair, InputNote[]>();

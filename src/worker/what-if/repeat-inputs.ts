@@ -4,7 +4,6 @@ import { inputsOf } from '../../session/timeline-entry.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import { divergenceTime } from '../playback/branches.ts';
 import type { BranchState } from '../playback/timeline.ts';
-import type { Sliced } from '../restore/solution-player.ts';
 import { type BranchInput, laterInputs } from './branch-inputs.ts';
 import { BranchRun, type RunContext, withProgress } from './branch-run.ts';
 import { InputTranslator } from './input-translator.ts';
@@ -17,6 +16,7 @@ import {
   shiftStepMs,
 } from './time-limits.ts';
 import { unsettledUids } from './unsettled.ts';
+import type { Work } from '../../lib/work.ts';
 
 interface RepeatedBranch {
   /** The changed branch with the repeated inputs, at its end. */
@@ -31,7 +31,7 @@ export function* repeatInputs(
   original: BranchState,
   leftOut: readonly number[],
   context: RunContext,
-): Sliced<RepeatedBranch> {
+): Work<RepeatedBranch> {
   const changed = context.timeline.current;
   const fork = divergenceTime(original, changed);
   const later = laterInputs(original, changed);
@@ -45,7 +45,7 @@ export function* repeatInputs(
   source.expectedEnd = inputs.at(-1)?.at ?? 0;
   target.expectedEnd = changed.until + end - fork;
 
-  function* play(): Sliced<RepeatedBranch> {
+  function* play(): Work<RepeatedBranch> {
     yield* target.advanceTo(changed.until);
     const [first] = inputs;
     const hasChange = inputsOf(changed.inputs).some(({ at }) => at >= fork);
@@ -70,7 +70,7 @@ function* settle(
   source: BranchRun,
   target: BranchRun,
   inputs: readonly BranchInput[],
-): Sliced<boolean> {
+): Work<boolean> {
   const { engine, timeline } = target;
   const change = inputsOf(timeline.current.inputs).filter(({ at }) => at > source.engine.now);
   const terminals = change.flatMap(({ input }) => (input.type === 'line' ? input.terminal : []));
@@ -93,7 +93,7 @@ function* enterAll(
   target: BranchRun,
   inputs: readonly BranchInput[],
   firstShift: Ms,
-): Sliced<Ms> {
+): Work<Ms> {
   const translator = new InputTranslator(source, target);
   let shift = firstShift;
   for (const { at, input } of inputs) {
@@ -110,7 +110,7 @@ function* enterAll(
 }
 
 /** Waits for the prompt that a line had on the original branch, and then ends what still runs. */
-function* freeTerminal(source: BranchRun, target: BranchRun, input: Input): Sliced {
+function* freeTerminal(source: BranchRun, target: BranchRun, input: Input): Work {
   if (input.type !== 'line' || !source.isAtPrompt(input.terminal)) return;
   const { terminal } = input;
   const isFree = (): boolean => target.isAtPrompt(terminal);

@@ -3,16 +3,17 @@ import type { Ms, TraceEntry } from '../../../kernel/index.ts';
 import { Player } from '../../../session/player.ts';
 import { type SessionFile, sessionHeader } from '../../../session/session-file.ts';
 import { defaultEpoch } from '../../../world/definition.ts';
-import { mainTerminal } from '../../../world/index.ts';
 import { type Habit, pauseBefore } from '../../check/gates/habits.ts';
 import { leftoverRun, Leftovers, leftoverStartMs } from '../../check/leftovers.ts';
 import { setupRun } from '../../progress/progress.ts';
 import { setupInputs } from '../../setup-inputs.ts';
-import { endsInPrompt, lineToType, type Task, taskStep } from '../exam.ts';
+import { lineToType, type Task, taskStep } from '../exam.ts';
 import { TaskJudge } from '../judge.ts';
 import type { TaskAction } from '../read/read-task.ts';
 import type { TaskScore } from '../score.ts';
 import { bookOfLesson } from '../../lesson-world.ts';
+import { finish } from '../../../lib/work.ts';
+import { ScriptedUser } from '../../../session/scripted-user.ts';
 
 const setupLimitMs: Ms = 10 * 60_000;
 const commandLimitMs: Ms = 10 * 60_000;
@@ -26,7 +27,12 @@ export class Candidate {
   private readonly task: Task;
   readonly judge: TaskJudge;
   private hasSetupFailed = false;
-  private isEditing = false;
+  private readonly user = new ScriptedUser({
+    now: () => this.player.world.now,
+    enter: (input) => this.player.plan({ at: this.player.world.now + 1, input }),
+    advance: (ms) => this.player.advance(ms),
+    pollMs,
+  });
   private begunAt: Ms = 0;
 
   constructor(task: Task) {
@@ -61,7 +67,7 @@ export class Candidate {
   setUp(): boolean {
     const { player, judge } = this;
     for (const input of setupInputs(this.task.module.lesson, player.world.now)) player.plan(input);
-    this.until(() => judge.progress.isReady || this.hasSetupFailed, setupLimitMs);
+    finish(this.user.waitUntil(() => judge.progress.isReady || this.hasSetupFailed, setupLimitMs));
     if (!judge.progress.isReady) return false;
     this.begunAt = player.world.now;
     judge.begin(this.begunAt);
@@ -87,14 +93,14 @@ export class Candidate {
 
   /** Types a command line by line. Returns whether the shell or an editor waits for the next. */
   type(command: string, limitMs = commandLimitMs): boolean {
-    const { player } = this;
-    player.advance(typingMs);
+    const { user } = this;
+    this.player.advance(typingMs);
     return command.split('\n').every((line) => {
-      const text = lineToType(line, this.isEditing);
-      const from = this.transcript.length;
-      const input = { type: 'line', terminal: mainTerminal, text } as const;
-      player.plan({ at: player.world.now + 1, input });
-      return this.until(() => this.isEditing || endsInPrompt(this.transcript.slice(from)), limitMs);
+      finish(user.type(lineToType(line, user.isEditing)));
+      // An editor that this line closes is still open now.
+      finish(user.wait(pollMs));
+      const isWaiting = (): boolean => user.isEditing || user.terminal().isWaiting;
+      return finish(user.waitUntil(isWaiting, limitMs - pollMs));
     });
   }
 
@@ -119,13 +125,6 @@ export class Candidate {
     player.advance(leftoverStartMs);
   }
 
-  private until(condition: () => boolean, limitMs: Ms): boolean {
-    const end = this.player.world.now + limitMs;
-    do this.player.advance(pollMs);
-    while (!condition() && this.player.world.now < end);
-    return condition();
-  }
-
   private handleEntry(entry: TraceEntry): void {
     const { record } = entry;
     const isSetup = record['run'] === setupRun;
@@ -133,7 +132,7 @@ export class Candidate {
     if (record.type === 'terminal' || (record.type === 'output' && isShown))
       this.transcript += String(record['text']);
     if (record.type === 'ran' && isSetup) this.hasSetupFailed = record['code'] !== 0;
-    if (record.type === 'editing') this.isEditing = record['isOpen'] === true;
+    this.user.handleEntry(entry);
     this.judge.handleEntry(entry);
   }
 }

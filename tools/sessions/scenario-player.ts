@@ -1,8 +1,11 @@
-/** A simulated user who reads the console, types commands, waits for prompts and injects faults. */
+/** Plays a scenario's steps on a page. */
 import { parseFault } from '../../src/world/inputs/parse-fault.ts';
 import { durationMs } from '../../src/session/player.ts';
 import type { Director, Input, ViewUpdate } from '../../src/worker/protocol.ts';
 import type { Step } from './scenario.ts';
+import type { Work } from '../../src/lib/work.ts';
+import { ScriptedUser } from '../../src/session/scripted-user.ts';
+import { finishAsync } from '../../src/cli/finish-async.ts';
 
 /** A page with its cluster. */
 export interface Page {
@@ -16,9 +19,15 @@ const pollMs = 100;
 const thinkMs = 1_500;
 const timeoutMs = 20 * 60_000;
 
-export class SimulatedUser {
+function* awaiting(promise: Promise<void>): Work {
+  yield promise;
+}
+
+export class ScenarioPlayer {
   private readonly page: Page;
-  private readonly prompts = new Map<string, boolean>();
+  private readonly user: ScriptedUser;
+  /** The time that it has let pass. Rewinding does not change it. */
+  private passedMs = 0;
   private openFiles: ViewUpdate['openFiles'] = [];
   private now = 0;
   /** When the world opened. */
@@ -28,6 +37,15 @@ export class SimulatedUser {
 
   constructor(page: Page) {
     this.page = page;
+    this.user = new ScriptedUser({
+      now: () => this.passedMs,
+      enter: (input) => awaiting(this.act(input)),
+      advance: (ms) => {
+        this.passedMs += ms;
+        return awaiting(page.pass(ms));
+      },
+      pollMs,
+    });
   }
 
   /** Handles an update of the page. */
@@ -36,7 +54,7 @@ export class SimulatedUser {
     this.openAt ??= now;
     this.openFiles = openFiles ?? this.openFiles;
     for (const { terminal, text, isAtPrompt } of terminals) {
-      this.prompts.set(terminal, isAtPrompt);
+      this.user.terminal(terminal).isAtPrompt = isAtPrompt;
       this.outputs.push(`${this.outputs.pop() ?? ''}${text}`);
     }
   }
@@ -94,14 +112,13 @@ export class SimulatedUser {
     const text = more === '' ? first : `${first}\n${more.trimEnd()}`;
     await this.page.pass(thinkMs);
     this.outputs.push('');
-    this.prompts.set(terminal, false);
-    await this.act({ type: 'line', terminal, text });
+    await finishAsync(this.user.type(text, terminal));
     if (note === 'stays') return;
     if (note !== undefined) {
       await this.page.pass(durationMs(note.replace('^C after ', '')));
       await this.act({ type: 'interrupt', terminal });
     }
-    await this.until(() => this.prompts.get(terminal) === true, text);
+    await this.until(() => this.user.terminal(terminal).isAtPrompt, text);
   }
 
   private async answer(text: string): Promise<void> {
@@ -120,13 +137,11 @@ export class SimulatedUser {
     if (file?.text.includes(before) !== true) throw new Error(`no ${before} in ${file?.text}`);
     const { machine, path, text } = file;
     await this.act({ type: 'edited', machine, path, text: text.replace(before, after) });
-    await this.until(() => this.prompts.get('console') === true, 'the end of the editor');
+    await this.until(() => this.user.terminal().isAtPrompt, 'the end of the editor');
   }
 
   private async until(condition: () => boolean, what: string): Promise<void> {
-    for (let waited = 0; !condition(); waited += pollMs) {
-      if (waited > timeoutMs) throw new Error(`timed out waiting for: ${what}`);
-      await this.page.pass(pollMs);
-    }
+    if (!(await finishAsync(this.user.waitUntil(condition, timeoutMs))))
+      throw new Error(`timed out waiting for: ${what}`);
   }
 }
