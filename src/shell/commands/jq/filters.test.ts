@@ -59,6 +59,11 @@ test.each<[string, Json[]]>([
   ['.items[] | [.metadata.name, .n] | @tsv', ['a\t3', 'b\t1', 'c\t2']],
   ['def twice(f): f * 2; .items[0] | twice(.n)', [6]],
   ['[..|.image? // empty]', [['nginx', 'busybox', 'redis', 'nginx']]],
+  ['reduce range(50000) as $i ([]; . + [$i * 2]) | [length, last]', [[50000, 99998]]],
+  ['reduce range(3) as $i ([]; . + [.])', [[[], [[]], [[], [[]]]]]],
+  ['[1] as $a | [reduce (2, 3) as $i ($a; . + [$i]), $a]', [[[1, 2, 3], [1]]]],
+  ['[1] as $a | reduce (2, 3) as $i ({x: $a, y: $a}; .x += [$i])', [{ x: [1, 2, 3], y: [1] }]],
+  ['{k: 1, l: 2} as $a | [$a, $a, 7] | del(.[0].k, .[0].l, .[2])', [[{}, { k: 1, l: 2 }]]],
   ['try error("no") catch .', ['no']],
   ['.items | with_entries(.value |= .n)', [{ 0: 3, 1: 1, 2: 2 }]],
 ])('%s', (program, values) => {

@@ -1,5 +1,5 @@
 /** The jq interpreter. A filter maps one input to any number of outputs. */
-import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
+import { type Json, type JsonObject, isList, isObject } from '../../../lib/json.ts';
 import { Nesting, StepBudget } from '../../../kernel/limits.ts';
 import { type Items, NestedItems, stepsFor } from './limits.ts';
 import { applyFormat } from './formats.ts';
@@ -16,6 +16,7 @@ import {
   type Path,
   type Step,
   JqError,
+  addInPlace,
   calculate,
   child,
   deletePaths,
@@ -294,12 +295,31 @@ export class JqInterpreter {
       for (const value of this.values(of, at.value, scope)) {
         const bound = this.bind(pattern, value, scope);
         state =
+          this.appendInPlace(update, state, bound, own) ??
           this.updateInPlace(update, state, bound, own) ??
           [...this.values(update, state, bound)].at(-1) ??
           null;
       }
       yield { value: state };
     }
+  }
+
+  /** Applies `. + […]` to a `reduce` state without copying it. Returns undefined for any other filter. */
+  private appendInPlace(
+    update: Filter,
+    state: Json,
+    scope: Scope | undefined,
+    own: MutableCopies,
+  ): Json | undefined {
+    if (update.type !== 'binary' || update.operator !== '+' || !isList(state)) return undefined;
+    if (update.left.type !== 'identity' || update.right.type !== 'array') return undefined;
+    // One step for `+`, and one for the dot.
+    this.effort.spend(2);
+    const [items = []] = [...this.values(update.right, state, scope)] as (readonly Json[])[];
+    // A new item may contain the state, which must then stay as it is.
+    if (!isIndependent(update.right) && items.some((item) => typeof item === 'object'))
+      return this.built(calculate('+', state, items)).value;
+    return addInPlace(state, this.built(items).value, own);
   }
 
   /**
@@ -329,7 +349,7 @@ export class JqInterpreter {
         setPath(
           now,
           path,
-          operator === '=' ? given : calculate('+', getPath(now, path), given),
+          operator === '=' ? given : addInPlace(getPath(now, path), given, own),
           own,
         ),
       state,

@@ -222,21 +222,32 @@ function copied(value: Json, own: MutableCopies, copy: () => object): object {
   return made;
 }
 
-export function deletePaths(value: Json, paths: readonly Path[]): Json {
-  const latest = paths.toSorted((a, b) => -compare(a as unknown as Json, b as unknown as Json));
-  return latest.reduce<Json>((now, path) => deletePath(now, path), value);
+/** `+`, which appends to a list in place once that has been copied. */
+export function addInPlace(a: Json, b: Json, own: MutableCopies): Json {
+  if (!isList(a) || !isList(b)) return add(a, b);
+  checkListLength(a.length + b.length);
+  const list = copied(a, own, () => [...a]) as Json[];
+  for (const item of b) list.push(item);
+  return list;
 }
 
-function deletePath(value: Json, path: Path): Json {
+export function deletePaths(value: Json, paths: readonly Path[]): Json {
+  const latest = paths.toSorted((a, b) => -compare(a as unknown as Json, b as unknown as Json));
+  const own: MutableCopies = new WeakSet();
+  return latest.reduce<Json>((now, path) => deletePath(now, path, own), value);
+}
+
+function deletePath(value: Json, path: Path, own: MutableCopies): Json {
   const [step, ...rest] = path;
   if (step === undefined || value === null) return null;
   if (rest.length > 0) {
     const inner = child(value, step);
-    return inner === null ? value : setPath(value, [step], deletePath(inner, rest));
+    return inner === null ? value : setPath(value, [step], deletePath(inner, rest, own), own);
   }
   if (isObject(value) && typeof step === 'string') {
-    const { [step]: _, ...others } = value;
-    return others;
+    const object = copied(value, own, () => ({ ...value }));
+    Reflect.deleteProperty(object, step);
+    return object as Json;
   }
   if (!isList(value) || typeof step === 'string')
     throw new JqError(
@@ -246,5 +257,8 @@ function deletePath(value: Json, path: Path): Json {
     typeof step === 'object'
       ? bounds(value.length, step)
       : [step < 0 ? value.length + step : step, (step < 0 ? value.length + step : step) + 1];
-  return value.filter((_, at) => at < from || at >= to);
+  const list = copied(value, own, () => [...value]) as Json[];
+  const first = Math.max(0, Math.ceil(from));
+  list.splice(first, Math.max(0, Math.ceil(to) - first));
+  return list;
 }
