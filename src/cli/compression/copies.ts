@@ -9,6 +9,9 @@ import { type Encoding, encodings, isCompressible } from './encodings.ts';
 /** A smaller file fits into one packet anyway. */
 const minBytes = 1024;
 
+/** The files that every first visit waits for (build/chunks.ts). They are worth a slow compression. */
+const firstVisit = /^(index|lessons|panel|controls|console|simulation|extras)-/;
+
 export const isCompressedCopy = (path: string): boolean =>
   encodings.some(
     ({ suffix }) => path.endsWith(suffix) && isCompressible(path.slice(0, -suffix.length)),
@@ -19,26 +22,32 @@ export async function compressedContent(
   file: string,
   content: Buffer,
   { suffix, compress, decompress }: Encoding,
+  isSmallest = false,
 ): Promise<Buffer> {
   const copy = await readFile(file + suffix).catch(() => undefined);
   // Modification times prove nothing after a folder was copied or unpacked.
   const original = copy && (await decompress(copy).catch(() => undefined));
-  return copy && original?.equals(content) ? copy : compress(content);
+  return copy && original?.equals(content) ? copy : compress(content, isSmallest);
 }
 
 /** Writes the compressed copies of a build's assets, into the build or into a copy of it. */
 export async function writeCompressedCopies(built: string, target: string = built): Promise<void> {
   const names = (await readdir(join(built, 'assets'))).filter(isCompressible);
-  async function writeAll(encoding: Encoding): Promise<void> {
-    for (const name of names) {
+  async function writeAll(encoding: Encoding, list: readonly string[]): Promise<void> {
+    for (const name of list) {
       const file = join(built, 'assets', name);
       const content = await readFile(file);
       if (content.length < minBytes) continue;
       const copy = join(target, 'assets', name + encoding.suffix);
+      const compressed = await compressedContent(file, content, encoding, firstVisit.test(name));
       // The folder may be online, and a browser would cache half a copy forever.
-      await writeFile(`${copy}.tmp`, await compressedContent(file, content, encoding));
+      await writeFile(`${copy}.tmp`, compressed);
       await rename(`${copy}.tmp`, copy);
     }
   }
-  await Promise.all(encodings.map(writeAll));
+  const lists = [
+    ...names.filter((name) => firstVisit.test(name)).map((name) => [name]),
+    names.filter((name) => !firstVisit.test(name)),
+  ];
+  await Promise.all(encodings.flatMap((encoding) => lists.map((list) => writeAll(encoding, list))));
 }

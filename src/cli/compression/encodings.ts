@@ -7,28 +7,34 @@ export interface Encoding {
   readonly name: string;
   /** The suffix of a compressed copy, as web servers expect it. */
   readonly suffix: string;
-  readonly compress: (bytes: Buffer) => Promise<Buffer>;
+  /** With `isSmallest`, it may take much longer. */
+  readonly compress: (bytes: Buffer, isSmallest?: boolean) => Promise<Buffer>;
   readonly decompress: (bytes: Buffer) => Promise<Buffer>;
 }
 
-/** For the simulation, level 9 saves 4% more in four times the time, and level 11 12% in 35 times. */
-const brotliLevel = 6;
+/** Level 10 saves 9% more than level 6, in 30 times the time. Level 11 saves another 2%, and doubles that. */
+const brotliLevels = { quick: 6, smallest: 10 };
 
 /** In the order of preference. Browsers accept Brotli only over HTTPS and from localhost. */
 export const encodings: readonly Encoding[] = [
   {
     name: 'br',
     suffix: '.br',
-    compress: (bytes) =>
+    compress: (bytes, isSmallest) =>
       promisify(brotliCompress)(bytes, {
         params: {
-          [constants.BROTLI_PARAM_QUALITY]: brotliLevel,
+          [constants.BROTLI_PARAM_QUALITY]: isSmallest ? brotliLevels.smallest : brotliLevels.quick,
           [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
         },
       }),
     decompress: promisify(brotliDecompress),
   },
-  { name: 'gzip', suffix: '.gz', compress: promisify(gzip), decompress: promisify(gunzip) },
+  {
+    name: 'gzip',
+    suffix: '.gz',
+    compress: (bytes) => promisify(gzip)(bytes),
+    decompress: promisify(gunzip),
+  },
 ];
 
 /** Images and web fonts are compressed already, and only a debugger asks for a source map. */
