@@ -1,11 +1,9 @@
-/** Measures how soon a lesson can be read, and how much longer it takes to open than the page alone, with an empty cache. */
+/** Measures how much longer a lesson takes to open than the page alone, with an empty cache. */
 import { performance } from 'node:perf_hooks';
 import type { Browser, Page } from 'playwright';
 import { contentsOf } from '../lesson/folder.ts';
 import { measureBuiltPage } from './chromium.ts';
-import { type Measurement, measurement, median } from './measure.ts';
-import { slow } from './page.ts';
-import { ThrottledServer } from './throttled-server.ts';
+import { type Measurement, median } from './measure.ts';
 
 /** Every lesson is opened once. So many of the slowest are then measured as medians. */
 const slowestCount = 5;
@@ -36,67 +34,23 @@ export function measureLessonLinks(root: string, bareMs: number): Promise<readon
   });
 }
 
-/** Returns nothing without a built page or Chromium. */
-export function measureFirstText(root: string): Promise<readonly Measurement[]> {
-  return measureBuiltPage(root, async (browser) =>
-    (await timeTexts(browser, root)).map(([name, ms]) => measurement(name, ms / 1_000, 's')),
-  );
-}
-
-/** Returns the real ms until the first lesson's text is readable, with the name of each case. */
-async function timeTexts(browser: Browser, root: string): Promise<[string, number][]> {
-  const times: [string, number][] = [];
-  for (const [suffix, speed] of [
-    ['', undefined],
-    [', 1.6 Mbit/s', slow],
-  ] as const) {
-    const server = new ThrottledServer(root, speed);
-    const url = `${await server.listen()}?lang=en`;
-    try {
-      const fromLink = () => timeVisit(browser, `${url}#lesson=what-is-kubernetes`, textShown);
-      const fromBegin = () => timeVisit(browser, url, textShown, pressBegin);
-      times.push([`text from a link${suffix}`, await medianOf(fromLink)]);
-      times.push([`text after Begin${suffix}`, await medianOf(fromBegin)]);
-    } finally {
-      server.close();
-    }
-  }
-  return times;
-}
-
-/** Presses Begin as soon as it appears, which is the worst case. */
-async function pressBegin(page: Page): Promise<void> {
-  await page.locator('.welcome > .big').dispatchEvent('click', undefined, { timeout });
-}
-
-/** Checks in each frame. A locator would wait up to half a second between its checks. */
-const textShown = (page: Page): Promise<unknown> =>
-  page.waitForFunction(() => document.querySelector('.reader .task'), undefined, { timeout });
-
-declare const document: { querySelector(selector: string): unknown };
-
 async function medianOf(measure: () => Promise<number>): Promise<number> {
   const samples: number[] = [];
   for (let i = 0; i < visits; i += 1) samples.push(await measure());
   return median(samples);
 }
 
-/** Returns the real ms from opening an address in a new browser profile, or from `act`, until `isOpen` resolves. */
+/** Returns the real ms from opening an address in a new browser profile until `isOpen` resolves. */
 async function timeVisit(
   browser: Browser,
   address: string,
   isOpen: (page: Page) => Promise<unknown>,
-  act?: (page: Page) => Promise<void>,
 ): Promise<number> {
   const context = await browser.newContext({ serviceWorkers: 'block' });
   try {
     const page = await context.newPage();
-    let start = performance.now();
+    const start = performance.now();
     await page.goto(address, { waitUntil: 'commit' });
-    if (act) {
-      await act(page);
-      start = performance.now();
-    }
     await isOpen(page);
     return performance.now() - start;
   } finally {

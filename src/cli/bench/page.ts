@@ -5,13 +5,10 @@
 import { performance } from 'node:perf_hooks';
 import type { Browser, Page } from 'playwright';
 import { measureBuiltPage } from './chromium.ts';
-import { ThrottledServer, type NetworkSpeed } from './throttled-server.ts';
+import { slowNetwork, ThrottledServer } from './throttled-server.ts';
 import { type Measurement, median } from './measure.ts';
 
 const visits = 3;
-
-/** A slow mobile connection: 1.6 Mbit/s, 150 ms. */
-export const slow: NetworkSpeed = { bytesPerSecond: 200_000, latencyMs: 150 };
 
 /** The real ms and the bytes transferred since the visit started. */
 interface Milestone {
@@ -29,11 +26,11 @@ export function measurePageLoads(root: string, bareMs: number): Promise<readonly
   return measureBuiltPage(root, async (browser) => {
     const first = await medianVisit(() => visitOnce(browser, new ThrottledServer(root), visit));
     const bare = await medianVisit(() =>
-      visitOnce(browser, new ThrottledServer(root, slow), visit),
+      visitOnce(browser, new ThrottledServer(root, slowNetwork), visit),
     );
     const second = await medianVisit(() => visitAgain(browser, new ThrottledServer(root)));
     const demo = await medianVisit(() => visitOnce(browser, new ThrottledServer(root), heal));
-    const slowDemo = await visitOnce(browser, new ThrottledServer(root, slow), heal);
+    const slowDemo = await visitOnce(browser, new ThrottledServer(root, slowNetwork), heal);
     const row = (name: string, ms: number, aim?: string): Measurement => ({
       name,
       value: ms / 1_000,

@@ -9,7 +9,12 @@ export interface NetworkSpeed {
   readonly bytesPerSecond: number;
   /** The delay before each response starts. */
   readonly latencyMs: number;
+  /** The only compression that the server has. */
+  readonly encoding?: string;
 }
+
+/** A slow mobile connection: 1.6 Mbit/s, 150 ms. */
+export const slowNetwork: NetworkSpeed = { bytesPerSecond: 200_000, latencyMs: 150 };
 
 /** The size of each write. Small chunks share the bandwidth more evenly between responses. */
 const chunkBytes = 8_192;
@@ -33,13 +38,17 @@ export class ThrottledServer {
   async listen(): Promise<string> {
     // An earlier release has no compressed copies, and compressing must not count as loading.
     for (const name of readdirSync(`${this.root}/assets`).filter(isCompressible))
-      await fileResponse(this.root, `/assets/${name}`, { 'accept-encoding': 'br' });
+      await fileResponse(this.root, `/assets/${name}`, this.encodingHeader);
     await new Promise<void>((done) => this.server.listen(0, '127.0.0.1', done));
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/`;
   }
 
+  private get encodingHeader(): Record<string, string> {
+    return { 'accept-encoding': this.speed?.encoding ?? 'br' };
+  }
+
   close(): void {
-    this.server.close();
+    this.server.close().closeAllConnections();
   }
 
   private async respond(url: string, out: ServerResponse): Promise<void> {
@@ -48,9 +57,9 @@ export class ThrottledServer {
       status,
       headers,
       body = Buffer.of(),
-    } = await fileResponse(this.root, url, out.req.headers);
+    } = await fileResponse(this.root, url, { ...out.req.headers, ...this.encodingHeader });
     out.writeHead(status, headers);
-    for (let at = 0; at < body.length; at += chunkBytes) {
+    for (let at = 0; at < body.length && !out.destroyed; at += chunkBytes) {
       const part = body.subarray(at, at + chunkBytes);
       await this.throttle(part.length);
       this.bytes += part.length;

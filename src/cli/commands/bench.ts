@@ -11,6 +11,7 @@ import {
   measureStartUp,
 } from '../bench/command-line.ts';
 import { measureManyPodsStarting } from '../bench/many-pods.ts';
+import { measureFirstMinute } from '../bench/first-minute.ts';
 import { measureFirstPod } from '../bench/first-pod.ts';
 import { measureFrames } from '../bench/frames.ts';
 import { measureKernelEvents, measureChartSteps } from '../bench/kernel.ts';
@@ -26,7 +27,7 @@ import {
   requestsThroughBridge,
 } from '../bench/requests.ts';
 import { measureLessonChecks } from '../bench/lessons.ts';
-import { measureFirstText, measureLessonLinks } from '../bench/lesson-links.ts';
+import { measureLessonLinks } from '../bench/lesson-links.ts';
 import { measureLiveFigures } from '../bench/live-figures.ts';
 import { measureReading } from '../bench/reading.ts';
 import { measureReload } from '../bench/reload.ts';
@@ -79,7 +80,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   frames: measureFrames,
   lessons: measureLessonChecks,
   page: (bareMs) => measurePageLoads('dist', bareMs),
-  'first-text': () => measureFirstText('dist'),
+  'first-minute': (_, options) => comparePages(measureFirstMinute, options),
   links: (bareMs) => measureLessonLinks('dist', bareMs),
   'first Pod': (bareMs) => measureFirstPod('dist', bareMs),
   seek: (_, options) => measureSeek(options),
