@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
+import { pageChunks, workerChunks } from './build/chunks.ts';
 import { currentCommit } from './build/commit.ts';
 import { csp } from './build/csp.ts';
 import { descriptions } from './build/descriptions.mjs';
@@ -26,6 +27,12 @@ const prettierAlias = {
   replacement: fileURLToPath(new URL('./src/app/workspace/editor/no-prettier.ts', import.meta.url)),
 };
 
+/** The page's worker downloads a part of the simulation later. */
+const extrasAlias = {
+  find: /^#extras$/,
+  replacement: fileURLToPath(new URL('./src/worker/downloaded-extras.ts', import.meta.url)),
+};
+
 /** Lets style sheets write `@media (--phone)`, which browsers do not support yet. */
 const namedWidths = {
   postcssPlugin: 'named-widths',
@@ -41,7 +48,7 @@ const checks = { bundlerTimings: false };
 export default defineConfig({
   base: './',
   define: { RELEASE_COMMIT: JSON.stringify(currentCommit()) },
-  resolve: { alias: [monacoAlias, prettierAlias] },
+  resolve: { alias: [monacoAlias, prettierAlias, extrasAlias] },
   css: { postcss: { plugins: [namedWidths] } },
   plugins: [
     svelte(),
@@ -65,7 +72,7 @@ export default defineConfig({
       visit.worker,
       credits.worker,
     ],
-    rolldownOptions: { checks },
+    rolldownOptions: { checks, output: { codeSplitting: workerChunks } },
   },
   // The scanner follows neither `import()` in markup nor workers: list the files, or the
   // development server reloads the page when the editor is first opened.
@@ -79,10 +86,6 @@ export default defineConfig({
     target: ['chrome109', 'firefox115', 'safari16.4'],
     sourcemap: true,
     chunkSizeWarningLimit: 4000,
-    rolldownOptions: {
-      checks,
-      // Put all code for the first render into one file: a dozen small files are larger in total.
-      output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
-    },
+    rolldownOptions: { checks, output: { codeSplitting: pageChunks } },
   },
 });

@@ -1,12 +1,17 @@
 /**
  * Gives the page what it shows while the simulation's worker downloads: recordings of the empty
- * cluster and of the welcome screen's demo, and the size of the download.
+ * cluster and of the welcome screen's demo, and the files to download.
  */
 import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { Plugin } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 import { defaultWorld } from '../src/lib/kubernetes/world-name.ts';
 import { DEMO, DEMO_PACE } from '../src/app/session/first-sessions.ts';
+
+type Chunk = Rolldown.OutputChunk;
 
 /** An idle computer records the opening in a few seconds. */
 const timeoutMs = 300_000;
@@ -16,11 +21,13 @@ const timeoutMs = 300_000;
  * @param recording the module that the recorded opening replaces.
  */
 export function firstVisit(recording: string): { readonly page: Plugin; readonly worker: Plugin } {
-  let resolve: (code: string) => void;
+  let resolve: (chunks: readonly Chunk[]) => void;
   let reject: (error: unknown) => void;
-  const workerCode = new Promise<string>((...settlers) => ([resolve, reject] = settlers));
+  const workerChunks = new Promise<readonly Chunk[]>(
+    (...settlers) => ([resolve, reject] = settlers),
+  );
   // The build may fail before anything awaits it.
-  workerCode.catch(() => undefined);
+  workerChunks.catch(() => undefined);
   return {
     page: {
       name: 'opening',
@@ -28,14 +35,11 @@ export function firstVisit(recording: string): { readonly page: Plugin; readonly
       load: {
         filter: { id: new RegExp(`/${recording.replaceAll('.', '\\.')}$`) },
         async handler() {
-          const code = await workerCode;
-          const [empty, demo] = await Promise.all([
-            recordOpening({ code, request: { world: defaultWorld }, pace: 'explain' }),
-            recordOpening({ code, request: DEMO, pace: DEMO_PACE }),
-          ]);
+          const chunks = await workerChunks;
+          const [empty, demo] = await recordOpenings(chunks);
           return `export const opening = ${JSON.stringify(empty)};
             export const demoOpening = ${JSON.stringify(demo)};
-            export const workerBytes = ${Buffer.byteLength(code)};`;
+            export const workerFiles = ${JSON.stringify(chunks.map(describeFile))};`;
         },
       },
     },
@@ -46,16 +50,37 @@ export function firstVisit(recording: string): { readonly page: Plugin; readonly
         if (error !== undefined) reject(error);
       },
       generateBundle(_options, files) {
-        for (const file of Object.values(files)) {
-          if (file.type === 'chunk' && file.name === 'director.worker') resolve(file.code);
-        }
+        const chunks = Object.values(files).filter((file) => file.type === 'chunk');
+        if (chunks.some(({ name }) => name === 'director.worker')) resolve(chunks);
       },
     },
   };
 }
 
+const describeFile = ({ name, fileName, code }: Chunk): object => ({
+  name: basename(fileName),
+  bytes: Buffer.byteLength(code),
+  isExtras: name === 'extras',
+});
+
+async function recordOpenings(chunks: readonly Chunk[]): Promise<unknown[]> {
+  const folder = await mkdtemp(join(tmpdir(), 'kubarium-worker-'));
+  const pathOf = (chunk?: Chunk): string => join(folder, basename(chunk?.fileName ?? ''));
+  try {
+    await writeFile(join(folder, 'package.json'), '{"type":"module"}');
+    for (const chunk of chunks) await writeFile(pathOf(chunk), chunk.code);
+    const script = pathOf(chunks.find(({ isEntry }) => isEntry));
+    return await Promise.all([
+      recordOpening({ script, request: { world: defaultWorld }, pace: 'explain' }),
+      recordOpening({ script, request: DEMO, pace: DEMO_PACE }),
+    ]);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+}
+
 async function recordOpening(workerData: {
-  code: string;
+  script: string;
   request: object;
   pace: string | number;
 }): Promise<unknown> {

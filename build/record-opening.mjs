@@ -1,5 +1,5 @@
 /** A Node thread that runs the built worker, opens a session, and posts the first update. */
-import { runInThisContext } from 'node:vm';
+import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import { proxy, wrap } from 'comlink';
 
@@ -15,7 +15,8 @@ Object.assign(globalThis, {
 // The clock stands still, so that the first update shows the exact moment of the opening.
 Object.defineProperty(globalThis, 'performance', { value: { now: () => 0 } });
 Object.defineProperty(globalThis, 'navigator', { value: { hardwareConcurrency: 1 } });
-runInThisContext(`'use strict'; {${workerData.code}\n}`, { filename: 'director.worker.js' });
+await import(pathToFileURL(workerData.script).href);
+page.postMessage('extras');
 
 const director = wrap(page);
 await director.subscribe(

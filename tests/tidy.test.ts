@@ -258,6 +258,8 @@ describe('references to files', () => {
     }
     // The generator of the documentation reads this file.
     used.add('src/world/settings.ts');
+    for (const target of Object.values(JSON.parse(read('package.json')).imports))
+      used.add(posix.normalize(target.default ?? target));
     // A translation is found by the name of its English file. Monaco's English is built in.
     for (const file of sources.filter(isLocale)) {
       const name = posix.basename(file);

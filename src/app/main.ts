@@ -10,7 +10,7 @@ import { can } from './route/capabilities.ts';
 import { pageOptions } from './route/page-options.ts';
 import { refreshBugAddress } from './session/bug-address.svelte.ts';
 import { watchPageErrors } from './state/sharing/bug-report.ts';
-import { workerDownload } from './state/connection/worker-download.svelte.ts';
+import { downloadFirst } from './ui/download-order.ts';
 import { lifecycle } from './state/lifecycle.svelte.ts';
 import { followAddress } from './state/navigation.svelte.ts';
 import { saver } from './state/sessions/saver.ts';
@@ -38,7 +38,7 @@ if (!mixesColors) void import('./older-browsers/color-mix.ts');
 const worker = import.meta.env.PROD && can.cacheOffline ? navigator.serviceWorker : undefined;
 if (can.openSessions && openingRoute.is === 'lesson') {
   const text = preloadText(openingRoute.id);
-  if (!worker?.controller) workerDownload.yieldTo(text);
+  if (!worker?.controller) downloadFirst(text);
 }
 // Load the language first, so that the first render is already translated.
 void setLanguage(settings.language).then(async () => {

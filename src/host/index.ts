@@ -20,6 +20,7 @@ export {
   type Daemon,
   type HostRequest,
   type Program,
+  type ProgramTable,
   select,
   type SelectResult,
   type Signal,

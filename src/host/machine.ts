@@ -4,7 +4,7 @@ import type { FileTable } from './files/files.ts';
 import type { Fleet } from './fleet/fleet.ts';
 import type { HollowPower } from './fleet/hollow-power.ts';
 import { Process, type SpawnOptions } from './processes/process.ts';
-import type { Program } from './processes/program.ts';
+import type { ProgramTable } from './processes/program.ts';
 import type { NetNamespace } from './net/socket.ts';
 import { MachineFiles } from './files/machine-files.ts';
 import { CallTracer } from './net/call-tracer.ts';
@@ -68,7 +68,7 @@ export class Machine {
   readonly kernelLog: KernelLog;
   readonly processes = new Map<number, Process>();
   /** The programs that executable files can name (see executable.ts). The world sets this. */
-  programs: ReadonlyMap<string, Program> = new Map();
+  programs: ProgramTable = new Map();
   /** The world's release of Kubernetes. A program has it, unless its package or image names another. */
   kubernetesRelease = baseRelease;
   /** Returns Kubarium's note, as a line, if a URL names a version that is not simulated. */

@@ -22,7 +22,7 @@ export interface ImageDefinition extends TagDefinition {
   readonly repository: string;
   /** The tags, each with the fields that it overrides. */
   readonly tags: Readonly<Record<string, TagDefinition>>;
-  /** The tags that were published or moved after those of `tags`. See `workloadImages`. */
+  /** The tags that were published or moved after those of `tags`. See `imagesByRelease`. */
   readonly laterTags?: () => Readonly<Record<string, TagDefinition>>;
   /** Defines a tag on demand, where the real ones are too many to list. */
   readonly unlistedTag?: (tag: string) => TagDefinition | undefined;

@@ -6,7 +6,6 @@
  * them. Any other image needs a stand-in.
  */
 import type { Image } from '../host/runtime/index.ts';
-import { releaseHas } from '../lib/kubernetes/differences.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
 import { agnhost, livenessImage, serveHostnameImage } from './agnhost/index.ts';
 import {
@@ -23,7 +22,8 @@ import {
   redHatImages,
   ubuntu,
 } from './busybox.ts';
-import { type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
+import type { ImageDefinition, ImagePrograms } from './define-image.ts';
+import { imagesByRelease } from './tags-by-release.ts';
 import { guestbookFrontend, oldFrontend, olderFrontend } from './guestbook.ts';
 import { helloFrontend } from './hello-tiers.ts';
 import { helloKubernetes, nginxHello, unprivilegedNginxHello, webappColor } from './hello-pages.ts';
@@ -166,21 +166,16 @@ const underOldName = (definitions: readonly ImageDefinition[]): readonly ImageDe
       repository: definition.repository.replace('registry.k8s.io/', 'k8s.gcr.io/'),
     }));
 
-/**
- * Returns every tag of every image, for a registry. Of two images with one name, it serves the last.
- *
- * Simplified (Container images): Tags such as `latest` and `8` name the versions of August 2026. In a
- * world of the oldest release of Kubernetes, they name those of mid-2025.
- */
+/** Returns every tag of every image, for a registry. */
 export function workloadImages(shared: ImagePrograms, release = baseRelease): Image[] {
-  const { first, later } = cache.get(shared) ?? buildImages(shared);
-  return releaseHas(release, 'movedImageTags') ? [...first, ...later] : [...later, ...first];
+  if (!cache.has(shared)) cache.set(shared, imagesByRelease(allDefinitions(), shared));
+  return cache.get(shared)?.(release) ?? [];
 }
 
 /** Images are immutable, so all worlds share them. */
-const cache = new WeakMap<ImagePrograms, Record<'first' | 'later', Image[]>>();
+const cache = new WeakMap<ImagePrograms, (release: string) => Image[]>();
 
-function buildImages(shared: ImagePrograms): Record<'first' | 'later', Image[]> {
+function allDefinitions(): ImageDefinition[] {
   const current: readonly ImageDefinition[] = [
     ...imageDefinitions,
     ...sampleDefinitions(imageDefinitions),
@@ -189,13 +184,5 @@ function buildImages(shared: ImagePrograms): Record<'first' | 'later', Image[]> 
       yieldsToStandIn: true,
     })),
   ];
-  const definitions = [...current, ...underOldName(current)];
-  const images = {
-    first: definitions.flatMap((one) => imagesOf(one, shared)),
-    later: definitions.flatMap((one) =>
-      imagesOf({ ...one, tags: one.laterTags?.() ?? {} }, shared),
-    ),
-  };
-  cache.set(shared, images);
-  return images;
+  return [...current, ...underOldName(current)];
 }

@@ -1,4 +1,4 @@
-/** The large programs, each in a folder of its own. Small commands are in shell/commands. */
+/** The large programs, except kubectl and kubeadm. Small commands are in shell/commands. */
 import type { Addon } from '../addons/addon.ts';
 import type { Program } from '../host/index.ts';
 import { borgDaemons, cell } from './borg/index.ts';
@@ -13,18 +13,16 @@ import { helm } from './helm/helm.ts';
 import { hey } from './hey/index.ts';
 import { karmadaControllerManager, karmadactl, karmadaScheduler } from './karmada/index.ts';
 import { kindnetAddon } from './kindnet/index.ts';
-import { kubeadm } from './kubeadm/kubeadm-program.ts';
-import { kubectl } from './kubectl/kubectl.ts';
 import { minikube } from './minikube/index.ts';
 import { nodepool } from './nodepool/index.ts';
 import { standin } from './standin/index.ts';
 import { yq } from './yq/index.ts';
 
-/** Programs that the laptop and the servers can run. Disks have them in `/usr/bin`. */
-export const clientPrograms: readonly Program[] = [crictl, helm, hey, kubectl, standin, yq];
+/** Programs that the laptop and the servers can run. Add their names to `names.ts`. */
+export const clientPrograms: readonly Program[] = [crictl, helm, hey, standin, yq];
 
 /** Programs that only servers can run, once a package or a disk has installed the executable. */
-export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr, dockerd, criDockerd];
+export const serverPrograms: readonly Program[] = [haproxy, ctr, dockerd, criDockerd];
 
 /** Programs that the laptop has in `/usr/bin`. A server has them once a package has installed them. */
 export const laptopPrograms: readonly Program[] = [docker, git, minikube, podman];
@@ -43,7 +41,7 @@ export const federationPrograms: readonly Program[] = [
 ];
 
 /** Programs that exist in every simulated Kubernetes release. */
-export const versionedPrograms: readonly Program[] = [kubeadm, kubectl, crictl];
+export const versionedPrograms: readonly Program[] = [crictl];
 
 /** The add-ons that use the code of these programs. The others are in `addons/index.ts`. */
 export const programAddons: readonly Addon[] = [fluxAddon, kindnetAddon, nodeLocalDnsAddon];

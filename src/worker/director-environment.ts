@@ -21,4 +21,6 @@ export interface DirectorEnvironment {
   readonly startShard?: StartShard;
   /** Returns the descriptions of the API's fields, which `kubectl explain` and the editor show. */
   readonly descriptions: () => Descriptions;
+  /** Set in the page's worker, which starts before it has downloaded its extras. */
+  readonly extrasLoaded?: Promise<unknown>;
 }

@@ -1,32 +1,10 @@
 /** The director's read-only queries. `Director` in protocol.ts describes them. */
 import { inputsOf } from '../session/timeline-entry.ts';
-import { helpMessage } from '../views/help/help.ts';
-import { queryPicture } from '../views/pictures/query.ts';
-import { queryDiagram } from '../views/diagrams/query.ts';
-import {
-  releaseAt,
-  completeAt,
-  exceptionAt,
-  filesAt,
-  homeFilesWithPending,
-  readFileAt,
-  canWriteAt,
-} from '../views/queries/console-queries.ts';
-import { deployOffersAt } from '../views/queries/deploy-offers.ts';
-import { changedEditorSchema, type EditorSchema } from '../views/queries/editor-schema.ts';
-import { findYamlProblems } from '../views/yaml/find-problems.ts';
+import type { EditorSchema } from '../views/queries/editor-schema.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
-import { descriptionsFileText } from '../views/image-card/descriptions-file.ts';
-import { imageCardOf } from '../views/image-card/image-card.ts';
-import { inspect } from '../views/queries/inspect.ts';
-import { cpuShortages, podUsage } from '../views/usage/usage.ts';
-import { diagnose } from '../views/diagnosis/diagnose.ts';
 import type { VisitorRequest } from '../lib/traffic/visitors.ts';
-import { explainRequest } from '../views/failed-request/explain-request.ts';
-import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
 import type { Engine } from './engine.ts';
 import { clusterPreviewOf } from './kept-views/cluster-preview.ts';
-import { diffIn } from './manifest-diff.ts';
 import type {
   DiffView,
   ClusterPreview,
@@ -36,34 +14,41 @@ import type {
 } from './protocol.ts';
 import { maxFrameLag, type SessionRunner } from './session-runner.ts';
 
+type Queries = typeof import('./queries.ts');
+
 export class DirectorQueries {
   protected readonly runner: SessionRunner;
+  private loading: Promise<Queries> | undefined;
 
   constructor(runner: SessionRunner) {
     this.runner = runner;
   }
 
-  readonly inspect = this.withEngine(inspect);
-  readonly podUsage = this.withEngine(podUsage);
-  readonly imageCard = this.withEngine(imageCardOf);
-  readonly descriptionsFile = this.withEngine(descriptionsFileText);
-  readonly cpuShortages = this.withEngine(cpuShortages);
-  readonly picture = this.withEngine(queryPicture);
-  readonly diagram = this.withEngine(queryDiagram);
-  readonly diagnose = this.withEngine(diagnose);
-  readonly diagnoseAddress = this.withEngine(diagnoseAddress);
-  readonly help = this.withEngine(helpMessage);
-  readonly complete = this.afterSeek(completeAt);
-  readonly files = this.afterSeek(filesAt);
-  readonly homeFiles = this.afterSeek((engine) =>
-    engine ? homeFilesWithPending(engine, inputsOf(this.runner.timeline.current.inputs)) : [],
+  readonly inspect = this.withEngine((queries) => queries.inspect);
+  readonly podUsage = this.withEngine((queries) => queries.podUsage);
+  readonly imageCard = this.withEngine((queries) => queries.imageCardOf);
+  readonly descriptionsFile = this.withEngine((queries) => queries.descriptionsFileText);
+  readonly cpuShortages = this.withEngine((queries) => queries.cpuShortages);
+  readonly picture = this.withEngine((queries) => queries.queryPicture);
+  readonly diagram = this.withEngine((queries) => queries.queryDiagram);
+  readonly diagnose = this.withEngine((queries) => queries.diagnose);
+  readonly diagnoseAddress = this.withEngine((queries) => queries.diagnoseAddress);
+  readonly help = this.withEngine((queries) => queries.helpMessage);
+  readonly complete = this.afterSeek((queries) => queries.completeAt);
+  readonly files = this.afterSeek((queries) => queries.filesAt);
+  readonly homeFiles = this.afterSeek(
+    (queries) => (engine) =>
+      engine
+        ? queries.homeFilesWithPending(engine, inputsOf(this.runner.timeline.current.inputs))
+        : [],
   );
-  readonly deployOffers = this.withEngine((engine, scope: 'latest' | 'all') =>
-    deployOffersAt(engine, inputsOf(this.runner.timeline.current.inputs), scope),
+  readonly deployOffers = this.withEngine(
+    (queries) => (engine, scope: 'latest' | 'all') =>
+      queries.deployOffersAt(engine, inputsOf(this.runner.timeline.current.inputs), scope),
   );
-  readonly canWrite = this.afterSeek(canWriteAt);
-  readonly readFile = this.afterSeek(readFileAt);
-  readonly exceptionIn = this.afterSeek(exceptionAt);
+  readonly canWrite = this.afterSeek((queries) => queries.canWriteAt);
+  readonly readFile = this.afterSeek((queries) => queries.readFileAt);
+  readonly exceptionIn = this.afterSeek((queries) => queries.exceptionAt);
 
   async preview(at: number): Promise<ClusterPreview | undefined> {
     const views = this.runner.keptViewsAt(at);
@@ -71,6 +56,7 @@ export class DirectorQueries {
   }
 
   async diff(manifest: string): Promise<DiffView> {
+    const { diffIn } = await this.loadQueries();
     const engine = await this.runner.loadedEngine();
     if (engine === undefined) return { objects: [] };
     const { inputs } = this.runner.timeline.current;
@@ -78,6 +64,7 @@ export class DirectorQueries {
   }
 
   async explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined> {
+    const { explainRequest } = await this.loadQueries();
     const engine = await this.runner.loadedEngine();
     if (engine === undefined || request.endedAt > this.runner.timeline.current.until)
       return undefined;
@@ -99,6 +86,7 @@ export class DirectorQueries {
   }
 
   async schema(knownRelease?: string): Promise<EditorSchema | undefined> {
+    const { changedEditorSchema, releaseAt } = await this.loadQueries();
     return changedEditorSchema(
       this.runner.environment.descriptions(),
       releaseAt(await this.runner.loadedEngine()),
@@ -107,6 +95,7 @@ export class DirectorQueries {
   }
 
   async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {
+    const { findYamlProblems, releaseAt } = await this.loadQueries();
     const { engine } = this.runner.host;
     return findYamlProblems(text, mayBePatch, engine && releaseAt(engine));
   }
@@ -125,17 +114,31 @@ export class DirectorQueries {
     return { now: engine?.now ?? 0, ...engine?.stats, prepared, checkpoints: kept.count, seekMs };
   }
 
-  /** Returns a method that waits for any seek, and passes the engine and its arguments to `query`. */
+  private loadQueries(): Promise<Queries> {
+    const { extrasLoaded } = this.runner.environment;
+    return (this.loading ??= Promise.resolve(extrasLoaded).then(() => import('./queries.ts')));
+  }
+
+  /** Returns a method that waits for any seek, and passes the engine and its arguments to a query. */
   private afterSeek<Args extends unknown[], Result>(
-    query: (engine: Engine | undefined, ...args: Args) => Result | Promise<Result>,
+    select: (
+      queries: Queries,
+    ) => (engine: Engine | undefined, ...args: Args) => Result | Promise<Result>,
   ): (...args: Args) => Promise<Result> {
-    return async (...args) => query(await this.runner.loadedEngine(), ...args);
+    return async (...args) => {
+      const query = select(await this.loadQueries());
+      return query(await this.runner.loadedEngine(), ...args);
+    };
   }
 
   /** Like `afterSeek`, but the method returns undefined while no session is open. */
   private withEngine<Args extends unknown[], Result>(
-    query: (engine: Engine, ...args: Args) => Result | Promise<Result>,
+    select: (queries: Queries) => (engine: Engine, ...args: Args) => Result | Promise<Result>,
   ): (...args: Args) => Promise<Result | undefined> {
-    return this.afterSeek((engine, ...args: Args) => engine && query(engine, ...args));
+    return this.afterSeek(
+      (queries) =>
+        (engine, ...args: Args) =>
+          engine && select(queries)(engine, ...args),
+    );
   }
 }

@@ -64,6 +64,7 @@ import { moveBranch } from './sessions/move-branch.ts';
 
 export class SessionDirector extends DirectorQueries implements Director {
   readonly replayer: Replayer;
+  private requested: OpenRequest | undefined;
   private opening: Promise<unknown> | undefined;
   private restoring: Promise<RestoreOutcome> | undefined;
   private worldDifferences: readonly SessionDifference[] = [];
@@ -74,13 +75,17 @@ export class SessionDirector extends DirectorQueries implements Director {
   }
 
   open(request: OpenRequest): Promise<SessionProblem | undefined> {
-    const opened = this.openSession(request);
+    const opened = this.openSession((this.requested = request));
     this.opening = opened.catch(() => undefined);
     return opened;
   }
 
   private async openSession(opening: OpenRequest): Promise<SessionProblem | undefined> {
     const { runner } = this;
+    // Only a new sandbox starts without the extras. Lessons and migrations use further worlds.
+    if (runner.environment.extrasLoaded && (opening.lesson ?? opening.session))
+      await runner.environment.extrasLoaded;
+    if (this.requested !== opening) return undefined;
     const requested = requestedTimeline(opening);
     if (!('timeline' in requested)) return requested;
     const { definition, saved } = requested;
@@ -360,6 +365,7 @@ export class SessionDirector extends DirectorQueries implements Director {
   ): Promise<Result | undefined> {
     const { runner } = this;
     let result: Result | undefined;
+    await runner.environment.extrasLoaded;
     await runner.seeking.whenIdle();
     await runner.runSeek(async (isWanted) => {
       await runner.host.advancing;

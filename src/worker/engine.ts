@@ -11,11 +11,8 @@ import { type ApiResponder, World, type WorldDefinition } from '../world/index.t
 import { NarrationBuffer } from './playback/narration-buffer.ts';
 import { type TimelineEntry, isMove, isSameEntry } from '../session/timeline-entry.ts';
 import { interestOf } from './playback/interest.ts';
-import {
-  type MachineDetails,
-  type MachineQuery,
-  runMachineQuery,
-} from '../views/queries/machine-query.ts';
+import type { MachineDetails, MachineQuery } from '../views/queries/machine-query.ts';
+import { queryLocalMachine } from './query-machine.ts';
 import { Observer } from '../views/observer/observer.ts';
 import type { ObservedWorld } from '../views/observed-world.ts';
 import { SystemEdits } from '../session/migration/system-edits.ts';
@@ -328,7 +325,7 @@ export class InlineEngine implements Engine {
 
   async queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const found = this.machines.get(machine);
-    return found === undefined ? undefined : runMachineQuery(found, request);
+    return found === undefined ? undefined : queryLocalMachine(found, request);
   }
 
   async fingerprint(): Promise<HistoryFingerprint | undefined> {

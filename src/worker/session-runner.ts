@@ -4,6 +4,7 @@
  */
 import type { DirectorEnvironment } from './director-environment.ts';
 import type { Engine } from './engine.ts';
+import { isMissingExtras } from './missing-extras.ts';
 import { Player } from './playback/player.ts';
 import type { PreparedLesson } from './playback/prepared-lesson.ts';
 import { Replayer } from './playback/replayer.ts';
@@ -26,6 +27,8 @@ interface SeekOptions {
   readonly isFar?: (now: number) => boolean;
   /** The real time for which the replay waits. */
   readonly delayMs?: number;
+  /** Whether the replay waits for the download of the extras. */
+  readonly needsExtras?: boolean;
 }
 
 export class SessionRunner {
@@ -39,6 +42,8 @@ export class SessionRunner {
   prepared: PreparedLesson | undefined;
   isCrashed = false;
   requestId: number | undefined;
+  /** Until it is true, only the shown world runs: a spare one is not replayed if it needs them. */
+  private hasExtras: boolean;
   private seekTarget = 0;
   private lastReal = 0;
   private crashed: ((crash: CrashReport) => void) | undefined;
@@ -49,6 +54,8 @@ export class SessionRunner {
     this.host = new EngineHost(environment, (error) => this.fail(error));
     this.player = new Player(environment);
     this.replayer = new Replayer(environment);
+    this.hasExtras = environment.extrasLoaded === undefined;
+    void environment.extrasLoaded?.then(() => (this.hasExtras = true));
     environment.every(frameMs, () => this.tick());
   }
 
@@ -94,11 +101,11 @@ export class SessionRunner {
 
   /** Pauses, shows the kept views of a time, and takes the world there. */
   async goTo(wanted: number, options: SeekOptions = {}): Promise<void> {
-    const { views = this.keptViewsAt(wanted), isFar = () => false, delayMs } = options;
+    const { views = this.keptViewsAt(wanted), isFar = () => false, delayMs, needsExtras } = options;
     const shown = this.publisher.kept?.now ?? this.now ?? 0;
     // A frame is no help if it is long before the time, or if the views that are shown are closer.
     const earliest = Math.max(wanted - maxFrameLag, shown <= wanted ? shown : 0);
-    if (views && views.now >= earliest) this.publisher.showKept(views);
+    if (views && views.now >= earliest && !needsExtras) this.publisher.showKept(views);
     this.seekTarget = Math.max(wanted, this.timeline.earliest);
     this.player.pauseForSeek();
     this.isCrashed = false;
@@ -106,6 +113,7 @@ export class SessionRunner {
       this.releaseEngine();
       if (this.publisher.kept) this.publish(this.lastReal);
       if (delayMs !== undefined) await this.seeking.delay(this.environment.now() + delayMs);
+      if (needsExtras) await this.environment.extrasLoaded;
       if (!isWanted()) return;
       return this.replayer.replayTo(wanted, {
         isWanted,
@@ -180,6 +188,7 @@ export class SessionRunner {
       const onAdvanced = (): void => this.afterFrame(engine);
       host.track(player.playFrame(engine, { real, passed, isCurrent, onAdvanced }));
     }
+    if (!this.hasExtras) return;
     const isLatest = this.seeking.currentCheck();
     void host.considerShards(passed, player.isPlaying && isSteadyPace(player.pacer.pace), {
       isWanted: () => isLatest() && !this.isCrashed,
@@ -226,9 +235,19 @@ export class SessionRunner {
     }
   }
 
+  /** Drops a world that has stopped for lack of the extras, and replays it when they have loaded. */
+  private async replayWithExtras(): Promise<void> {
+    const { timeline, host, player } = this;
+    const { isPlaying } = player;
+    const at = host.release()?.now ?? this.seekTarget;
+    await this.goTo(at, { needsExtras: true });
+    if (isPlaying && this.timeline === timeline && this.now === at) player.play();
+  }
+
   /** Reports a simulation error, which is our bug, together with the learner's whole session. */
   private fail(error: unknown): void {
     if (this.isCrashed) return;
+    if (isMissingExtras(error)) return void this.replayWithExtras();
     this.isCrashed = true;
     this.pause();
     this.host.terminateShards();

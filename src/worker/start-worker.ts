@@ -1,20 +1,12 @@
-/**
- * The script of the director's worker, its shard workers and the page's tasks, so that the browser
- * loads it only once. It must stay one file, so nothing in it uses `import()`.
- */
+/** Makes a Web Worker a director, a shard or a runner of tasks, according to its name. */
 import './builtins.ts';
 import { expose, transfer, wrap } from 'comlink';
-import { descriptions } from 'virtual:descriptions';
 import { SessionDirector } from './director.ts';
+import { extras, loadExtras } from './downloaded-extras.ts';
 import { inputMonitor } from './engine.ts';
-import { createTester } from './experiments/tester.ts';
 import { downloadMonitor, prefetchIfLikely } from './node-assets.ts';
-import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
 import type { Director } from './protocol.ts';
-import { tasks } from './tasks.ts';
-import { createMarker } from './sessions/marker.ts';
-import { ShardHost } from './shards/shard-host.ts';
-import { createSharer } from './sessions/share-sessions.ts';
+import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
 
 /** The name of a worker that runs a shard. */
 const shardName = 'shard';
@@ -39,10 +31,14 @@ async function startShard(): Promise<ShardHandle> {
   });
   const broken = failed.then((error) => Promise.reject(error));
   broken.catch(() => undefined);
+  const started = new Promise((resolve) =>
+    worker.addEventListener('message', resolve, { once: true }),
+  );
   const remote = wrap<ShardApi>(worker) as unknown as ShardApi;
   return {
     failed,
-    replay: (session, until) => Promise.race([remote.replay(session, until), broken]),
+    replay: (session, until) =>
+      Promise.race([started.then(() => remote.replay(session, until)), broken]),
     queryMachine: (machine, request) => remote.queryMachine(machine, request),
     close: () => remote.close(),
     async narrow(machines) {
@@ -76,6 +72,16 @@ function every(ms: number, callback: () => number | void): () => void {
   };
 }
 
+/** Loads the extras when the page has put them into the browser's cache. */
+function loadExtrasOnRequest(): Promise<unknown> {
+  return new Promise((resolve) => {
+    addEventListener('message', ({ data }) => {
+      // A failed import cannot be repeated. The page offers to restart a worker that has ended.
+      if (data === 'extras') loadExtras().then(resolve, () => close());
+    });
+  });
+}
+
 function startDirector(): Director {
   // If this worker stops answering, the page knows how far it came. Comlink ignores a number.
   inputMonitor.beforeInput = (at) => postMessage(at);
@@ -89,17 +95,26 @@ function startDirector(): Director {
     yieldToEvents,
     cores: navigator.hardwareConcurrency,
     ...(self.name === 'figure' ? { isForwardOnly: true } : { startShard }),
-    descriptions,
+    descriptions: () => extras().descriptions(),
+    extrasLoaded: loadExtrasOnRequest(),
   });
 }
 
-if (self.name === 'tasks')
-  expose({
+async function createService(): Promise<object> {
+  if (self.name !== 'tasks' && self.name !== shardName) return startDirector();
+  const { descriptions, tasks, createMarker, createSharer, createTester, ShardHost } =
+    await loadExtras();
+  if (self.name === shardName) return new ShardHost(descriptions);
+  return {
     ...tasks,
     ...createMarker(descriptions),
     ...createSharer(descriptions),
     ...createTester(descriptions, () => performance.now()),
-  });
-else expose(self.name === shardName ? new ShardHost(descriptions) : startDirector());
-// Tells the page that the script has loaded. Comlink ignores this message.
-postMessage(true);
+  };
+}
+
+export async function startWorker(): Promise<void> {
+  expose(await createService());
+  // Tells the page that the script has loaded. Comlink ignores this message.
+  postMessage(true);
+}

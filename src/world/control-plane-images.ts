@@ -1,7 +1,7 @@
 /** The images of Kubernetes' own components, whose programs are in k8s/. */
 import type { Program } from '../host/index.ts';
 import type { Image } from '../host/runtime/index.ts';
-import { defineImage, type ImageDefinition } from '../images/index.ts';
+import { defineImage, type ImageDefinition } from '../images/define-image.ts';
 import { coredns } from '../k8s/coredns/index.ts';
 import { kubeControllerManager } from '../k8s/controllers/kube-controller-manager.ts';
 import { cniPluginFiles, flanneld, installCniPlugin, installConf } from '../k8s/flannel/index.ts';

@@ -2,7 +2,7 @@
 import { realCommand } from '../host/processes/real-options-data.ts';
 import { declaredOptions, type OptionSpec, withDashes } from '../lib/flags/getopt.ts';
 import type { SettingsDeclaration } from '../lib/settings.ts';
-import { byNameOnNodes } from './assemble.ts';
+import { onNodes } from './software/extras.ts';
 
 /** The names include their dashes, because a command has both `-x` and `--name`. */
 function declarationOf(program: string, options: OptionSpec): SettingsDeclaration {
@@ -24,6 +24,6 @@ function declarationOf(program: string, options: OptionSpec): SettingsDeclaratio
   };
 }
 
-export const commandSettings: readonly SettingsDeclaration[] = [...byNameOnNodes].flatMap(
+export const commandSettings: readonly SettingsDeclaration[] = [...onNodes].flatMap(
   ([name, { options }]) => (options === undefined ? [] : declarationOf(name, options)),
 );

@@ -90,7 +90,7 @@ test('a sandboxed figure of another origin runs only in view, and stores nothing
 
   expect(page.workers()).toHaveLength(1);
   // A figure needs no editor, console or service worker.
-  const unused = [...[/^monaco-/, /^screen-/, /Console/].flatMap(findAssets), 'sw.js'];
+  const unused = [...[/^monaco-/, /^console-/, /Console/].flatMap(findAssets), 'sw.js'];
   expect(requested.filter((url) => unused.some((file) => url.endsWith(file)))).toEqual([]);
   const stored = await figure.evaluate(async () => [
     ...Object.keys(localStorage),

@@ -43,7 +43,7 @@ function disableCssFeature(what: string): void {
 async function emulateChrome109(page: Page): Promise<void> {
   await page.addInitScript(removeNewApis);
   await page.addInitScript(disableCssFeature, 'color-mix');
-  await page.route(/\.worker-[^/]*\.js$/, async (route) => {
+  await page.route(/\/(simulation|(?!director)[^/]*\.worker)-[^/]*\.js$/, async (route) => {
     const response = await route.fetch();
     await route.fulfill({
       response,

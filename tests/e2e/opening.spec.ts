@@ -1,11 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 import { sendFile } from '../../src/cli/bridge/static-files.ts';
-import { holdAssets } from './assets.ts';
+import { findAssets, holdAssets } from './assets.ts';
 import { atStep, chooseHelp, finishStep, guess, inPanel, press } from './lesson-panel.ts';
 import {
   advanceToCount,
@@ -19,9 +19,11 @@ import {
   importFile,
   reloadHeld,
   run,
+  setSpeed,
   storeText,
   waitUntilStored,
 } from './page.ts';
+import { expectSameHistoryInNode } from './same-history.ts';
 
 test('a first visitor deletes a Pod before the worker has loaded, and nothing is stored', async ({
   page,
@@ -102,7 +104,7 @@ test('shows the progress of the download, and repeats one that is cut off', asyn
   // Playwright's routes cannot send half a file, and turn the browser's cache off.
   const downloads: ServerResponse[] = [];
   const server = createServer(({ url = '/' }, out) => {
-    if (!url.includes('director.worker')) return void sendFile(resolve('dist'), url, out);
+    if (!url.includes('/simulation-')) return void sendFile(resolve('dist'), url, out);
     const script = readFileSync(`dist${url}`);
     if (downloads.push(out) > 1) {
       // Like a host, it compresses. A private window caches no response above 6.25 MiB.
@@ -120,7 +122,11 @@ test('shows the progress of the download, and repeats one that is cut off', asyn
   try {
     await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/?lang=en&empty`);
     const progress = page.getByRole('progressbar', { name: 'Downloading the simulation' });
-    await expect(progress).toHaveAttribute('aria-valuenow', '40');
+    const [base, extras] = [/^simulation-.*js$/, /^extras-.*js$/].map(
+      (name) => statSync(`dist/assets/${findAssets(name)[0]}`).size,
+    );
+    const percent = async () => Number(await progress.getAttribute('aria-valuenow'));
+    await expect.poll(percent).toBeCloseTo((40 * base) / (base + extras), -0.5);
     await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
     await startCommand(page, 'echo typed meanwhile');
     downloads[0]?.destroy();
@@ -283,4 +289,34 @@ test('a control is busy while its press waits for code or for the worker', async
   const toggle = page.getByRole('button', { name: /^(Pause|Play)$/ });
   await toggle.click();
   await expect(toggle).toHaveAttribute('data-busy');
+});
+
+test('the demo and kubectl work without the extras, and helm waits for them', async ({ page }) => {
+  const errors = collectErrors(page);
+  const release = await holdAssets(page, /^extras-.*js$/);
+  await page.goto('./?lang=en');
+  await holdClock(page);
+  await page.getByRole('button', { name: 'Delete a Pod' }).click();
+  await advanceUntil(page, page.getByText('No visitor got an error'));
+  await run(page, 'kubectl get nodes');
+  await expect.poll(() => consoleText(page)).toMatch(/worker-2\s+Ready/);
+
+  await setSpeed(page, '1');
+  await startCommand(page, 'echo once >> count; helm version');
+  await expect.poll(() => page.evaluate('kubarium.world.playback.isSeeking')).toBe(true);
+  await startCommand(page, 'wc -l count');
+  release();
+  await expect.poll(() => consoleText(page)).toMatch(/BuildInfo[^]*\n1 count/);
+  await holdClock(page);
+  await expectSameHistoryInNode(page);
+  expect(errors).toEqual([]);
+});
+
+test('a failed download of the extras is repeated, and the lesson then opens', async ({ page }) => {
+  await page.context().route(/extras-/, (route) => route.fulfill({ body: '<h1>Log in</h1>' }));
+  await page.goto('./?lang=en#lesson=what-is-kubernetes');
+  await expect(page.getByRole('button', { name: 'Reload the page' })).toBeVisible();
+  await page.context().unrouteAll();
+  await expect(page.locator('[data-open=true]')).toBeAttached();
+  await expect(page.getByRole('button', { name: 'Reload the page' })).toHaveCount(0);
 });

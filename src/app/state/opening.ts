@@ -9,5 +9,13 @@ export const opening: UpdateMessage | undefined = undefined;
 /** The same for the welcome screen's demo. */
 export const demoOpening: UpdateMessage | undefined = undefined;
 
-/** The uncompressed size of the worker's script. The build inserts it too. */
-export const workerBytes: number | undefined = undefined;
+export interface WorkerFile {
+  readonly name: string;
+  /** Its size without compression. */
+  readonly bytes: number;
+  /** Whether the worker starts without it. */
+  readonly isExtras: boolean;
+}
+
+/** The scripts of the simulation's worker. The build inserts them too. */
+export const workerFiles: readonly WorkerFile[] = [];

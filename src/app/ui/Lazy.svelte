@@ -1,5 +1,6 @@
 <script lang="ts" generics="Props extends Record<string, any>">
   /** Shows a component when its code has loaded, and passes the other properties on. Without `load`, it shows nothing. */
+  import { afterFirstDownload } from './download-order.ts';
   import type { LazyComponent } from './lazy-component.ts';
 
   let {
@@ -10,6 +11,6 @@
   > = $props();
 </script>
 
-{#await load?.() then loaded}
+{#await load && afterFirstDownload(load) then loaded}
   {#if loaded}<loaded.default {...others as unknown as Props} />{/if}
 {/await}

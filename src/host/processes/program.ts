@@ -79,6 +79,12 @@ export interface Program {
   readonly becomes?: (args: readonly string[]) => readonly string[] | undefined;
 }
 
+/** Programs by their keys (see executable.ts). */
+export type ProgramTable = Pick<
+  ReadonlyMap<string, Program>,
+  'get' | 'has' | typeof Symbol.iterator
+>;
+
 /** A long-lived, event-driven program: etcd, a kubelet, nginx. */
 export interface Daemon {
   /** Handles an event that the daemon scheduled with `process.after`. */

@@ -2,7 +2,7 @@
 import { programIn } from '../files/executable.ts';
 import { type Files, normalizePath } from '../files/files.ts';
 import { defaultPath } from '../processes/login.ts';
-import type { Program } from '../processes/program.ts';
+import type { Program, ProgramTable } from '../processes/program.ts';
 import { isUnsimulated, unsimulatedMessage } from '../notes/unsimulated.ts';
 import { leftOutNote } from '../notes/left-out-packages.ts';
 
@@ -20,7 +20,7 @@ export interface Executable {
  */
 export function findExecutable(
   programs: Programs,
-  installed: ReadonlyMap<string, Program>,
+  installed: ProgramTable,
   files: Files,
   args: readonly string[],
   path: string,
@@ -54,7 +54,7 @@ export function limitOfMissing(
 
 function find(
   programs: Programs,
-  installed: ReadonlyMap<string, Program>,
+  installed: ProgramTable,
   files: Files,
   args: readonly string[],
   path: string,
@@ -89,7 +89,7 @@ const missing = 'no such file or directory';
  */
 function load(
   programs: Programs,
-  installed: ReadonlyMap<string, Program>,
+  installed: ProgramTable,
   files: Files,
   at: string,
   args: readonly string[],

@@ -19,7 +19,7 @@ export class MachineRegistry extends ImageRegistry {
   private readonly build: DescribedImageFactory;
 
   constructor(machine: Machine, builtIn: ImageRegistry, build: DescribedImageFactory) {
-    super(() => [], builtIn.makeStandIn);
+    super(() => [], { makeStandIn: builtIn.makeStandIn });
     this.machine = machine;
     this.builtIn = builtIn;
     this.build = build;

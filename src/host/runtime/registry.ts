@@ -14,23 +14,28 @@ export type MissingImage = 'not-found' | 'denied' | 'lacking';
 const isEarlierImage = ({ yieldsToStandIn, repository }: Image): boolean =>
   !yieldsToStandIn || repository === 'docker.io/library/node';
 
-export class ImageRegistry {
+export interface RegistryOptions {
   /** Builds the stand-in image for a reference, whether or not the learner has asked for one. */
-  readonly makeStandIn: ((reference: ImageReference) => Image) | undefined;
+  readonly makeStandIn?: ((reference: ImageReference) => Image) | undefined;
+  /** Returns some of the images, which are found without listing all. */
+  readonly listCommonImages?: () => readonly Image[];
+  readonly serves?: (image: Image) => boolean;
+}
+
+export class ImageRegistry {
+  readonly makeStandIn: RegistryOptions['makeStandIn'];
   private readonly listImages: () => readonly Image[];
+  private readonly listCommonImages: () => readonly Image[];
   private readonly serves: (image: Image) => boolean;
   private index: ReadonlyMap<string, Image> | undefined;
   private subset: ImageRegistry | undefined;
 
-  /** @param listImages called at the first pull, so that a cluster boots without loading them. */
-  constructor(
-    listImages: () => readonly Image[],
-    makeStandIn?: ImageRegistry['makeStandIn'],
-    serves: ImageRegistry['serves'] = () => true,
-  ) {
-    this.serves = serves;
-    this.makeStandIn = makeStandIn;
+  /** @param listImages called at the first pull that needs it, so that a cluster boots without loading them. */
+  constructor(listImages: () => readonly Image[], options: RegistryOptions = {}) {
     this.listImages = listImages;
+    this.listCommonImages = options.listCommonImages ?? (() => []);
+    this.serves = options.serves ?? (() => true);
+    this.makeStandIn = options.makeStandIn;
   }
 
   private get byReference(): ReadonlyMap<string, Image> {
@@ -43,7 +48,9 @@ export class ImageRegistry {
 
   /** The registry of histories without the correction `laterImages`. */
   get earlier(): ImageRegistry {
-    return (this.subset ??= new ImageRegistry(this.listImages, this.makeStandIn, isEarlierImage));
+    const { listImages, listCommonImages, makeStandIn } = this;
+    const options = { listCommonImages, makeStandIn, serves: isEarlierImage };
+    return (this.subset ??= new ImageRegistry(listImages, options));
   }
 
   /** All images, each once, in the order given. */
@@ -63,6 +70,10 @@ export class ImageRegistry {
   ): Image | MissingImage {
     const origins = originsOf(location);
     if (digest === undefined) {
+      const common = this.listCommonImages().findLast(
+        (image) => image.tag === tag && origins.includes(image.repository) && this.serves(image),
+      );
+      if (common !== undefined) return common;
       const [image] = [location, ...origins].flatMap(
         (origin) => this.byReference.get(`${origin}:${tag}`) ?? [],
       );

@@ -4,6 +4,7 @@ import {
   type OutputSink,
   type Process,
   type Program,
+  type ProgramTable,
   take,
 } from '../../host/index.ts';
 import type { Programs } from '../../host/runtime/executables.ts';
@@ -24,7 +25,7 @@ export interface ActionResult {
 const cache = new WeakMap<object, Programs>();
 
 /** Returns the commands that every description can run, whatever its base. */
-function commandsOf(installed: ReadonlyMap<string, Program>): Programs {
+function commandsOf(installed: ProgramTable): Programs {
   const known = cache.get(installed);
   if (known !== undefined) return known;
   const programs: Record<string, Program> = {

@@ -22,7 +22,6 @@ import { spareMs } from './time-budgets.ts';
 import { seekSlices, sliceLimits } from './time-slices.ts';
 import { Timeline } from './timeline.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
-import { buildWorkingCluster } from '../restore/working-cluster.ts';
 
 interface ReplayOptions {
   readonly isWanted: () => boolean;
@@ -130,6 +129,7 @@ export class Replayer {
     const { timeline, earned, environment } = this;
     const { lesson } = timeline;
     if (lesson === undefined) return { is: 'failed' };
+    const { buildWorkingCluster } = await import('../restore/working-cluster.ts');
     const slices = seekSlices(environment, isWanted);
     const work = buildWorkingCluster({ timeline, engine, earned }, request, {
       lesson,

@@ -13,11 +13,8 @@ import {
 import type { HistoryRecorder, Engine, InlineEngine, AdvanceLimits } from '../engine.ts';
 import { interestOf } from '../playback/interest.ts';
 import type { Port, ShardHandle } from './lockstep-protocol.ts';
-import {
-  type MachineQuery,
-  type MachineDetails,
-  runMachineQuery,
-} from '../../views/queries/machine-query.ts';
+import type { MachineDetails, MachineQuery } from '../../views/queries/machine-query.ts';
+import { queryLocalMachine } from '../query-machine.ts';
 import type { Observer } from '../../views/observer/observer.ts';
 import { type TimelineEntry, isMove } from '../../session/timeline-entry.ts';
 import type { HistoryFingerprint, TimedMove } from '../protocol.ts';
@@ -158,7 +155,7 @@ export class ParallelEngine implements Engine {
 
   async queryMachine(machine: string, request: MachineQuery): Promise<MachineDetails | undefined> {
     const here = this.machines.get(machine);
-    if (here !== undefined) return runMachineQuery(here, request);
+    if (here !== undefined) return queryLocalMachine(here, request);
     const site = this.definition.machines.findIndex(({ name }) => name === machine);
     const shard = this.shards[(this.shardOfSite[site] ?? 0) - 1];
     return this.isClosed ? undefined : shard?.handle.queryMachine(machine, request);

@@ -1,4 +1,5 @@
 /** The initial contents of each machine's disk, as kubeadm leaves them. */
+import { extras } from '#extras';
 import { cniPackage } from '../../host/net/cni.ts';
 import { executable, type FileTable, type Machine } from '../../host/index.ts';
 import {
@@ -19,8 +20,6 @@ import { serverUrlOf } from '../../programs/kubeadm/configuration.ts';
 import { controlPlaneFiles, nodeFiles } from '../../programs/kubeadm/phases/finished.ts';
 import { finishedClusterOf } from './finished-cluster.ts';
 import { adminKubeconfigOf, mergedKubeconfigOf } from './cluster-kubeconfigs.ts';
-import { borgFiles } from '../../programs/borg/disk.ts';
-import { federationLaptopFiles, karmadaFiles } from '../federation/files.ts';
 import { loadBalancerFiles } from '../../programs/haproxy/disk.ts';
 import {
   containerdPackage,
@@ -29,12 +28,8 @@ import {
   runcPackage,
   sshPackage,
 } from '../../internet/repositories/node-packages.ts';
-import { minikubeDisk } from '../../programs/minikube/node.ts';
-import { cloudSamples } from '../cloud/samples.ts';
-import { poolNodeFiles, providerFiles } from '../cloud/files.ts';
 import { rigFiles } from '../rig/files.ts';
 import { hollowHost } from '../../host/fleet/fleet.ts';
-import { hollowKubeconfig } from '../../programs/hollow-nodes/index.ts';
 import { baseRelease, componentsOf } from '../../lib/kubernetes/releases.ts';
 import { homeOf } from '../../host/files/home.ts';
 import { kubernetesRepositoryOf } from '../../shell/commands/packages/machine/lists.ts';
@@ -75,7 +70,8 @@ export function diskOf(
     : world.setup === 'bare'
       ? { ...bareDisk(base, world), ...serverFiles(world) }
       : { ...base, ...node(world, machine) };
-  const whole = world.setup === 'minikube' && isNode(machine) ? minikubeDisk(disk, machine) : disk;
+  const whole =
+    world.setup === 'minikube' && isNode(machine) ? extras().minikubeDisk(disk, machine) : disk;
   disks.set(machine, whole);
   return whole;
 }
@@ -127,7 +123,7 @@ function system(
     '/bin/sh': executable('sh'),
     '/bin/bash': executable('bash'),
     ...(world.hasBorg &&
-      borgFiles(
+      extras().borgFiles(
         role,
         world.machines.filter((one) => one.role === 'worker'),
       )),
@@ -186,8 +182,11 @@ function workstation(world: WorldDefinition): FileTable {
     '/home/learner/.ssh/config': 'Host *\n  User root\n',
     '/home/learner/.ssh/id_ed25519.pub': learnerKey,
     ...(world.machines.some(({ isStandalone, isManaged }) => isStandalone && !isManaged) &&
-      federationLaptopFiles()),
-    ...(world.isCloud && { '/usr/local/bin/nodepool': executable('nodepool'), ...cloudSamples }),
+      extras().federationLaptopFiles()),
+    ...(world.isCloud && {
+      '/usr/local/bin/nodepool': executable('nodepool'),
+      ...extras().cloudSamples,
+    }),
     ...Object.fromEntries(files),
   };
 }
@@ -241,12 +240,12 @@ function otherMachine(
   { role, cluster, isManaged }: DefinedMachine,
 ): FileTable {
   if (role === 'workstation') return workstation(world);
-  if (isManaged) return { ...kernelStateFiles, ...providerFiles(world) };
+  if (isManaged) return { ...kernelStateFiles, ...extras().providerFiles(world) };
   if (role === 'load-balancer') return loadBalancer(world);
   if (cluster !== undefined)
-    return { ...sshPackage, ...serverFiles(world), ...karmadaFiles(world, cluster) };
+    return { ...sshPackage, ...serverFiles(world), ...extras().karmadaFiles(world, cluster) };
   const kubeconfig = programKubeconfig(world, hollowHost);
-  return { ...sshPackage, ...serverFiles(world), [hollowKubeconfig]: kubeconfig };
+  return { ...sshPackage, ...serverFiles(world), [extras().hollowKubeconfig]: kubeconfig };
 }
 
 const loadBalancer = ({ machines }: WorldDefinition): FileTable => ({
@@ -267,7 +266,7 @@ function node(world: WorldDefinition, description: DefinedMachine): FileTable {
   };
   if (startsWithoutCluster(world)) return machine;
   const common: FileTable = { ...machine, ...kernelStateFiles, ...nodeFiles(name, finished) };
-  if (world.isCloud) return { ...common, ...poolNodeFiles(finished, description) };
+  if (world.isCloud) return { ...common, ...extras().poolNodeFiles(finished, description) };
   if (role !== 'control-plane') return common;
   return {
     ...common,

@@ -2,13 +2,13 @@
  * Applies the learner's inputs to one machine. Inputs arrive as external events, so they are part
  * of history.
  */
+import { extras } from '#extras';
 import { restoreFiles } from '../../lib/import/stored-files.ts';
 import { type Machine, editorOf } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
 import { addStandIns } from './add-stand-ins.ts';
-import { setAssumptions } from './set-assumptions.ts';
 import type { ApiPort } from './api-port.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { LoginTerminals } from './login-terminals.ts';
@@ -91,7 +91,7 @@ export class InputHandler {
       case 'stand-ins':
         return addStandIns(this.machine, input);
       case 'assumptions':
-        return setAssumptions(this.machine, input);
+        return extras().setAssumptions(this.machine, input);
       case 'edited':
         if (input.machine === this.machine.name)
           editorOf(this.machine, input.path, input.pid)?.requests.push(input);

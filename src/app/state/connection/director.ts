@@ -40,6 +40,7 @@ function startWorker(
       };
     });
   const loaded = workerDownload.run(start);
+  void loaded.then(() => workerDownload.downloadExtras()).then(() => worker?.postMessage('extras'));
   return {
     async call(method, args) {
       const ask = (await loaded).remote[method] as (...given: unknown[]) => Promise<unknown>;

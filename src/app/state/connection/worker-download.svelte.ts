@@ -1,42 +1,43 @@
 /**
- * Downloads the worker's script into the browser's cache before the worker starts, because a worker
- * reports no progress.
+ * Downloads the worker's scripts into the browser's cache before the worker imports them, because a
+ * worker reports no progress, and cannot repeat an import that failed.
  */
+import { workerFiles, type WorkerFile } from '../opening.ts';
+import { afterFirstDownload } from '../../ui/download-order.ts';
 import { workerUrl } from './new-worker.ts';
-import { workerBytes } from '../opening.ts';
 
 /** A download that receives nothing for this long has failed. */
 const SILENCE_MS = 30_000;
 /** The pause before another attempt doubles after each failure, up to the maximum. */
 const FIRST_PAUSE_MS = 500;
 const MAX_PAUSE_MS = 8_000;
-/** The longest time for which another download may go first. */
-const MAX_YIELD_MS = 4_000;
+
+const sum = (numbers: Iterable<number>): number => [...numbers].reduce((a, b) => a + b, 0);
+const totalBytes = sum(workerFiles.map(({ bytes }) => bytes));
 
 class WorkerDownload {
-  /** Undefined while nothing is being received. */
+  /** The share of all scripts that has arrived. Undefined while nothing is being received. */
   percent = $state<number | undefined>();
-  /** The failed attempts since a worker last started. */
+  /** The failed attempts since the last success. */
   failures = $state(0);
-  #turn: Promise<unknown> | undefined;
+  readonly #receivedBytes = new Map<WorkerFile, number>();
 
-  /** Lets a small download go first, which would otherwise share a slow connection with this one. */
-  yieldTo(download: Promise<void>): void {
-    this.#turn = Promise.race([
-      download,
-      new Promise((resolve) => setTimeout(resolve, MAX_YIELD_MS)),
-    ]);
+  /** Downloads what the worker starts with, and calls `start`. Repeats both until they succeed. */
+  run<Started>(start: () => Promise<Started>): Promise<Started> {
+    return afterFirstDownload(() => this.#repeat(() => this.#downloadAll(false).then(start)));
   }
 
-  /** Downloads the script and calls `start`. Repeats both until they succeed. */
-  async run<Started>(start: () => Promise<Started>): Promise<Started> {
-    await this.#turn;
+  /** Downloads the rest. Repeats that until it succeeds. */
+  downloadExtras(): Promise<void> {
+    return this.#repeat(() => this.#downloadAll(true));
+  }
+
+  async #repeat<Result>(attempt: () => Promise<Result>): Promise<Result> {
     for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
       try {
-        if (workerBytes !== undefined) await this.#download(workerBytes);
-        const started = await start();
+        const result = await attempt();
         this.failures = 0;
-        return started;
+        return result;
       } catch {
         this.failures += 1;
         await new Promise((resolve) => setTimeout(resolve, pauseMs));
@@ -44,32 +45,41 @@ class WorkerDownload {
     }
   }
 
-  async #download(totalBytes: number): Promise<void> {
-    const request = new AbortController();
-    const abortLater = () => setTimeout(() => request.abort(), SILENCE_MS);
+  async #downloadAll(areExtras: boolean): Promise<void> {
+    const files = workerFiles.filter(({ isExtras }) => isExtras === areExtras);
+    const requests = new AbortController();
+    const abortLater = () => setTimeout(() => requests.abort(), SILENCE_MS);
     let timer = abortLater();
+    const onProgress = (): void => {
+      clearTimeout(timer);
+      timer = abortLater();
+      const share = sum(this.#receivedBytes.values()) / totalBytes;
+      this.percent = Math.min(100, Math.floor(100 * share));
+    };
     try {
-      // After a failure, the cache may hold an error page.
-      const cache = this.failures > 0 ? 'no-cache' : 'default';
-      const { ok, body, headers } = await fetch(workerUrl, {
-        cache,
-        priority: 'low',
-        signal: request.signal,
-      });
-      if (!ok || body === null) throw new Error('the server did not send the worker');
-      // The worker would download it a second time.
-      if (/no-store/i.test(headers.get('cache-control') ?? '')) return request.abort();
-      const reader = body.getReader();
-      let receivedBytes = 0;
-      for (let part = await reader.read(); !part.done; part = await reader.read()) {
-        clearTimeout(timer);
-        timer = abortLater();
-        receivedBytes += part.value.length;
-        this.percent = Math.min(100, Math.floor((100 * receivedBytes) / totalBytes));
-      }
+      await Promise.all(files.map((file) => this.#download(file, requests.signal, onProgress)));
     } finally {
+      requests.abort();
       clearTimeout(timer);
       this.percent = undefined;
+    }
+  }
+
+  async #download(file: WorkerFile, signal: AbortSignal, onProgress: () => void): Promise<void> {
+    // After a failure, the cache may hold an error page.
+    const cache = this.failures > 0 ? 'no-cache' : 'default';
+    const url = new URL(file.name, workerUrl);
+    const { ok, body, headers } = await fetch(url, { cache, priority: 'low', signal });
+    // A hotel's network answers with its login page.
+    if (!ok || body === null || !/script/i.test(headers.get('content-type') ?? ''))
+      throw new Error('the server did not send the worker');
+    // The worker would download it a second time.
+    if (/no-store/i.test(headers.get('cache-control') ?? '')) return body.cancel();
+    const reader = body.getReader();
+    let bytes = 0;
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      this.#receivedBytes.set(file, (bytes += part.value.length));
+      onProgress();
     }
   }
 }

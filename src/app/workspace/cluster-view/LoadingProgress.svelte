@@ -26,8 +26,9 @@
   /** A new session has nothing to replay, so it shows only that it is starting. */
   const isStarting = $derived(
     isLong &&
-      isLoading &&
-      (lifecycle.snapshot ? workerDownload.failures > 0 : lifecycle.session.isNew || isDownloading),
+      (lifecycle.snapshot
+        ? workerDownload.failures > 0
+        : isDownloading || (isLoading && lifecycle.session.isNew)),
   );
 
   $effect(() => {
@@ -60,7 +61,7 @@
       {:else}
         {i18n.current.starting}
       {/if}
-      {#if !lifecycle.isDemo}<p>{i18n.current.startingType}</p>{/if}
+      {#if isLoading && !lifecycle.isDemo}<p>{i18n.current.startingType}</p>{/if}
       <!-- The server may have a newer release by now, with other file names. -->
       {#if workerDownload.failures > 1 && workerDownload.percent === undefined}
         <Button variant="strong" onclick={() => location.reload()}>{i18n.current.reload}</Button>

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The console as a terminal. It is loaded right after the first render. */
   import { onMount, untrack } from 'svelte';
+  import { afterFirstDownload } from '../../ui/download-order.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -27,11 +28,9 @@
   onMount(() => {
     let stop = (): void => undefined;
     let isGone = false;
-    void Promise.all([
-      import('./screen.ts'),
-      import('./pager/connect.ts'),
-      import('./speech.ts'),
-    ]).then(([{ createScreen }, { connectPaging }, speech]) => {
+    const load = () =>
+      Promise.all([import('./screen.ts'), import('./pager/connect.ts'), import('./speech.ts')]);
+    void afterFirstDownload(load).then(([{ createScreen }, { connectPaging }, speech]) => {
       if (!isGone) stop = open(createScreen, connectPaging, speech);
     });
     return () => {
