@@ -84,14 +84,14 @@ test('a command typed in the demo is kept, also when a starting point is opened'
 test('shows the cluster before the worker has loaded, and runs what was typed meanwhile', async ({
   page,
 }) => {
-  const release = await holdAssets(page, /director\.worker/);
+  const release = await holdAssets(page, /^simulation-/);
   await page.goto('./?lang=en&empty');
   await expect(inClusterView(page, /worker-2.*Ready/)).toBeVisible();
   await expect.poll(() => consoleText(page)).toContain('learner@laptop:~$');
   const recorded = await page.getByRole('treeitem').allInnerTexts();
   await startCommand(page, 'kubectl get nodes');
   await expect.poll(() => consoleText(page)).toContain('$ kubectl get nodes');
-  const status = page.getByRole('status').filter({ hasText: 'Starting the cluster' });
+  const status = page.getByRole('status').filter({ hasText: 'Downloading the simulation' });
   await expect(status).toContainText('Your command runs when the cluster is ready');
   release();
   await expect.poll(() => consoleText(page)).toMatch(/worker-2\s+Ready/);

@@ -74,7 +74,7 @@ function acceptedNonsense(programs: Iterable<Program>, context?: Partial<SpawnOp
 
 describe('an invalid option is an error', () => {
   test("in a server's programs, which include the laptop's", () => {
-    expect(acceptedNonsense(worker.programs.values())).toEqual([]);
+    expect(acceptedNonsense(new Map(worker.programs).values())).toEqual([]);
   });
 
   test.each(images)('in the image %s', (image) => {
@@ -99,7 +99,7 @@ test('a real option that a command does not declare is refused as not simulated'
 });
 
 test('no command declares a name twice', () => {
-  const twice = [...worker.programs.values()].flatMap((program) => {
+  const twice = [...new Map(worker.programs).values()].flatMap((program) => {
     const names = optionNamesOf(program);
     return names
       .filter((one, at) => names.indexOf(one) !== at)

@@ -109,7 +109,7 @@ test.each([
 describe('man', () => {
   test('has an entry for every program and builtin', () => {
     const programs = [...player.world.machines.values()].flatMap((each) => [
-      ...each.programs.keys(),
+      ...new Map(each.programs).keys(),
     ]);
     const names = new Set([...programs, ...Object.keys(builtins)]);
     // A name with a space is another release of a program.
