@@ -197,6 +197,8 @@ test('the gradebook of 1.2.0 keeps its marks, and counts repeated work once @sto
   const read = (name: string) => readFileSync(`tests/sessions/266323ca/formats/${name}`, 'utf8');
   await page.goto('./#marks');
   await choose(page, 'progress.json', read('teacher-exported-progress.json'));
+  // The table appears before the import ends, whose notice would replace the next one.
+  await expect(page.locator('.notice')).toContainText('was added to yours');
   await expect(rows(page).nth(3)).toContainText(/Learner Four.*1\*/s);
   const again = JSON.parse(read('learner-three-v1.json'));
   again.work[0].until += 5 * 86_400_000;
