@@ -2,33 +2,9 @@ import { defineConfig } from '@playwright/test';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 import { shortLivedPageFlag } from './tools/testing/v8-flags.mjs';
 
-/** The files that `npm test` runs. `npm run test:full` runs the others. */
-const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
-
-/** CI runs a test with `@release` in its title only in turns. */
+/** `npm test` runs the tests with `@main` in their title, and `npm run test:release` those with `@release`. */
+const mainTag = /@main/;
 const releaseTag = /@release/;
-
-/** The files whose tests all guard stored work. In other files, such a test has `@stored` in its title. */
-const storedWorkFiles = [
-  'classroom',
-  'earlier-releases',
-  'gradebook',
-  'interleaved-tabs',
-  'marks',
-  'new-cluster',
-  'own-work',
-  'packs',
-  'reload',
-  'scorm',
-  'service-worker',
-  'session',
-  'site-update',
-  'storage',
-  'versions',
-];
-
-/** Playwright matches this with a test's file name and title. These tests are in every CI run. */
-const storedWork = new RegExp(` (${storedWorkFiles.join('|')})\\.spec|@stored`);
 
 /** Gives classroom.spec.ts a local address that is not a secure context. */
 const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];
@@ -38,9 +14,8 @@ export default defineConfig({
   testDir: 'tests/e2e',
   globalSetup: './tests/e2e/serve-build.ts',
   projects: [
-    { name: 'main', testMatch: mainPaths, grepInvert: releaseTag },
-    { name: 'stored-work', testIgnore: mainPaths, grep: storedWork, grepInvert: releaseTag },
-    { name: 'features', testIgnore: mainPaths, grepInvert: [storedWork, releaseTag] },
+    { name: 'main', grep: mainTag },
+    { name: 'features', grepInvert: [mainTag, releaseTag] },
     { name: 'release', grep: releaseTag },
   ],
   fullyParallel: true,

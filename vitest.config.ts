@@ -14,6 +14,7 @@ const slowFiles = [
   'src/views/command-help/explain.test.ts',
   'tests/{application,experiments,figures,pictures}/**/*.test.ts',
   'tests/{golden,helm,kubeadm}/releases.test.ts',
+  '{src,tests}/**/{cloud-view,experiment-branch,leave-out-files,node-view,runaways}.test.ts',
 ];
 
 /** The slow files that test lessons. */
@@ -21,13 +22,15 @@ const lessonFiles = [
   'tests/lessons/{lessons-*,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
   'tests/lessons/{visitors,exam-back-offs,exam-conditions,exam-draw,on-call,prepared,repair-review}.test.ts',
   'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,help-messages,missed-goals,request-goal,results,second-attempts,trials}.test.ts',
-  'tests/lessons/{house-rules,learning-paths}.test.ts',
+  'tests/lessons/{house-rules,learning-paths,struggle}.test.ts',
+  'tests/lessons/{courses,exam-repairs,freeze,graded-assignment,incident-bank,pack}.test.ts',
+  'tests/lessons/{set-results,submission-results,task-causes}.test.ts',
 ];
 
-/** The second play of the transcripts, which CI runs in turns. */
+/** The second play of the transcripts, which only a release needs. */
 const transcriptFiles = ['tests/transcripts/transcripts.test.ts'];
 
-/** The other files that CI runs in turns: endurance, and the slow gates. */
+/** The other files that only a release needs: endurance, and the slow gates. */
 const releaseFiles = [
   'tests/lessons/{diagnosis,habits,incident-check,what-if-suggestions}.test.ts',
   'tests/world/kept-views-memory.test.ts',

@@ -14,7 +14,7 @@ export interface ChromiumModule<Exports extends Record<string, (...args: never[]
   call<Name extends keyof Exports & string>(
     name: Name,
     ...args: Parameters<Exports[Name]>
-  ): Promise<ReturnType<Exports[Name]>>;
+  ): Promise<Awaited<ReturnType<Exports[Name]>>>;
   /** Ends the browser, even during a call. */
   close(): Promise<void>;
 }
@@ -50,7 +50,7 @@ export async function loadInChromium<Exports extends Record<string, (...args: ne
   return {
     async call(name, ...args) {
       const result = await page.evaluate(
-        `JSON.stringify([loaded.${name}(...${JSON.stringify(args)})])`,
+        `(async () => JSON.stringify([await loaded.${name}(...${JSON.stringify(args)})]))()`,
       );
       return JSON.parse(result as string)[0];
     },

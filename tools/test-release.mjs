@@ -1,9 +1,8 @@
-/** `npm run test:release [-- PART… --seeds=FIRST-LAST]` runs all the checks that CI runs in turns. */
+/** `npm run test:release [-- PART… --seeds=FIRST-LAST]` runs the checks that are too slow for every commit. */
 import { ensureBrowser } from './browsers.mjs';
 import { fail, installPackages } from './set-up.mjs';
+import { releaseParts } from './testing/release-parts.mjs';
 import { runSteps } from './testing/run-steps.mjs';
-import { whole } from './testing/shares.mjs';
-import { slowChecks } from './testing/slow-checks.mjs';
 import { withBuilds } from './testing/steps.mjs';
 import { printTimes, reportFailures } from './testing/summary.mjs';
 
@@ -19,8 +18,7 @@ function parseSeeds(option) {
 
 const seeds = seedsOption && parseSeeds(seedsOption);
 
-const partOf = ({ name, part = name }) => part;
-const allNames = [...new Set(slowChecks.map(partOf))];
+const allNames = Object.keys(releaseParts);
 const chosen = new Set(words.filter((word) => word !== seedsOption));
 const names = chosen.size > 0 ? [...chosen] : allNames;
 const runsAnyOf = (...some) => some.some((name) => names.includes(name));
@@ -32,9 +30,6 @@ if (seeds && !runsAnyOf('chaos', 'page')) fail('Only the parts chaos and page ta
 installPackages();
 if (runsAnyOf('browser', 'tabs', 'page')) ensureBrowser('chromium');
 
-await import('./register-strip-types.mjs');
-const checks = names.flatMap((name) => slowChecks.filter((check) => partOf(check) === name));
-const steps = await Promise.all(checks.map((check) => check.steps(whole, seeds)));
-const results = await runSteps(withBuilds(steps.flat()));
+const results = await runSteps(withBuilds(names.flatMap((name) => releaseParts[name](seeds))));
 printTimes('The steps', results);
 reportFailures(results);

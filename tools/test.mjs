@@ -8,7 +8,6 @@ import { ensureBrowser, tryToGetJsc } from './browsers.mjs';
 import { fail, installPackages, run } from './set-up.mjs';
 import { commandLineTests, fullParts, quickSteps } from './testing/parts.mjs';
 import { runSteps } from './testing/run-steps.mjs';
-import { selectTests } from './testing/selection.mjs';
 import { buildCommandLine, buildPage, reportFolder, vitest, withBuilds } from './testing/steps.mjs';
 import { printSummary, reportFailures } from './testing/summary.mjs';
 
@@ -29,26 +28,12 @@ function useOldNode(node) {
     Object.assign(step, { name: `${step.name}, with Node ${version}`, node });
 }
 
-async function readSelection() {
-  await import('./register-strip-types.mjs');
-  const { currentCommit } = await import('../build/commit.ts');
-  try {
-    return selectTests(currentCommit(), process.env);
-  } catch ({ message }) {
-    return fail(message);
-  }
-}
-
-async function selectSteps() {
+function selectSteps() {
   if (patterns.length > 0) return [vitest('matching tests', ...patterns)];
   if (!isFull) return [buildPage, ...quickSteps()];
   if (process.env.OLD_NODE) useOldNode(process.env.OLD_NODE);
   const quick = isAll ? quickSteps() : [];
-  const selection = await readSelection();
-  const { number, count } = selection.sample;
-  if (count > 1)
-    console.log(`This run has sample ${number} of ${count}. To repeat it, set SAMPLE=${number}.`);
-  const full = (await Promise.all(parts.map((name) => fullParts[name](selection)))).flat();
+  const full = parts.flatMap((name) => fullParts[name]());
   for (const step of full)
     if (isPageBuilt && step.after === buildPage) step.after = buildCommandLine;
   // Of the steps that share the cores, the long ones come first, so that they end together.
@@ -59,7 +44,7 @@ async function selectSteps() {
 }
 
 installPackages();
-const steps = await selectSteps();
+const steps = selectSteps();
 ensureBrowser('chromium');
 if (parts.includes('page')) ensureBrowser('firefox');
 if (parts.includes('simulation')) tryToGetJsc();

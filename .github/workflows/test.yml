@@ -38,7 +38,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [page, lessons, simulation, command-line, turn]
+        part: [page, lessons, gates, simulation, command-line]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

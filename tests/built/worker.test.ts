@@ -11,7 +11,6 @@ import {
   RemoteShardRunner,
 } from '../../src/worker/shards/lockstep-coordinator.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
-import { shareOf } from '../../tools/testing/shares.mjs';
 import { allTranscripts, readTranscript } from '../transcripts/files.ts';
 import { playerOf, playTranscript } from '../transcripts/play.ts';
 
@@ -41,7 +40,7 @@ describe('the built worker', () => {
     expect(await new LockstepCoordinator([member], [], plan.lookahead).hash()).toBe(hash);
   }
 
-  it.each(shareOf(transcripts))('has the same history as the source for %s', (name) =>
+  it.each(transcripts)('has the same history as the source for %s', (name) =>
     expectSameHistory(readTranscript(name)),
   );
 

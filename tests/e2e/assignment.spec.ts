@@ -4,7 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { atStep, finishStep, inPanel, pressNext } from './lesson-panel.ts';
 import { advanceUntil, collectErrors, holdClock, openHeld, reloadHeld, run } from './page.ts';
 
-test('a practice assignment is made from a session, checked, and opened by its link @stored', async ({
+test('a practice assignment is made from a session, checked, and opened by its link', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -50,9 +50,7 @@ async function openForm(page: Page) {
   return page.locator('dialog.assignment');
 }
 
-test('a graded assignment gives partial points, and can be edited later @stored', async ({
-  page,
-}) => {
+test('a graded assignment gives partial points, and can be edited later', async ({ page }) => {
   const errors = collectErrors(page);
   await openHeld(page);
   await run(

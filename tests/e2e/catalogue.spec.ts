@@ -72,7 +72,7 @@ test('links, Escape, Back, Forward and reload move between cluster, catalogue an
   expect(errors).toEqual([]);
 });
 
-test('progress of an earlier release fills the cheat sheet, and survives export, reset and import @stored', async ({
+test('progress of an earlier release fills the cheat sheet, and survives export, reset and import', async ({
   page,
 }) => {
   const errors = collectErrors(page);

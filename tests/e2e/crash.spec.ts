@@ -33,7 +33,7 @@ async function saveBugReport(page: Page) {
   return JSON.parse(readFileSync(await (await download).path(), 'utf8'));
 }
 
-test('a worker crash shows a dialog that saves a bug report or continues from before the error @stored', async ({
+test('a worker crash shows a dialog that saves a bug report or continues from before the error', async ({
   page,
 }) => {
   await run(page, 'kubectl create deployment web --image=nginx:1.27');

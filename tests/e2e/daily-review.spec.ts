@@ -34,7 +34,7 @@ async function solve(page: Page, id: string): Promise<void> {
   }
 }
 
-test('a review rates its drills, survives a reload, and is part of the progress @stored', async ({
+test('a review rates its drills, survives a reload, and is part of the progress', async ({
   page,
 }) => {
   const errors = collectErrors(page);

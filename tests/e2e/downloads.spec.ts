@@ -29,7 +29,7 @@ test.beforeEach(async ({ context }) => {
 });
 test.afterEach(() => server.close());
 
-test('a click downloads a missing file, a dropped file stands for another, and a reload needs neither again @stored', async ({
+test('a click downloads a missing file, a dropped file stands for another, and a reload needs neither again', async ({
   page,
 }, info) => {
   const offer = offerIn(page);

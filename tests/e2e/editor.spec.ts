@@ -33,7 +33,7 @@ test('the editor opens the manifest of each starting point @release', async ({ p
   await editorShows(page, 'example-shop.yaml');
 });
 
-test('the editor completes and validates a manifest, keeps the draft, compares and applies it @stored', async ({
+test('the editor completes and validates a manifest, keeps the draft, compares and applies it', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -194,7 +194,7 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   await expect(lines).toContainText('kind: ResourceQuota');
 });
 
-test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson @stored", async ({
+test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson", async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -347,7 +347,7 @@ test('Enter and a dash indent a list, and a full-width colon is explained and fi
   expect(errors).toEqual([]);
 });
 
-test('every command saves the drafts first, except one whose file has changed @stored', async ({
+test('every command saves the drafts first, except one whose file has changed', async ({
   page,
 }) => {
   await openEditor(page);
@@ -383,7 +383,7 @@ test('every command saves the drafts first, except one whose file has changed @s
   await expect.poll(() => editorLines(page)).toEqual(['two-mine!']);
 });
 
-test('a draft is kept if the editor reads its file just before the command replaces it @stored', async ({
+test('a draft is kept if the editor reads its file just before the command replaces it', async ({
   page,
 }) => {
   await openEditor(page);
@@ -420,7 +420,7 @@ const advanceToText = (page: Page, pattern: RegExp): Promise<void> =>
 const expectLines = (page: Page, ...lines: string[]): Promise<void> =>
   expect.poll(() => editorLines(page)).toEqual(lines);
 
-test('a draft stays with its session, in another tab and after a new session @stored', async ({
+test('a draft stays with its session, in another tab and after a new session', async ({
   page,
   context,
 }) => {
@@ -449,9 +449,7 @@ test('a draft stays with its session, in another tab and after a new session @st
   await expectLines(other, 'first-second');
 });
 
-test('a draft of 1.2.0 opens, and replaces no file without a question @stored', async ({
-  page,
-}) => {
+test('a draft of 1.2.0 opens, and replaces no file without a question', async ({ page }) => {
   await openEditor(page);
   await run(page, 'echo saved > a.txt');
   await waitUntilStored(page, 'echo saved');
@@ -464,7 +462,7 @@ test('a draft of 1.2.0 opens, and replaces no file without a question @stored', 
   await expect(page.locator('.editor .state')).toContainText('earlier version');
 });
 
-test('Apply applies the shown file from another folder and shell, and a drop asks first @stored', async ({
+test('Apply applies the shown file from another folder and shell, and a drop asks first', async ({
   page,
 }) => {
   await openEditor(page);

@@ -11,7 +11,7 @@ import {
   waitUntilStored,
 } from './page.ts';
 
-test('an exam keeps its clock and each task’s work over a reload, and is scored @stored', async ({
+test('an exam keeps its clock and each task’s work over a reload, and is scored', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -144,9 +144,7 @@ test('practice mode relaxes a condition, needs no mouse, and its review names th
   await expect(review.locator('.habit')).toContainText('learner@laptop$ k create ns mine');
 });
 
-test('an attempt from before the exam conditions continues without them @stored', async ({
-  page,
-}) => {
+test('an attempt from before the exam conditions continues without them', async ({ page }) => {
   const { exam, seed, paper, sessions } = JSON.parse(
     readFileSync('tests/fixtures/exam-without-conditions.json', 'utf8'),
   );

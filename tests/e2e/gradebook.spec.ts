@@ -191,9 +191,7 @@ test('without storage, files are marked and the page says that it keeps nothing'
   await expect(page.locator('.marks [role=alert]')).toContainText('cannot store the gradebook');
 });
 
-test('the gradebook of 1.2.0 keeps its marks, and counts repeated work once @stored', async ({
-  page,
-}) => {
+test('the gradebook of 1.2.0 keeps its marks, and counts repeated work once', async ({ page }) => {
   const read = (name: string) => readFileSync(`tests/sessions/266323ca/formats/${name}`, 'utf8');
   await page.goto('./#marks');
   await choose(page, 'progress.json', read('teacher-exported-progress.json'));

@@ -166,7 +166,7 @@ test('a newcomer’s first lesson has few controls, and a menu has the others', 
   await expect(button(page, 'More controls')).toBeHidden();
 });
 
-test('a user of an earlier release keeps all controls @stored', async ({ page }) => {
+test('a user of an earlier release keeps all controls', async ({ page }) => {
   await page.addInitScript(() => (localStorage['kubarium.settings'] = '{"hasLookedAround":true}'));
   await page.goto('./?lang=en#lesson=what-is-kubernetes');
   await atStep(page, 0);

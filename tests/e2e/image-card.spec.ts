@@ -33,9 +33,7 @@ async function openFromPod(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'What is assumed about shop:1' }).click();
 }
 
-test('visitors are served again once a call is optional, also after a reload @stored', async ({
-  page,
-}) => {
+test('visitors are served again once a call is optional, also after a reload', async ({ page }) => {
   const errors = collectErrors(page);
   await openHeld(page, '&view=application');
   await run(page, deployShop);

@@ -40,7 +40,7 @@ async function sitExam(page: Page): Promise<void> {
   await showPlan(page);
 }
 
-test('a learner hands in partial work in one file, and restores it elsewhere @stored', async ({
+test('a learner hands in partial work in one file, and restores it elsewhere', async ({
   page,
   browser,
   baseURL,
@@ -106,9 +106,7 @@ test('the tab of a plan leaves room for the way back on a small laptop', async (
   await expect(page.locator('.catalogue')).toHaveCount(0);
 });
 
-test('a new revision names its changes, and keeps the work on a removed task @stored', async ({
-  page,
-}) => {
+test('a new revision names its changes, and keeps the work on a removed task', async ({ page }) => {
   await openPlan(page);
   await listNodes(page);
   const [first, second] = samplePlan.weeks;

@@ -229,7 +229,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test("a lesson does not change the user's own cluster, and the user can return to it @stored", async ({
+test("a lesson does not change the user's own cluster, and the user can return to it", async ({
   page,
 }) => {
   await openHeld(page);

@@ -26,7 +26,7 @@ import {
   importFile,
 } from './page.ts';
 
-test('a finished lesson has a certificate that is printed, saved and verified; it can be restarted @stored', async ({
+test('a finished lesson has a certificate that is printed, saved and verified; it can be restarted', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -87,7 +87,7 @@ test('a finished lesson has a certificate that is printed, saved and verified; i
   expect(errors).toEqual([]);
 });
 
-test('a certificate of an earlier edition is still valid, and its lesson offers the new steps @stored', async ({
+test('a certificate of an earlier edition is still valid, and its lesson offers the new steps', async ({
   page,
 }) => {
   await page.addInitScript(() => localStorage.setItem('kubarium.finished', '["your-first-pod"]'));
@@ -109,7 +109,7 @@ test('a certificate of an earlier edition is still valid, and its lesson offers 
   expect(finished).toContain('your-first-pod');
 });
 
-test('a step that began with frozen goals shows their texts @stored', async ({ page }) => {
+test('a step that began with frozen goals shows their texts', async ({ page }) => {
   await openHeld(page);
   await importFile(
     page,

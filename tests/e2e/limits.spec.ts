@@ -26,7 +26,7 @@ const trap = `{
   };
 }`;
 
-test('Ctrl-C restarts a worker that does not answer, and a reload avoids the freeze @stored', async ({
+test('Ctrl-C restarts a worker that does not answer, and a reload avoids the freeze', async ({
   page,
 }) => {
   await page.route('**/*.worker*.js', async (route) => {

@@ -17,7 +17,7 @@ import {
   waitUntilStored,
 } from './page.ts';
 
-test('a Deployment recovers from faults, and the session can be rewound and reloaded', async ({
+test('a Deployment recovers from faults, and the session can be rewound and reloaded @main', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -74,7 +74,7 @@ test('a Deployment recovers from faults, and the session can be rewound and relo
   expect(errors).toEqual([]);
 });
 
-test('a command after a rewind creates a branch, and the old branch stays reachable', async ({
+test('a command after a rewind creates a branch, and the old branch stays reachable @main', async ({
   page,
 }) => {
   await openHeld(page);

@@ -31,11 +31,11 @@ const solution = (name: string, lesson = '02-manifests'): string =>
 
 test.use({ serviceWorkers: 'allow' });
 
-for (const [language, network] of [
-  ['en', 'online'],
-  ['zh', 'offline'],
+for (const [language, network, tag] of [
+  ['en', 'online', ' @main'],
+  ['zh', 'offline', ''],
 ]) {
-  test(`a learner gets from Begin to a website from their own manifest (${language}, ${network})`, async ({
+  test(`a learner gets from Begin to a website from their own manifest (${language}, ${network})${tag}`, async ({
     page,
     context,
   }) => {

@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { button } from './classroom.ts';
 import { advance, advanceUntil, collectErrors, holdClock, reloadHeld, run } from './page.ts';
 
-test('an incident from a link is repaired, and its report is there after a reload @stored', async ({
+test('an incident from a link is repaired, and its report is there after a reload', async ({
   page,
 }) => {
   const errors = collectErrors(page);

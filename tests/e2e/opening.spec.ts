@@ -25,7 +25,7 @@ import {
 } from './page.ts';
 import { expectSameHistoryInNode } from './same-history.ts';
 
-test('a first visitor deletes a Pod before the worker has loaded, and nothing is stored', async ({
+test('a first visitor deletes a Pod before the worker has loaded, and nothing is stored @main', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -291,7 +291,9 @@ test('a control is busy while its press waits for code or for the worker', async
   await expect(toggle).toHaveAttribute('data-busy');
 });
 
-test('the demo and kubectl work without the extras, and helm waits for them', async ({ page }) => {
+test('the demo and kubectl work without the extras, and helm waits for them @main', async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   const release = await holdAssets(page, /^extras-.*js$/);
   await page.goto('./?lang=en');

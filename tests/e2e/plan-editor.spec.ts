@@ -45,7 +45,7 @@ async function importPlan(page: Page, text: string): Promise<void> {
   });
 }
 
-test('a plan is edited in two tabs, and an old link does not take it back @stored', async ({
+test('a plan is edited in two tabs, and an old link does not take it back', async ({
   page,
   context,
   browser,
@@ -125,7 +125,7 @@ test('a plan is edited in two tabs, and an old link does not take it back @store
   expect(errors).toEqual([]);
 });
 
-test('the term with an own assignment fits a link, and keeps its earlier version @stored', async ({
+test('the term with an own assignment fits a link, and keeps its earlier version', async ({
   page,
 }) => {
   const errors = collectErrors(page);

@@ -5,7 +5,7 @@ import { collectErrors, consoleText, startCommand } from './page.ts';
 const link =
   '#exam=cka-practice-15&seed=3&tasks=troubleshoot-a-service,prepare-runtime-and-packages';
 
-test('a linked set is scored, and its missed task leads to a lesson, drills and the next set @stored', async ({
+test('a linked set is scored, and its missed task leads to a lesson, drills and the next set', async ({
   page,
 }) => {
   const errors = collectErrors(page);

@@ -15,7 +15,7 @@ async function openTask(page: Page, fragment: string): Promise<void> {
   await page.locator('.weeks').getByRole('link', { name: 'Three Pods and a page' }).click();
 }
 
-test('a reworded assignment continues, and a later command keeps the time of its mark @stored', async ({
+test('a reworded assignment continues, and a later command keeps the time of its mark', async ({
   page,
 }) => {
   const errors = collectErrors(page);

@@ -12,7 +12,7 @@ import {
   waitUntilStored,
 } from './page.ts';
 
-test('one click starts two Pods during a watch, and covers another tag after a reload @stored', async ({
+test('one click starts two Pods during a watch, and covers another tag after a reload', async ({
   page,
 }) => {
   await openHeld(page);

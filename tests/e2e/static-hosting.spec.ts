@@ -156,7 +156,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
   });
 });
 
-test('a new release is offered outside exams and embeds, and reloads only with the work saved @stored', async ({
+test('a new release is offered outside exams and embeds, and reloads only with the work saved', async ({
   page,
   host,
 }) => {

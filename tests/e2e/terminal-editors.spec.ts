@@ -29,7 +29,7 @@ test('keys that are typed ahead reach vim, nano and the shell in order', async (
   expect(errors).toEqual([]);
 });
 
-test('nano keeps its text through a reload and a failed write, and can discard it @stored', async ({
+test('nano keeps its text through a reload and a failed write, and can discard it', async ({
   page,
 }) => {
   await openPage(page);

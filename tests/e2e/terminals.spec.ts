@@ -18,7 +18,7 @@ const terminal = (page: Page, number: number): Locator => page.locator(`#termina
 const rows = (page: Page, number: number, hasText: string | RegExp): Locator =>
   terminal(page, number).locator('.xterm-rows > div', { hasText });
 
-test('a watch shows a deletion in the other terminal, and both reload and rewind @stored', async ({
+test('a watch shows a deletion in the other terminal, and both reload and rewind', async ({
   page,
 }) => {
   const errors = collectErrors(page);

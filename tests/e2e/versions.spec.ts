@@ -42,7 +42,7 @@ test('the menu and the address choose a version, and each keeps its session', as
   await expect.poll(() => consoleText(page)).toContain('remember');
 });
 
-test('an address without a version continues the work of 1.33 that it started @stored', async ({
+test('an address without a version continues the work of 1.33 that it started', async ({
   page,
 }) => {
   const session = JSON.parse(readFileSync('tests/sessions/1792bfcb/branches.json', 'utf8'));

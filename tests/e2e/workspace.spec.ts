@@ -83,9 +83,7 @@ test('sizes, the maximised pane and the view are remembered', async ({ page }) =
   await expect(rows(page)).toHaveCount(12);
 });
 
-test("an earlier release's console height is kept, unless it was the default @stored", async ({
-  page,
-}) => {
+test("an earlier release's console height is kept, unless it was the default", async ({ page }) => {
   await openHeld(page);
   for (const [dockShare, count] of [
     [0.28, 12],

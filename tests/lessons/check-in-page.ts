@@ -1,5 +1,5 @@
 /** The checker for Chromium, which gets the lessons folder as data. */
-import { checkById } from '../../src/lesson/check/check-by-id.ts';
+import { checkEntry } from '../../src/cli/lesson/check-entry.ts';
 import { allGates } from './check-options.ts';
 
 let files = new Map<string, Uint8Array>();
@@ -11,4 +11,4 @@ export function setFiles(base64: Record<string, string>): void {
 }
 
 export const check = (courses: readonly string[], id: string, hasMutants: boolean) =>
-  checkById((path) => files.get(path), courses, id, { ...allGates, hasMutants });
+  checkEntry({ read: (path) => files.get(path), courses }, id, { ...allGates, hasMutants });

@@ -1,12 +1,11 @@
 /**
- * Plays every lesson, challenge, exam, task, drill and cause of an incident through its gates. Except
- * for exams and one challenge, the slow gates run in turns (tools/testing/slow-checks.mjs).
+ * Plays every lesson, challenge, exam, task, drill and cause of an incident through the quick gates,
+ * which include the pictures. tools/slow-gates.mjs runs the others.
  */
 import { availableParallelism } from 'node:os';
 import { describe, it } from 'vitest';
 import { contentsOf, LessonFolder } from '../../src/cli/lesson/folder.ts';
 import { checkedEntries } from '../../tools/testing/checked-entries.ts';
-import { shareOf } from '../../tools/testing/shares.mjs';
 import { reused } from '../reused.ts';
 import { shardOf } from '../shards.ts';
 import { startInChromium, startWithCache } from './checkers.ts';
@@ -21,7 +20,7 @@ const { challenges } = contentsOf('lessons');
 
 /** Defines the tests of one of the numbered test files. */
 export function testLessons(testFile: string): void {
-  const ids = shardOf(testFile, shareOf(checkedEntries));
+  const ids = shardOf(testFile, checkedEntries);
   for (let number = 0; number < groupCount; number++) {
     describe.concurrent('lesson check', () => {
       const inChromium = reused(startInChromium);
@@ -31,7 +30,7 @@ export function testLessons(testFile: string): void {
         '%s passes the quick gates',
         { timeout: 600_000, concurrent: false },
         async (id, context) => {
-          const hasMutants = id === challenges[0] || id.startsWith('exams/');
+          const hasMutants = id === challenges[0];
           // All plays together are a gigabyte of JSON. One challenge is enough to try writing them.
           const use = id === challenges[0] ? withCache : inChromium;
           const { problems } = await use(context, (checker) => checker.check(id, hasMutants));

@@ -1,10 +1,10 @@
-/** Every step of the first course passes gate G19, and has a layout without flaws, also on a phone. */
+/** Every step of the first course has a layout without flaws, also on a phone. */
 import { expect, it } from 'vitest';
 import { messages as en } from '../../src/app/locales/en/picture-words.ts';
 import { messages as zh } from '../../src/app/locales/zh/picture-words.ts';
 import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
-import { checkSubjects, roomOf } from '../../src/cli/lesson/subjects/check-subjects.ts';
+import { roomOf } from '../../src/cli/lesson/subjects/check-subjects.ts';
 import { playPictures } from '../../src/cli/lesson/subjects/play-pictures.ts';
 import { builtInLessons } from '../../src/lesson/check/built-in.ts';
 import { flawsOf } from '../../src/lib/picture/flaws.ts';
@@ -31,9 +31,6 @@ it.each(ids)('%s', { timeout: 300_000 }, async (id) => {
         .map((flaw) => `${each.step.id} ${time}: ${flaw}`),
     ),
   );
-  expect([
-    ...checkSubjects(source, played, { isOwn: false }).problems.map(({ cause }) => cause),
-    ...new Set(flaws),
-  ]).toEqual([]);
+  expect([...new Set(flaws)]).toEqual([]);
   expect(played).not.toHaveLength(0);
 });

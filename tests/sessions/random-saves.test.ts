@@ -9,7 +9,6 @@ import { HeadlessEngine } from '../../src/session/headless-engine.ts';
 import { usersState } from '../../src/session/migration/saved-state.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 import { worldByName } from '../../src/world/index.ts';
-import { shareOf } from '../../tools/testing/shares.mjs';
 import { openInLaterRelease } from './recorded.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -107,7 +106,7 @@ function workAfter(engine, { until }) {
 
 const seeds = Array.from({ length: Number(process.env.SAVE_SEEDS ?? 2) }, (_, i) => i + 1);
 
-test.each(shareOf(seeds))('the saves of seed %i open with all their work', async (seed) => {
+test.each(seeds)('the saves of seed %i open with all their work', async (seed) => {
   const random = new SeededRandom(seed, 'saves');
   const saves = await playAndSave(random, seed);
   expect(saves.at(-1).record.mark.at).toBeGreaterThan(saves.at(-2).inputs.at(-1).at);

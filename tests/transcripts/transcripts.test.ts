@@ -1,6 +1,5 @@
 /** The transcripts outside the sample, in Node. CI plays them in tests/workers/chromium.test.ts. */
-import { shareOf } from '../../tools/testing/shares.mjs';
 import { sampleTranscripts, testTranscripts } from './cases.ts';
 import { allTranscripts } from './files.ts';
 
-testTranscripts(shareOf(allTranscripts.filter((name) => !sampleTranscripts.includes(name))));
+testTranscripts(allTranscripts.filter((name) => !sampleTranscripts.includes(name)));

@@ -1,7 +1,6 @@
 /** The steps of `npm test`, and those of each part of `npm run test:full`. */
 import { prepareChecks } from './checks.mjs';
-import { formatShare } from './shares.mjs';
-import { buildPage, inPage, playwright, vitest, vitestOnOneCore } from './steps.mjs';
+import { buildPage, inPage, playwright, slowGates, vitest, vitestOnOneCore } from './steps.mjs';
 
 export const quickSteps = () => [
   ...prepareChecks(),
@@ -21,20 +20,14 @@ export const commandLineTests = {
   after: buildPage,
 };
 
-/** Each takes the run's selection (selection.mjs), and is a job in .github/workflows/test.yml. */
+/** Each is a job in .github/workflows/test.yml. */
 export const fullParts = {
-  page: ({ sample }) => [
+  page: () => [
     vitestOnOneCore('components in Chromium', '--project=browser'),
-    inPage('stored work in the page', '--project=stored-work'),
-    inPage("the page's other features", '--project=features', `--shard=${formatShare(sample)}`),
+    inPage('every feature of the page', '--project=features'),
   ],
-  lessons: ({ sample }) => [
-    {
-      ...vitest('lessons', '--project=lessons'),
-      env: { TEST_SHARE: formatShare(sample) },
-      after: buildPage,
-    },
-  ],
+  lessons: () => [{ ...vitest('lessons', '--project=lessons'), after: buildPage }],
+  gates: () => [slowGates('the slow gates of changed lessons')],
   simulation: () => [
     {
       ...vitest('all transcripts, stored sessions and long scenarios', '--project=slow'),
@@ -42,12 +35,4 @@ export const fullParts = {
     },
   ],
   'command-line': () => [commandLineTests],
-  turn: turnSteps,
 };
-
-async function turnSteps({ turn }) {
-  console.log(`To run this turn alone: TURN=${turn.name} npm run test:full -- turn\n`);
-  const steps = await turn.steps();
-  for (const step of steps) step.name = `turn ${turn.name}: ${step.name}`;
-  return steps;
-}

@@ -49,3 +49,10 @@ export const playwright = (name, ...args) => ({
 });
 
 export const inPage = (name, ...args) => ({ ...playwright(name, ...args), after: buildPage });
+
+export const slowGates = (name, ...args) => ({
+  name,
+  args: ['tools/slow-gates.mjs', ...args],
+  after: buildCommandLine,
+  usesAllCores: true,
+});

@@ -4,12 +4,12 @@ import { isOwnWork } from '../../../lesson/check/house-rules.ts';
 import { digest, type PlayCache } from '../../../lesson/check/play-cache.ts';
 import { lastTaskOf } from '../../../lesson/check/play-habits.ts';
 import { readLesson } from '../../../lesson/read/index.ts';
-import type { LessonFolder } from '../folder.ts';
+import type { CheckedFolder } from '../check-entry.ts';
 import { playPair } from './check-pairs.ts';
 
 /** Skips a lesson that has passed unchanged. An empty recording in the cache notes that. */
 export async function runPairGate(
-  folder: LessonFolder,
+  folder: CheckedFolder,
   id: string,
   step: string | undefined,
   cache: PlayCache,
@@ -21,7 +21,7 @@ export async function runPairGate(
   if (cache.find(key).length > 0) return { problems: [] };
   const isNamed = lesson.steps.some((each) => each.id === step);
   const only = step === undefined || isNamed ? step : lastTaskOf(source)?.id;
-  const findings = new Findings(proofs.waivers, isOwnWork(folder.read, folder.ids('courses'), id));
+  const findings = new Findings(proofs.waivers, isOwnWork(folder.read, folder.courses, id));
   for (const [name, reject] of Object.entries(proofs.rejects)) {
     if (only !== undefined && reject.step !== only) continue;
     const { outcome } = await playPair(source, reject);

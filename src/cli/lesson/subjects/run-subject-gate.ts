@@ -4,13 +4,13 @@ import { digest, type PlayCache } from '../../../lesson/check/play-cache.ts';
 import { lastTaskOf } from '../../../lesson/check/play-habits.ts';
 import { firstSolution } from '../../../lesson/check/attempts.ts';
 import { readLesson } from '../../../lesson/read/index.ts';
-import type { LessonFolder } from '../folder.ts';
+import type { CheckedFolder } from '../check-entry.ts';
 import { checkSubjects, explanationLengths } from './check-subjects.ts';
 import { playPictures } from './play-pictures.ts';
 
 /** Runs G19, unless it has passed with the same steps and solution. An empty recording notes that. */
 export async function runSubjectGate(
-  folder: LessonFolder,
+  folder: CheckedFolder,
   id: string,
   step: string | undefined,
   cache: PlayCache,
@@ -36,7 +36,7 @@ export async function runSubjectGate(
       ? lastTaskOf(source)?.id
       : step;
   const outcome = checkSubjects(source, await playPictures(source, only), {
-    isOwn: isOwnWork(folder.read, folder.ids('courses'), id),
+    isOwn: isOwnWork(folder.read, folder.courses, id),
     isPartial: step !== undefined,
   });
   if (outcome.problems.length === 0 && outcome.warnings === undefined) {
