@@ -37,8 +37,9 @@ class Tab {
     for (const tab of this.#all) tab.inbox.push({ key, text, from: this });
   }
 
-  receive(): void {
-    this.#takeWrites();
+  /** @param count the number of writes that arrive before its timers run. */
+  receive(count = Infinity): void {
+    this.#takeWrites(count);
     vi.runAllTimers();
   }
 
@@ -50,9 +51,9 @@ class Tab {
     this.#all.splice(this.#all.indexOf(this), 1);
   }
 
-  #takeWrites(): void {
+  #takeWrites(count = Infinity): void {
     this.enter();
-    for (const { key, text, from } of this.inbox.splice(0)) {
+    for (const { key, text, from } of this.inbox.splice(0, count)) {
       this.items.set(key, text);
       if (from !== this) this.#listeners['storage']?.({ key });
     }
@@ -79,7 +80,7 @@ function lostItems(seed: number, add: (tab: Tab, item: string) => void): string[
   const items = Array.from({ length: 30 }, (_, index) => `step-${index}`);
   for (const item of items) {
     add(random.pick(tabs), item);
-    if (random.fraction() < 0.6) random.pick(tabs).receive();
+    if (random.fraction() < 0.6) random.pick(tabs).receive(random.pick([1, 2, 3, Infinity]));
   }
   settle(tabs);
   return items.filter((item) => !first.stored.includes(item));
@@ -169,4 +170,17 @@ test('a tab that closes just after a race writes its lost change first', () => {
   first.close();
   settle(tabs);
   expect(second.stored.toSorted()).toEqual(['a', 'b']);
+});
+
+test.each([1, 2, 3])('a tab that has seen %d of the writes of a closed tab keeps them', (count) => {
+  const tabs: Tab[] = [];
+  const [reader, writer] = [new Tab(tabs), new Tab(tabs)];
+  reader.add('a');
+  settle(tabs);
+  writer.add('b');
+  writer.add('c');
+  writer.close();
+  reader.receive(count);
+  settle(tabs);
+  expect(reader.stored).toEqual(['a', 'b', 'c']);
 });

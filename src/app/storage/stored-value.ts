@@ -6,6 +6,9 @@
  * therefore has a stamp, which names the last change of each tab that the value includes. A tab that
  * misses its own change there applies it again. A reset that came after a change includes it in this
  * sense, so it is not undone.
+ *
+ * Other tabs receive a stamp and its value one after the other. So the stamp is written first, and also
+ * describes the value that it replaces: in between, no tab misses a change and writes the old value back.
  */
 import { createSubscriber } from 'svelte/reactivity';
 import { fnv1a } from '../../kernel/fnv.ts';
@@ -31,6 +34,8 @@ interface Stamp {
   readonly hash: number;
   /** The number of each tab's last change, by tab. */
   readonly changes: Readonly<Record<string, number>>;
+  /** Describes the text that is still stored until the new one arrives. */
+  readonly previous?: Stamp;
 }
 
 interface Change<Value> {
@@ -44,7 +49,7 @@ interface Change<Value> {
 export const DAMAGED_KEY_PREFIX = 'damaged:';
 /** A write reaches the other tabs well within this time. */
 const RACE_MS = 5_000;
-/** The time for another tab's stamp to arrive after its value. */
+/** The time for racing writes to arrive, so that one repair is enough. */
 const SETTLE_MS = 100;
 const MAX_TABS = 20;
 
@@ -156,11 +161,12 @@ export class StoredValue<Value> {
 
   #load(text: string | null, stampText: string | null): void {
     [this.#text, this.#stampText] = [text, stampText];
-    const stamp = parseJson(stampText) as Stamp | undefined;
-    const isStamped = stamp?.hash === fnv1a(text ?? '');
-    this.#included = isStamped ? { ...stamp.changes } : {};
+    const latest = parseJson(stampText) as Stamp | undefined;
+    const hash = fnv1a(text ?? '');
+    const stamp = [latest, latest?.previous].find((each) => each?.hash === hash);
+    this.#included = { ...stamp?.changes };
     // The user has cleared the site's data.
-    if (text === null && !isStamped) this.#changes = [];
+    if (text === null && stamp === undefined) this.#changes = [];
     this.#forgetOldChanges();
     const lost = this.#changes.filter(({ number }) => number > (this.#included[this.#tab] ?? 0));
     const { parse, empty } = this.#format;
@@ -192,14 +198,21 @@ export class StoredValue<Value> {
   }
 
   #store(key: string, text: string | null): void {
-    if (text === null) localStorage.removeItem(key);
-    else localStorage.setItem(key, text);
-    this.#text = text;
     const others = Object.entries(this.#included).filter(([tab]) => tab !== this.#tab);
     const changes = { ...Object.fromEntries(others.slice(-MAX_TABS)), [this.#tab]: this.#count };
-    const stampText = JSON.stringify({ hash: fnv1a(text ?? ''), changes } satisfies Stamp);
-    localStorage.setItem(`stamp:${key}`, stampText);
-    this.#stampText = stampText;
+    const previous = { hash: fnv1a(this.#text ?? ''), changes: this.#included };
+    const stamp: Stamp = { hash: fnv1a(text ?? ''), changes, previous };
+    const stampText = JSON.stringify(stamp);
+    try {
+      localStorage.setItem(`stamp:${key}`, stampText);
+      this.#stampText = stampText;
+    } finally {
+      // A full store may refuse the stamp, but take a shorter value.
+      if (text === null) localStorage.removeItem(key);
+      else localStorage.setItem(key, text);
+      this.#text = text;
+    }
+    this.#included = changes;
   }
 }
 
