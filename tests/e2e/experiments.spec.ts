@@ -102,7 +102,7 @@ test('a moment survives a reload and a share link, with its way back', async ({ 
   await button(page, 'Show this moment').click();
   await expect(page.locator('.failed-request [data-cause]')).toBeVisible();
   await button(page, 'Share').click();
-  await expect(page.locator('.notice')).toBeVisible();
+  await expect(page.locator('.notice')).toContainText('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await waitUntilStored(page, 'leftFor');
   await reloadHeld(page);
