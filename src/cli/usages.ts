@@ -12,6 +12,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   replay *      replay of a session of --minutes (60), with ten commands a minute
   night *       run of an idle cluster, for 8 times as long
   fleet *       --pods (1000) on a fleet of --nodes (100)
+  large-inputs* kubectl, helm and jq on inputs of the usual size, and of ten times that; needs a clone
   large-fleet   ten times as many Pods and nodes, as cost per Pod
   per-pod       CPU and memory per Pod on 1, 10 and 50 times --nodes
   idle-fleet    memory and speed of 50 times --nodes

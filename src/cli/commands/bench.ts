@@ -16,6 +16,7 @@ import { measureFirstPod } from '../bench/first-pod.ts';
 import { measureFrames } from '../bench/frames.ts';
 import { measureKernelEvents, measureChartSteps } from '../bench/kernel.ts';
 import { bareStepMs, comparePages, type Measurement, withBaselineRows } from '../bench/measure.ts';
+import { measureLargeInputs } from '../bench/large-inputs.ts';
 import { measureCostPerPod, measureIdleFleet } from '../bench/large-worlds.ts';
 import { type BenchOptions, readOptions } from '../bench/options.ts';
 import { measurePeer } from '../bench/peer.ts';
@@ -69,6 +70,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'fan-out inside': (bareMs, { watchers = 5_000 }) => fanOutInside(bareMs, watchers),
   'fan-out over HTTP': (bareMs, { watchers = 1_000 }) => fanOutThroughBridge(bareMs, watchers),
   accidents: (_, options) => measureAccidents(options),
+  'large-inputs': (_, options) => measureLargeInputs(options),
   try: (_, options) => measureTry(options),
   'load-loop': (_, options) => measureLoadLoop(options),
   'visitors-speed': (_, options) => measureVisitorSpeed(options),
