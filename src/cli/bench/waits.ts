@@ -1,4 +1,4 @@
-/** Measures how long a learner waits for the next lesson, a restarted step, and an exam's score. */
+/** Measures how long a learner waits for the next lesson, a restarted step, an exam's score and a plan. */
 import { performance } from 'node:perf_hooks';
 import type { Page } from 'playwright';
 import { minute } from '../../kernel/index.ts';
@@ -85,6 +85,36 @@ export const measureExamWaits = ({ baseline, minutes }: BenchOptions) =>
       ];
     }),
   );
+
+/** Opens a short and a long ready plan, adapts it, and follows its link as a learner. */
+export const measurePlanWaits = ({ baseline }: BenchOptions) =>
+  measureCheckouts(baseline, async (visit) => {
+    const rows: Measurement[] = [];
+    for (const id of ['workshop', 'term']) {
+      const timeUntil = async (page: Page, selector: string, name: string, start: number) => {
+        await waitForElement(page, selector);
+        rows.push(row(`${name}, ${id}`, performance.now() - start));
+      };
+      const opened = performance.now();
+      const link = await visit(`#plans=${id}`, async (page) => {
+        const click = (name: string) => page.getByRole('button', { name }).last().click();
+        await timeUntil(page, '.plan-page h1', 'open a ready plan', opened);
+        const adapted = performance.now();
+        await click('Adapt');
+        await timeUntil(page, '#plan-state', 'open it in the editor', adapted);
+        await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+        await click('Give to the class');
+        await click('Copy the link');
+        await page.getByText('The link is copied').waitFor();
+        return page.evaluate<string>('navigator.clipboard.readText()');
+      });
+      const followed = performance.now();
+      await visit(new URL(link).hash, (page) =>
+        timeUntil(page, '.weeks li', "open the learners' link", followed),
+      );
+    }
+    return rows;
+  });
 
 const row = (name: string, ms: number): Measurement => measurement(name, ms / 1_000, 's');
 
