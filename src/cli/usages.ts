@@ -21,7 +21,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   reload *      until each pane is readable after a reload; needs npm run build and Chromium
   reopen *      reopening the session on the page; needs npm run build and Chromium
   seek *        clicks and a drag on the timeline after --minutes, and the memory; needs the same
-  waits *       waits-lesson: the next lesson, a step's restart; waits-exam: the hand-in; waits-plan; needs the same
+  waits *       waits-lesson: the next lesson, a step's restart; waits-exam: the hand-in; waits-plan; waits-packs; needs the same
   crowd *       the page while 1000 Pods start; needs the same
   slow *        the page with a four times slower CPU, while Pods start; needs the same
   reading *     the browser's CPU while a lesson is read, and while it is paused; needs the same

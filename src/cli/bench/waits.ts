@@ -1,4 +1,6 @@
-/** Measures how long a learner waits for the next lesson, a restarted step, an exam's score and a plan. */
+/** Measures how long a learner waits for the next lesson, a restarted step, an exam's score, a plan and packs. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { performance } from 'node:perf_hooks';
 import type { Page } from 'playwright';
 import { minute } from '../../kernel/index.ts';
@@ -115,6 +117,29 @@ export const measurePlanWaits = ({ baseline }: BenchOptions) =>
     }
     return rows;
   });
+
+/** Reloads the catalogue of a browser that has stored one pack, or ten. */
+export const measurePackWaits = ({ baseline }: BenchOptions) =>
+  measureCheckouts(baseline, (visit) =>
+    visit('#lessons', async (page) => {
+      const pack = readFileSync('tests/fixtures/pack-version-1.json', 'utf8');
+      const rows: Measurement[] = [];
+      await page.route('**/pack-*.json', (route) => {
+        const id = path.basename(route.request().url(), '.json');
+        return route.fulfill({ body: pack.replaceAll('scale-web', id) });
+      });
+      for (let count = 1; count <= 10; count += 1) {
+        await page.goto(new URL(`?lang=en&pack=pack-${count}.json`, page.url()).href);
+        await waitForStep(page, `pack-${count}`);
+        if (count !== 1 && count !== 10) continue;
+        const start = performance.now();
+        await page.goto(new URL('?lang=en#lessons', page.url()).href);
+        await waitForElement(page, `#catalogue-added [href="#lesson=pack-${count}"]`);
+        rows.push(row(`list the stored packs: ${count}`, performance.now() - start));
+      }
+      return rows;
+    }),
+  );
 
 const row = (name: string, ms: number): Measurement => measurement(name, ms / 1_000, 's');
 

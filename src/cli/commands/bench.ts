@@ -43,7 +43,12 @@ import {
   measureVisitorMemory,
   measureVisitorSpeed,
 } from '../bench/visitors.ts';
-import { measureExamWaits, measureLessonWaits, measurePlanWaits } from '../bench/waits.ts';
+import {
+  measureExamWaits,
+  measureLessonWaits,
+  measurePackWaits,
+  measurePlanWaits,
+} from '../bench/waits.ts';
 import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 
@@ -97,6 +102,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'waits-lesson': (_, options) => measureLessonWaits(options),
   'waits-exam': (_, options) => measureExamWaits(options),
   'waits-plan': (_, options) => measurePlanWaits(options),
+  'waits-packs': (_, options) => measurePackWaits(options),
   crowd: async (_, { baseline, runs }) =>
     withBaselineRows(
       await measureManyPodsStarting('dist', ['nodes-20', 'fleet-100'], runs),

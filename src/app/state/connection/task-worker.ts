@@ -1,5 +1,5 @@
 /**
- * A worker that replays sessions, to mark or test them. It serves many, because later replays in it are
+ * A worker that reads files or replays sessions. It serves many calls, because later ones in it are
  * faster. When a call fails or takes too long, it is ended and replaced.
  */
 import { type Remote, wrap } from 'comlink';
@@ -8,24 +8,29 @@ import { newWorker } from './new-worker.ts';
 
 export class TimeLimitError extends Error {}
 
-interface StartedWorker {
+interface StartedWorker<Service> {
   readonly worker: Worker;
   /** Resolves when the worker's script has loaded. */
   readonly loaded: Promise<unknown>;
   readonly failed: Promise<never>;
-  readonly remote: Remote<Marker & Tester>;
+  readonly remote: Remote<Service>;
 }
 
-export class TaskWorker {
-  #started: StartedWorker | undefined;
+export class TaskWorker<Service = Marker & Tester> {
+  readonly #create: () => Worker;
+  #started: StartedWorker<Service> | undefined;
   #cancel: () => void = () => undefined;
+
+  constructor(create = (): Worker => newWorker('tasks')) {
+    this.#create = create;
+  }
 
   /** Runs one call at a time. A call on the way to a mark must have no time limit. */
   async call<Result>(
-    run: (remote: Remote<Marker & Tester>) => Promise<Result>,
+    run: (remote: Remote<Service>) => Promise<Result>,
     limitSeconds?: number,
   ): Promise<Result> {
-    const { loaded, failed, remote } = (this.#started ??= start());
+    const { loaded, failed, remote } = (this.#started ??= start(this.#create()));
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stopped = new Promise<never>((_, reject) => {
       // The worker's download does not count.
@@ -53,8 +58,7 @@ export class TaskWorker {
   }
 }
 
-function start(): StartedWorker {
-  const worker = newWorker('tasks');
+function start<Service>(worker: Worker): StartedWorker<Service> {
   return {
     worker,
     loaded: new Promise((resolve) => worker.addEventListener('message', resolve, { once: true })),
@@ -63,6 +67,6 @@ function start(): StartedWorker {
         reject(new Error(message || 'the worker could not be loaded')),
       ),
     ),
-    remote: wrap<Marker & Tester>(worker),
+    remote: wrap<Service>(worker),
   };
 }

@@ -1,11 +1,16 @@
 /** A class list that the teacher has chosen, dropped or pasted, until they accept it. */
 import { type Encoding, windowsEncodings } from '../../../lib/text/encodings.ts';
-import { classListLimits, type ClassListOutcome } from '../../../worker/for-gradebook.ts';
+import {
+  classListLimits,
+  type ClassListOutcome,
+  type ClassListTasks,
+} from '../../../worker/for-gradebook.ts';
 import ClassListWorker from '../../../worker/spreadsheet/class-list.worker.ts?worker';
 import { i18n } from '../../locales/i18n.svelte.ts';
-import { runTask } from '../../state/connection/run-task.ts';
+import { TaskWorker } from '../../state/connection/task-worker.ts';
+import { showWait } from '../../ui/press-feedback.ts';
 
-const readTimeoutMs = 30_000;
+const readLimitSeconds = 30;
 
 type Outcome = ClassListOutcome | { readonly problem: 'failed' };
 
@@ -53,18 +58,16 @@ class ClassListDraft {
     this.#latest = file;
     this.outcome = undefined;
     if (source === undefined) return undefined;
+    const worker = new TaskWorker<ClassListTasks>(() => new ClassListWorker());
     // One more byte than the limit is enough to refuse it.
     const outcome = await source
       .slice(0, classListLimits.bytes + 1)
       .arrayBuffer()
-      .then((bytes) =>
-        runTask(
-          'readClassList',
-          [{ ...file, bytes: new Uint8Array(bytes) }],
-          readTimeoutMs,
-          new ClassListWorker(),
-        ),
-      )
+      .then((buffer) => {
+        const whole = { ...file, bytes: new Uint8Array(buffer) };
+        return showWait(worker.call((remote) => remote.readClassList(whole), readLimitSeconds));
+      })
+      .finally(() => worker.stop())
       .catch((): Outcome => ({ problem: 'failed' }));
     return this.#latest === file ? (this.outcome = outcome) : undefined;
   }
