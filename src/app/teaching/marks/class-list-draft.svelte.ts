@@ -65,7 +65,9 @@ class ClassListDraft {
       .arrayBuffer()
       .then((buffer) => {
         const whole = { ...file, bytes: new Uint8Array(buffer) };
-        return showWait(worker.call((remote) => remote.readClassList(whole), readLimitSeconds));
+        return showWait(
+          worker.call(async (remote) => await remote.readClassList(whole), readLimitSeconds),
+        );
       })
       .finally(() => worker.stop())
       .catch((): Outcome => ({ problem: 'failed' }));
