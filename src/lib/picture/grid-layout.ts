@@ -1,4 +1,5 @@
 /** Measures and places a picture's nested grids. */
+import { layOutLanes, sizeOfLanes } from './lanes/lanes-layout.ts';
 import { type Dictionary, translatePhrase } from './phrase.ts';
 import {
   afterReplay,
@@ -67,7 +68,7 @@ function spread(
 }
 
 export class GridLayout {
-  private readonly dictionary: Dictionary;
+  readonly dictionary: Dictionary;
   private readonly moments: readonly NumberedMoment[];
   private readonly sizes = new Map<Item, Size>();
 
@@ -111,6 +112,7 @@ export class GridLayout {
       removedIn: this.replayedWith(part.removedIn) ?? around.removedIn,
     };
     const placed = { ...area, ...inherited, id };
+    if (part.type === 'lanes') return layOutLanes(part, this, area, id, inherited).shapes;
     if (part.type === 'dots') return [{ type: 'dots', part, ...placed }];
     if (part.type === 'meter') return [{ type: 'meter', part, ...placed }];
     if (part.type === 'text') {
@@ -139,6 +141,7 @@ export class GridLayout {
   }
 
   private measure(item: Item): Size {
+    if (item.type === 'lanes') return sizeOfLanes(item, this);
     if (item.type === 'dots') return { width: item.places * dotPitch, height: dotPitch };
     if (item.type === 'meter') return { width: item.width, height: 8 };
     if (item.type === 'text') {

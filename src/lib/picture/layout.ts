@@ -1,5 +1,6 @@
 /** Lays a picture out for its room. The page and `lesson check` get the same result. */
 import { GridLayout } from './grid-layout.ts';
+import { fitLanes } from './lanes/fit-lanes.ts';
 import { placeLinks } from './link-layout.ts';
 import type { Dictionary } from './phrase.ts';
 import type { Arrangement, Picture } from './picture.ts';
@@ -11,7 +12,16 @@ const readableSize = 12;
 const smallestScale = readableSize / fonts.caption.size;
 /** Leaves room for the numbers on the corners of boxes. */
 const margin = 10;
-const layers: readonly Shape['type'][] = ['group', 'link', 'meter', 'dots', 'text', 'badge'];
+const layers: readonly Shape['type'][] = [
+  'times',
+  'group',
+  'figure',
+  'link',
+  'meter',
+  'dots',
+  'text',
+  'badge',
+];
 
 export function layOutPicture(
   { arrangements, moments }: Picture,
@@ -23,7 +33,7 @@ export function layOutPicture(
   const largestScale = Math.max(1.3, Math.min(room.width / 750, room.height / 280));
   let best = { shapes: [] as Shape[], width: 0, height: 0, scale: -1, arrangement: 0 };
   for (const [arrangement, each] of arrangements.entries()) {
-    const placed = place(each, grid);
+    const placed = place(fitLanes(each, room, grid, { margin, smallestScale }), grid);
     const scale = Math.min(largestScale, room.width / placed.width, room.height / placed.height);
     if (scale > best.scale) best = { ...placed, scale, arrangement };
     if (scale >= smallestScale) break;

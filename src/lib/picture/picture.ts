@@ -1,4 +1,5 @@
 /** A picture as data: nested boxes of labels, links between them, and what happened. It has no coordinates. */
+import type { Lanes } from './lanes.ts';
 import type { Phrase } from './phrase.ts';
 
 export interface Picture {
@@ -65,7 +66,7 @@ export interface Part {
 /** The `addedIn` of a live state, which a replay hides until its last moment. */
 export const afterReplay = 'after-replay';
 
-export type Item = Group | Text | Dots | Meter | Space;
+export type Item = Group | Text | Dots | Meter | Lanes | Space;
 
 /** `virtual` is something that no machine has. `outline` is something that does not exist yet. */
 export type Frame = 'pod' | 'card' | 'machine' | 'area' | 'virtual' | 'outline';

@@ -1,5 +1,6 @@
 /** A picture after its layout: a flat list of shapes, in pixels at a scale of 1. */
-import type { Dots, Group, Link, Meter, Text } from './picture.ts';
+import type { TimeAxis } from './lanes/time-axis.ts';
+import type { Dots, Group, Link, Meter, Part, Text } from './picture.ts';
 import type { Size } from './text-size.ts';
 
 export interface Rectangle extends Size {
@@ -15,6 +16,29 @@ export interface Inherited {
   readonly removedIn?: string | undefined;
 }
 
+/** What a path in a picture of lanes shows. */
+export type Figure =
+  | 'fold'
+  | 'guide'
+  | 'axis'
+  | 'bar'
+  | 'values'
+  | 'gap'
+  | 'arrow'
+  | 'event'
+  | 'success'
+  | 'failure';
+
+/** The area of a run in which a person may choose a moment. `from`, `to` and `zero` are those of the run. */
+export interface Times {
+  readonly type: 'times';
+  readonly part: Part;
+  readonly axis: TimeAxis;
+  readonly from: number;
+  readonly to: number;
+  readonly zero: number;
+}
+
 export type Shape = Rectangle &
   Inherited & { readonly id: string } & (
     | { readonly type: 'group'; readonly part: Group }
@@ -23,6 +47,13 @@ export type Shape = Rectangle &
     | { readonly type: 'meter'; readonly part: Meter }
     /** `line` and `head` are SVG paths. */
     | { readonly type: 'link'; readonly part: Link; readonly line: string; readonly head: string }
+    | {
+        readonly type: 'figure';
+        readonly part: Part;
+        readonly figure: Figure;
+        readonly path: string;
+      }
+    | Times
     | { readonly type: 'badge'; readonly number: number; readonly part?: undefined }
   );
 

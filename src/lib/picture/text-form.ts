@@ -1,5 +1,6 @@
 /** Turns a picture into an outline with the same facts, for screen readers and tests. */
 import { itemsIn } from './items.ts';
+import { linesOfLanes } from './lanes/lanes-text.ts';
 import { type Dictionary, type Phrase, translatePhrase } from './phrase.ts';
 import type { Group, Item, Link, Picture } from './picture.ts';
 import { say } from './words/all-forms.ts';
@@ -12,6 +13,8 @@ export interface TextLine {
   readonly id?: string | undefined;
   /** The key of the object that it describes. */
   readonly key?: string | undefined;
+  /** The time of the open session that it describes. */
+  readonly at?: number | undefined;
 }
 
 /** Returns a line for each box, then for each link, then for each moment. */
@@ -33,6 +36,7 @@ export function textFormOf(
 
   /** A row that has boxes keeps its texts beside them. */
   function linesOf(item: Item, depth: number): TextLine[] {
+    if (item.type === 'lanes') return linesOfLanes(item, depth, dictionary);
     if (item.type !== 'group' || !itemsIn(item).some(isBox))
       return [{ depth, text: wordsOf(item), id: item.id, key: keyIn(item) }];
     // The rows of a sequence are read with their links.
@@ -76,4 +80,5 @@ export function textFormOf(
 
 const keyIn = (item: Item): string | undefined => itemsIn(item).find(({ key }) => key)?.key;
 
-const isBox = (item: Item): boolean => item.type === 'group' && item.frame !== undefined;
+const isBox = (item: Item): boolean =>
+  item.type === 'lanes' || (item.type === 'group' && item.frame !== undefined);

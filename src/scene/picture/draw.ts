@@ -98,6 +98,7 @@ function classesOf(shape: Shape, { later, highlighted, selected }: Highlights): 
     `is-${type}`,
     type === 'group' && `frame-${part.frame ?? 'none'}`,
     (type === 'text' || type === 'link') && `style-${part.style}`,
+    type === 'figure' && `figure-${shape.figure}`,
     type === 'link' && part.isBroken && 'is-broken',
     part?.tone && `tone-${part.tone}`,
     isLater(addedIn) && 'is-later',
@@ -148,6 +149,12 @@ function drawShape(element: Element, shape: Shape): void {
         .attr('cx', (_, index) => (index + 0.5) * dotPitch)
         .attr('cy', height / 2)
         .attr('r', 5);
+      return;
+    case 'times':
+      rectangles(0);
+      return;
+    case 'figure':
+      children('path', [shape.path]).attr('d', shape.path);
       return;
     case 'link':
       children('path', [shape.line, shape.head])

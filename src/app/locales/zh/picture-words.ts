@@ -13,6 +13,7 @@ import { messages as placement } from './picture-placement.ts';
 import { messages as pod } from './picture-pod.ts';
 import { messages as replicas } from './picture-replicas.ts';
 import { messages as service } from './picture-service.ts';
+import { messages as time } from './picture-time.ts';
 import { messages as trust } from './picture-trust.ts';
 
 export const messages = {
@@ -24,6 +25,7 @@ export const messages = {
   machines,
   labels,
   exchange,
+  time,
   trust,
   permissions,
   replicas,
