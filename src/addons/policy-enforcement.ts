@@ -4,7 +4,19 @@ import { type PolicySources, buildPolicyChains, isPolicyChain, rootChain } from 
 
 const jump = { comment: 'NetworkPolicies', target: { type: 'jump', chain: rootChain } } as const;
 
-export function enforcePolicies(tables: Iptables, sources: PolicySources, node: string): void {
+const enforcers = new WeakMap<Iptables, string>();
+
+/** Returns the name of the add-on whose chains the tables have. */
+export const enforcerOf = (tables: Iptables): string | undefined =>
+  tables.chain('filter', rootChain) && enforcers.get(tables);
+
+export function enforcePolicies(
+  tables: Iptables,
+  sources: PolicySources,
+  node: string,
+  addon: string,
+): void {
+  enforcers.set(tables, addon);
   const chains = buildPolicyChains(sources, node);
   for (const [name, rules] of chains) {
     if (JSON.stringify(tables.chain('filter', name)?.rules) !== JSON.stringify(rules))

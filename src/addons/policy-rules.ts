@@ -3,7 +3,6 @@
  * the node that a policy selects. Allowed packets are marked, and unmarked packets are dropped at
  * the end of the chain.
  */
-import { isInCidr } from '../host/net/address.ts';
 import type { IptablesRule } from '../host/net/rule.ts';
 import type {
   LabelSelector,
@@ -191,33 +190,4 @@ function portsOf(
       destinationPort: from + i,
     }));
   });
-}
-
-/** Whether the policies of both ends allow a TCP connection between two Pods. */
-export function allowsConnection(
-  cluster: PolicySources,
-  from: Pod,
-  to: Pod,
-  port: number,
-): boolean {
-  const isPeer = (pod: Pod, peer: NetworkPolicyPeer, { metadata }: NetworkPolicy): boolean => {
-    const contains = (cidr: string): boolean => isInCidr(ipOf(pod) ?? '', cidr);
-    return peer.ipBlock
-      ? contains(peer.ipBlock.cidr) && !peer.ipBlock.except?.some(contains)
-      : podsOf({ ...cluster, pods: [pod] }, peer, metadata.namespace ?? '').length > 0;
-  };
-  function allows(side: Side, own: Pod, other: Pod): boolean {
-    const policies = isolatingPolicies(cluster.policies, own, side);
-    const hasRule = (policy: NetworkPolicy): boolean =>
-      rulesOf(policy, side).some(
-        ({ peers, ports }) =>
-          (peers.length === 0 || peers.some((peer) => isPeer(other, peer, policy))) &&
-          portsOf(ports, to).some(
-            ({ protocol = 'tcp', destinationPort = port }) =>
-              protocol === 'tcp' && destinationPort === port,
-          ),
-      );
-    return policies.length === 0 || policies.some(hasRule);
-  }
-  return allows('Egress', from, to) && allows('Ingress', to, from);
 }

@@ -139,6 +139,8 @@ export interface ContainerRecord {
   readonly exitCode?: number;
   readonly reason?: string;
   readonly dueAt?: number;
+  /** Set if SIGKILL ended it: the runtime's after the grace period, or another. Nested, so that it is not hashed. */
+  readonly killed?: { readonly by: 'runtime' | 'other' };
 }
 
 export interface PullRecord {

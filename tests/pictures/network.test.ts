@@ -58,6 +58,25 @@ const cases: readonly Case[] = [
     shows: /Ingress: allows nothing[^]*nothing enforces policies/,
   },
   {
+    name: 'what the chains of an enforcer do with a connection',
+    form: 'policy',
+    run: [
+      `kubectl apply -f ${github}/kubernetes-sigs/kube-network-policies/main/install.yaml`,
+      'sleep 30',
+    ],
+    of: ['Pod/near', 'Pod/far', 'NetworkPolicy/deny'],
+    fields: ['enforcer', 'verdict'],
+    shows: /^(?=[^]*blocked)(?=[^]*enforced by kube-network-policies)/,
+  },
+  {
+    name: 'that no chain is in the way any more',
+    form: 'policy',
+    run: ['kubectl delete networkpolicy deny', 'sleep 2'],
+    of: ['Pod/near', 'Pod/far'],
+    fields: ['verdict'],
+    shows: /✓ allowed/,
+  },
+  {
     name: 'the requests of a load test',
     form: 'traffic',
     run: ['hey -n 20 -c 2 http://worker-1:30080'],

@@ -88,3 +88,11 @@ test('each Pod has its own log, and only one is read', async () => {
     1. You read the log: what the program printed."
   `);
 });
+
+test('a container that exits with 137 by itself was not killed', async () => {
+  const script = 'trap "exit 137" TERM; while true; do sleep 1; done';
+  cluster.run(`kubectl run quitter --image=busybox -- sh -c '${script}'`, 'sleep 10');
+  const picture = await after(['kubectl delete pod quitter'], 'Pod/quitter', 'termination');
+  expect(picture).toContain('exit code 137');
+  expect(picture).not.toContain('SIGKILL');
+});

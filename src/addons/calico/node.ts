@@ -195,6 +195,7 @@ class NodeAgent {
       filter.tables,
       { pods, namespaces: this.namespaces(), policies: this.policies() },
       this.name,
+      'calico',
     );
   }
 

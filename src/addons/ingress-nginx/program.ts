@@ -21,6 +21,7 @@ import { parseCommandLine } from '../../k8s/client/command-line.ts';
 import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { ApiClient, EventRecorder, InformerFactory, klog } from '../../k8s/client/index.ts';
 import { exitingDaemon } from '../../k8s/client/start-up.ts';
+import { reportVerdicts } from '../../k8s/client/verdict.ts';
 import { settingType } from '../../lib/settings.ts';
 import { serveAdmission } from './admission.ts';
 import { normalizeBool } from './annotation-rules.ts';
@@ -196,6 +197,11 @@ class IngressNginx {
     const { process, informers, flags, warn } = this.parts;
     this.isWaiting = false;
     this.syncedAt = process.site.now;
+    const pod = process.env['POD_NAME'] ?? process.env['HOSTNAME'] ?? '';
+    for (const ingress of informers.of('Ingress').store.list())
+      reportVerdicts(process.site, ingress.metadata.uid, {
+        [`servedBy ${pod}`]: this.store.classProblem(ingress) === undefined,
+      });
     const service = (key: string) => informers.of('Service').store.get(key);
     const defaultService = flags.get('default-backend-service') || undefined;
     if (

@@ -54,7 +54,7 @@ function start(process: Process): Daemon {
         informers.of('Namespace').store.list(),
         informers.of('NetworkPolicy').store.list(),
       ];
-      enforcePolicies(tables, { pods, namespaces, policies }, node);
+      enforcePolicies(tables, { pods, namespaces, policies }, node, 'kube-network-policies');
     },
     ended: () => removePolicies(tables),
   };

@@ -177,12 +177,16 @@ export class Netfilter {
     return this.filter(hook, packet, hookState, outDevice) === 'ACCEPT';
   }
 
-  /** Whether the INPUT chain would accept a new flow. Changes nothing, so it skips stateful rules. */
-  wouldAcceptInput(packet: Packet): boolean {
-    const devices = { in: this.addresses.deviceFor(packet.src), out: undefined };
-    const walk = startWalk('filter', 'INPUT', packet, devices, 'NEW');
-    this.runChain('INPUT', { ...packet }, walk, true);
-    return (walk.rule?.target.type ?? this.tables.chain('filter', 'INPUT')?.policy) === 'ACCEPT';
+  /** Whether a chain would let a new flow pass. Changes nothing, so it skips stateful rules. */
+  wouldAccept(chain: string, packet: Packet): boolean {
+    const devices = {
+      in: chain === 'OUTPUT' ? undefined : this.addresses.deviceFor(packet.src),
+      out: chain === 'INPUT' ? undefined : this.addresses.deviceFor(packet.dst),
+    };
+    const walk = startWalk('filter', chain, packet, devices, 'NEW');
+    this.runChain(chain, { ...packet }, walk, true);
+    const verdict = walk.rule?.target.type ?? this.tables.chain('filter', chain)?.policy;
+    return (verdict ?? 'ACCEPT') === 'ACCEPT';
   }
 
   /** Runs the last hook, which may translate the source, and records a new flow. Later packets skip it. */

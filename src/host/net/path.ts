@@ -89,7 +89,7 @@ export class PacketPath {
   blockedTunnelPeers(): string[] {
     const { filter, fabric, self } = this.stack;
     return fabric.machines
-      .filter(({ ip }) => ip !== self.ip && !filter.wouldAcceptInput(datagram(ip, self.ip)))
+      .filter(({ ip }) => ip !== self.ip && !filter.wouldAccept('INPUT', datagram(ip, self.ip)))
       .map(({ name }) => name);
   }
 

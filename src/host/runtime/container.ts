@@ -97,6 +97,8 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
   private created: ((outcome: RuntimeResult<Container<S>>) => void) | undefined;
   private started: ((outcome: RuntimeResult<Container<S>>) => void) | undefined;
   private stopped: (() => void)[] = [];
+  /** Whether the runtime has sent SIGKILL. */
+  private isForced = false;
 
   constructor(
     port: ContainerPort<S>,
@@ -270,6 +272,7 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
         this.process?.kill(this.image.stopSignal);
         return;
       case 'kill':
+        this.isForced = true;
         this.process?.kill('SIGKILL');
         return;
       case 'tellExited':
@@ -444,6 +447,9 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
       ...(this.state === 'exited' && this.end !== undefined
         ? { exitCode: this.end.exitCode, reason: this.end.reason }
         : {}),
+      ...(this.process?.endedBy === 'SIGKILL' && {
+        killed: { by: this.isForced ? 'runtime' : 'other' },
+      }),
       ...(this.killDueAt === undefined ? {} : { dueAt: this.killDueAt }),
     });
   }

@@ -24,6 +24,7 @@ import {
   header,
   statusResponse,
 } from './request-context.ts';
+import { signerOf } from './tls.ts';
 import { routeOf } from './paths.ts';
 import { type RequestReport, userAccounts, userAgents } from './request-report.ts';
 import { currentCommand } from '../../host/processes/command-tracer.ts';
@@ -324,6 +325,7 @@ export class ActiveRequest implements StreamPort {
     const { request, route, user, progress, warnings } = context;
     const isUsers = progress !== undefined || (status === 401 && this.isReported);
     if (!isUsers && context.admissionPlugin === undefined) return;
+    const { credential } = request;
     this.server.site.report({
       type: isUsers ? 'api-report' : 'admission-refusal',
       id: context.id,
@@ -333,7 +335,11 @@ export class ActiveRequest implements StreamPort {
       connection: this.connection.firstId ?? 0,
       agent: header(context, 'user-agent'),
       sentBy: request.sentBy,
-      credential: request.credential?.type,
+      credential: credential?.type,
+      certificate:
+        isUsers && credential?.type === 'certificate'
+          ? { holder: credential, signer: signerOf(this.server, credential) }
+          : undefined,
       caller: this.caller,
       user,
       attributes: accessAttributesOf(context),

@@ -1,10 +1,11 @@
 /** Authorizes requests. Follows apiserver pkg/authorization and plugin/pkg/auth/authorizer. */
 import { StatusError, deniedRequestText, forbiddenAction } from '../../api/status.ts';
+import type { RoleBinding } from '../../api/types.gen.ts';
 import type { ApiRequest } from '../client/wire.ts';
 import type { RequestContext } from './request-context.ts';
 import { type AuthorizerDecision, authorizeNode } from './node-authorizer.ts';
 import { firstValue } from './paths.ts';
-import { isAllowedByRbac, missingRoles, reasonOfRbac } from './rbac.ts';
+import { allowingBinding, isAllowedByRbac, missingRoles } from './rbac.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 /** The action to authorize: authorization.k8s.io ResourceAttributes, or a non-resource path. */
@@ -80,16 +81,22 @@ function decideByMode(
   );
 }
 
-/** Returns the reason why an action is allowed. Only RBAC gives one; otherwise it is `''`. */
-export function allowReason({ user, server }: RequestContext, attempted: AccessAttributes): string {
-  if (user.groups.includes(masters)) return '';
-  for (const mode of server.options.authorizationModes) {
-    if (mode === 'AlwaysAllow') return '';
-    if (mode === 'Node' && authorizeNode(server.registry, user, attempted) === true) return '';
-    const reason = mode === 'RBAC' ? reasonOfRbac(server.registry, user, attempted) : undefined;
-    if (reason !== undefined) return reason;
+/**
+ * Returns the binding that allows an action, unless another authorizer comes first. A reported
+ * request keeps it.
+ */
+export function findAllowingBinding(
+  { user, server, progress }: RequestContext,
+  attempted: AccessAttributes,
+): RoleBinding | undefined {
+  let binding: RoleBinding | undefined;
+  for (const mode of user.groups.includes(masters) ? [] : server.options.authorizationModes) {
+    if (mode === 'AlwaysAllow') break;
+    if (mode === 'Node' && authorizeNode(server.registry, user, attempted) === true) break;
+    if (mode === 'RBAC') binding ??= allowingBinding(server.registry, user, attempted);
   }
-  return '';
+  if (progress) progress.allowedBy = binding?.metadata.uid;
+  return binding;
 }
 
 export const isAllowed = (context: RequestContext, attempted: AccessAttributes): boolean =>
@@ -99,6 +106,7 @@ export const isAllowed = (context: RequestContext, attempted: AccessAttributes):
 export function authorize(context: RequestContext): void {
   const attempted = accessAttributesOf(context);
   requireAccess(context, attempted);
+  if (context.progress) findAllowingBinding(context, attempted);
   const isStream = attempted.verb === 'get' && streams.has(attempted.subresource);
   if (isStream && releaseHas(context.server.release, 'streamsNeedCreate'))
     requireAccess(context, { ...attempted, verb: 'create' });

@@ -32,34 +32,39 @@ const isSameAction = (a: AccessAttributes, b: AccessAttributes): boolean =>
   a.group === b.group &&
   a.path === b.path;
 
-/** Returns upstream's text that names the binding that allows the action, if any does. */
-export function reasonOfRbac(
+/** Returns the first binding that allows an action. Those of the whole cluster come first. */
+export function allowingBinding(
   registry: ResourceRegistry,
   user: User,
   attempted: AccessAttributes,
-): string | undefined {
+): RoleBinding | undefined {
   for (const namespace of attempted.namespace === '' ? [''] : ['', attempted.namespace]) {
-    const kind = namespace === '' ? 'ClusterRoleBinding' : 'RoleBinding';
-    const bindings = registry.named(`${kind.toLowerCase()}s.${group}`);
-    for (const binding of bindingsIn(bindings, namespace)) {
-      const subject = subjectsOf(binding).find((one) => isSubject(one, user, namespace));
-      const rules = rulesOfRole(registry, binding, namespace);
-      if (subject === undefined || !rules.some((rule) => isAllowedByRule(rule, attempted)))
-        continue;
-      const { name } = binding.metadata;
-      const { roleRef } = binding;
-      const whole = namespace === '' ? name : `${name}/${namespace}`;
-      const whom =
-        subject.kind === 'ServiceAccount'
-          ? `${subject.name}/${subject.namespace || namespace}`
-          : subject.name;
-      return (
-        `RBAC: allowed by ${kind} ${goQuote(whole)} of ${roleRef.kind} ` +
-        `${goQuote(roleRef.name)} to ${subject.kind} ${goQuote(whom)}`
-      );
-    }
+    const plural = namespace === '' ? 'clusterrolebindings' : 'rolebindings';
+    const found = bindingsIn(registry.named(`${plural}.${group}`), namespace).find(
+      (binding) =>
+        isBound(binding, user, namespace) &&
+        rulesOfRole(registry, binding, namespace).some((rule) => isAllowedByRule(rule, attempted)),
+    );
+    if (found !== undefined) return found;
   }
   return undefined;
+}
+
+/** Returns upstream's text that names the binding that allows a user's action. */
+export function reasonOfRbac(binding: RoleBinding, user: User): string {
+  const { name, namespace = '' } = binding.metadata;
+  const { roleRef } = binding;
+  const subject = subjectsOf(binding).find((one) => isSubject(one, user, namespace)) as Subject;
+  const [kind, whole] =
+    namespace === '' ? ['ClusterRoleBinding', name] : ['RoleBinding', `${name}/${namespace}`];
+  const whom =
+    subject.kind === 'ServiceAccount'
+      ? `${subject.name}/${subject.namespace || namespace}`
+      : subject.name;
+  return (
+    `RBAC: allowed by ${kind} ${goQuote(whole)} of ${roleRef.kind} ` +
+    `${goQuote(roleRef.name)} to ${subject.kind} ${goQuote(whom)}`
+  );
 }
 
 /** A user's rules in one namespace. */

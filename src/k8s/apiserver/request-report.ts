@@ -1,6 +1,7 @@
 /** The report on a user's request, from which the page draws its way through the server. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
+import type { Certificate } from '../../lib/x509/certificate.ts';
 import type { SendingProgram } from '../../host/net/sending-program.ts';
 
 /** An admission plugin's call. It has no `after` if the plugin rejected the request. */
@@ -17,6 +18,8 @@ export interface RequestProgress {
   /** The last stage that it has entered. */
   stage: 'impersonation' | 'authorization' | 'handler';
   readonly admission: AdmissionCall[];
+  /** The uid of the binding that allowed it. For an access review: the action that it asks about. */
+  allowedBy?: string | undefined;
 }
 
 /** A report is not hashed. `User` and `Attributes` are the server's types for the user and the action. */
@@ -36,6 +39,10 @@ export interface RequestReport<User, Attributes> {
   /** Set if a user's program sends it. */
   readonly sentBy?: SendingProgram | undefined;
   readonly credential: 'certificate' | 'token' | undefined;
+  /** The client's certificate, and the one of the server's CAs that signed it. */
+  readonly certificate?:
+    | { readonly holder: Certificate; readonly signer: Certificate | undefined }
+    | undefined;
   /** The authenticated user, and the one for whom the request ran. They differ with impersonation. */
   readonly caller: User;
   readonly user: User;

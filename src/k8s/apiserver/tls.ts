@@ -72,6 +72,12 @@ export function clientCertificateProblem(
   return expiryProblem(certificate, server.site);
 }
 
+/** Returns the trusted CA that signed a client's certificate, whatever its dates. */
+export const signerOf = (server: Server, certificate: Certificate): Certificate | undefined =>
+  decodeFile(server, server.options.clientCaFile)?.authorities?.authorities.find(
+    (authority) => signerProblem(certificate, { authorities: [authority] }) === undefined,
+  );
+
 /** Returns an error if the key for connections to kubelets does not belong to its certificate. */
 export function kubeletClientProblem({ options, process }: Server): string | undefined {
   const [certificate, key] = options.kubeletClientFiles.map((path) => process.files.read(path));

@@ -24,6 +24,7 @@ export * from './controller.ts';
 export * from './event-recorder.ts';
 export * from './controller-runner.ts';
 export * from './leader-election.ts';
+export * from './verdict.ts';
 export * from './view.ts';
 export * from './work-queue.ts';
 export * from './writes.ts';

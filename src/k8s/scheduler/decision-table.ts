@@ -1,4 +1,8 @@
-import type { NodeInfo } from './node-info.ts';
+import type { ReconcileView } from '../client/index.ts';
+import type { SchedulerSnapshot } from './cache.ts';
+import { pluginsFor } from './node-check.ts';
+import type { NodeInfo, PodInfo } from './node-info.ts';
+import { type NodeReport, prepareReport } from './node-report.ts';
 import type { SchedulingDecision } from './schedule.ts';
 
 /** A scheduling decision for the cluster view: plain data, with details of the best nodes. */
@@ -14,6 +18,10 @@ export interface DecisionTable {
     readonly plugin: string;
     readonly reasons: readonly string[];
   }[];
+  /** If no node fits: all failed filters of the first nodes. */
+  readonly reports: readonly NodeReport[] | undefined;
+  /** The plugins that filter, if the scheduler has a configuration. */
+  readonly filters: readonly string[] | undefined;
   /** The total numbers of feasible and rejected nodes, including those omitted above. */
   readonly feasible: number;
   readonly ruledOut: number;
@@ -30,14 +38,15 @@ export interface DecisionTable {
 }
 
 const rowsMax = 12;
+/** A picture has no room for more nodes. */
+const reportsMax = 6;
 
-export function decisionTable({
-  node: chosen,
-  nodes,
-  columns,
-  totals,
-  rejected,
-}: SchedulingDecision): DecisionTable {
+export function decisionTable(
+  { node: chosen, nodes, columns, totals, rejected }: SchedulingDecision,
+  pod: PodInfo,
+  snapshot: SchedulerSnapshot,
+  view: ReconcileView,
+): DecisionTable {
   const order = nodes.length <= rowsMax ? nodes.map((_, index) => index) : bestOf(totals, rowsMax);
   // Among many equal nodes, the chosen one may not be one of the first.
   const winner = nodes.indexOf(chosen as NodeInfo);
@@ -59,6 +68,10 @@ export function decisionTable({
     rejected: rejected
       .slice(0, rowsMax)
       .map(({ node, plugin, rejection: { reasons } }) => ({ node: node.name, plugin, reasons })),
+    reports: chosen ? undefined : all.slice(0, reportsMax).map(prepareReport(pod, snapshot, view)),
+    filters:
+      snapshot.profiles &&
+      pluginsFor(pod, snapshot).flatMap(({ name, filter }) => (filter ? name : [])),
     feasible: nodes.length,
     ruledOut: rejected.length,
     evaluated: {

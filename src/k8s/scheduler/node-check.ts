@@ -18,7 +18,7 @@ export const pluginsFor = (
 ): readonly SchedulerPlugin[] => profiles?.get(pod.spec.schedulerName ?? '') ?? plugins;
 
 /** Calls `evaluate` while some more Pods are on a node. */
-function withPods<T>(node: NodeInfo, pods: readonly PodInfo[], evaluate: () => T): T {
+export function withPods<T>(node: NodeInfo, pods: readonly PodInfo[], evaluate: () => T): T {
   for (const pod of pods) node.add(pod);
   const result = evaluate();
   for (const { key } of pods) node.remove(key);

@@ -241,7 +241,7 @@ export class Scheduler {
       type: 'decision',
       pod: info.key,
       node: decision.node?.name ?? '',
-      table: decisionTable(decision),
+      table: decisionTable(decision, info, this.cache.snapshot, this.view),
     });
   }
 

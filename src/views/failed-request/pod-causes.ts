@@ -18,8 +18,6 @@ import { portOf } from '../diagrams/request-path/services.ts';
 import type { RequestFinding } from './explanation.ts';
 import type { FailedCall } from './failed-call.ts';
 
-const sigkillExitCode = 137;
-
 /** Reports a machine that is powered off or has no network. */
 export const checkNode = (
   node: string | undefined,
@@ -125,8 +123,8 @@ function checkContainerEnd(failed: FailedCall, pod: Pod, container: Container): 
   if (killAt === undefined) return { ...down, reason: 'exit' };
   if (!pod.metadata.deletionTimestamp) return { ...down, reason: 'stopped' };
   if (!wasServing) return terminating(failed);
-  if (exit?.exitCode !== sigkillExitCode) return { is: 'exitedOnSigterm' };
-  return exit.at >= killAt ? { is: 'gracePeriodOver' } : { ...down, reason: 'exit' };
+  if (exit?.killed === undefined) return { is: 'exitedOnSigterm' };
+  return exit.killed.by === 'runtime' ? { is: 'gracePeriodOver' } : { ...down, reason: 'exit' };
 }
 
 function explainRefusal(

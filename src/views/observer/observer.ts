@@ -8,6 +8,7 @@ import type { AssumptionsReport } from '../../lib/assumptions.ts';
 import { panicDetails } from '../../host/processes/panic-record.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
+import type { VerdictReport, Verdicts } from '../../k8s/client/verdict.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type {
@@ -68,6 +69,7 @@ type ObservedRecord =
   | HistoryRecord
   | AssumptionsReport
   | ListeningReport
+  | VerdictReport
   | {
       readonly type: 'decision';
       readonly pod: string;
@@ -93,6 +95,8 @@ export class Observer {
   readonly poolCauses = new PoolCauses();
   /** The scheduler's last decision about each Pod, by `keyIn`. */
   private readonly decisions = new Map<string, DecisionFacts>();
+  /** What components have reported about each object, by uid. */
+  readonly verdicts = new Map<string, Verdicts>();
   /** The machines that exist. The world's definition also has the spare ones. */
   readonly machines: MachineFactsByName;
   readonly changeLog = new ChangeLog();
@@ -261,6 +265,10 @@ export class Observer {
         this.decisions.set(keyIn(cluster, pod), { at: entry.at, node, table });
         return;
       }
+      case 'verdict':
+        if (this.objects.has(record.uid))
+          this.verdicts.set(record.uid, { ...this.verdicts.get(record.uid), ...record.verdicts });
+        return;
       case 'sandbox':
       case 'container':
         if (this.runtime.take(entry.at, record)) this.objectViews.markChanged([record.uid]);
@@ -430,6 +438,7 @@ export class Observer {
     const isGone = fields['verb'] === 'delete';
     this.causes.record(at, fields, attribution);
     if (this.provider) this.poolCauses.takeWrite(this, object, isGone);
+    if (isGone) this.verdicts.delete(uid);
     if (isGone) this.causes.forgetLater(uid, this.objects);
     this.objectViews.written(object, isGone, cluster);
     this.machineObserver.objectWritten(object, isGone);

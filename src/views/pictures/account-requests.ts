@@ -19,6 +19,9 @@ export interface JudgedRequest {
   readonly isReview: boolean;
   readonly isImpersonated: boolean;
   readonly credential: ApiReport['credential'];
+  readonly certificate: ApiReport['certificate'];
+  /** The uid of the binding that allowed it. */
+  readonly binding: string | undefined;
   /** The admission plugin that refused it. */
   readonly plugin: string | undefined;
   /** The level of the Pod Security Standards that it violates, and the first reason. */
@@ -31,7 +34,7 @@ export interface JudgedRequest {
 export function judgedRequests({ observer }: FormContext): JudgedRequest[] {
   return observer.history.apiReports.flatMap(({ at, site, record }) => {
     const report = record as unknown as ApiReport;
-    const { status, progress, credential } = report;
+    const { status, progress, credential, certificate } = report;
     const review = reviewOf(report);
     const { user, attributes } = review ?? report;
     const { cluster } = observer.definition.machines[site] ?? {};
@@ -44,7 +47,8 @@ export function judgedRequests({ observer }: FormContext): JudgedRequest[] {
     const verdict = isAllowed ? (plugin === undefined ? 'allowed' : 'refused') : denial;
     const message = plugin && isObject(report.body) ? String(report.body['message']) : '';
     return {
-      ...{ at, user, attributes, verdict, credential, plugin },
+      ...{ at, user, attributes, verdict, credential, certificate, plugin },
+      binding: progress?.allowedBy,
       isReview: review !== undefined,
       isImpersonated: user.name !== report.caller.name,
       violation: /violates PodSecurity "(\w+)[^"]*": ([\w ]*\w)/.exec(message)?.slice(1).join(': '),

@@ -30,6 +30,11 @@ import {
   readImageAvailability,
 } from '../diagnosis/workloads/runtime-reader.ts';
 import type { ImageReference } from '../../host/runtime/index.ts';
+import {
+  type ConnectionQuery,
+  type ConnectionReading,
+  readConnection,
+} from '../pictures/connection-reader.ts';
 import { type FileQuery, type FileReadings, readFilesOn } from '../pictures/file-reader.ts';
 import {
   type MachineSnapshot,
@@ -65,6 +70,7 @@ import type { UsersFile } from '../../host/files/users-files.ts';
 export type MachineQuery =
   | ShellQuery
   | RuleQuery
+  | ConnectionQuery
   | SnapshotQuery
   | ContentsQuery
   | FileQuery
@@ -123,6 +129,7 @@ export interface MachineDetails extends ShellDetails {
   readonly firewall?: readonly FirewallRule[];
   readonly network?: NetworkSettings | undefined;
   readonly ruleEndpoints?: readonly string[] | undefined;
+  readonly connection?: ConnectionReading;
   readonly chart?: ChartReading;
   readonly queues?: ReturnType<typeof readQueueActivity>;
   readonly imageStore?: StoreContents;
@@ -183,6 +190,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       return { ...noDetails, contents: readContents(machine, request) };
     case 'service-rule':
       return { ...noDetails, ruleEndpoints: readServiceRule(machine, request) };
+    case 'connection':
+      return { ...noDetails, connection: readConnection(machine, request) };
     case 'queues':
       return { ...noDetails, queues: readQueueActivity(machine.site, request.since) };
     case 'image-store':

@@ -4,7 +4,8 @@ import { type FieldError, invalid, errorsIn } from '../../../api/field.ts';
 import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../../api/status.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type AccessAttributes, decideAccess, allowReason } from '../authorization.ts';
+import { type AccessAttributes, decideAccess, findAllowingBinding } from '../authorization.ts';
+import { reasonOfRbac } from '../rbac.ts';
 import { type RequestContext, type User, jsonResponse, emptyMetadata } from '../request-context.ts';
 import { parseBody } from '../read-body.ts';
 import { goValue } from '../../../api/go/syntax.ts';
@@ -59,7 +60,8 @@ function review(context: RequestContext, kind: string, userOf: (spec: Spec) => U
   }
   const asked = { ...context, user: userOf(spec) };
   const verdict = decideAccess(asked, attemptedOf(spec));
-  const reason = verdict === true ? allowReason(asked, attemptedOf(spec)) : verdict;
+  const binding = findAllowingBinding(asked, attemptedOf(spec));
+  const reason = verdict !== true ? verdict : binding ? reasonOfRbac(binding, asked.user) : '';
   return jsonResponse(context, 201, {
     kind,
     apiVersion: 'authorization.k8s.io/v1',

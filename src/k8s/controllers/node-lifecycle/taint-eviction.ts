@@ -12,6 +12,7 @@ import {
   EventRecorder,
   type Reason,
   conditionPatch,
+  reportVerdicts,
   tolerates,
   writeToRequest,
 } from '../../client/index.ts';
@@ -52,9 +53,11 @@ export const taintEviction: StartController = ({ client, informers }) => {
     if (isTerminating(pod)) return limitStay(key, Infinity);
     const taints = informers.of('Node').store.get(pod.spec.nodeName)?.spec.taints ?? [];
     const evicting = taints.filter(({ effect }) => effect === 'NoExecute');
-    const hadCountdown = countdowns.has(key);
+    const before = countdowns.get(key);
     limitStay(key, toleratedSeconds(pod, evicting) * 1000);
-    if (hadCountdown && !countdowns.has(key)) recorder.record(pod, nodeEvents.cancelled(key));
+    const after = countdowns.get(key);
+    if (after !== before) reportVerdicts(site, pod.metadata.uid, { evictsAt: after?.timer.at });
+    if (before && !after) recorder.record(pod, nodeEvents.cancelled(key));
   }
 
   /** Starts or shortens a countdown, but never extends it. Infinity cancels it. */

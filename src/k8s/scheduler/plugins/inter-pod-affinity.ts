@@ -8,8 +8,8 @@ import type { SchedulerSnapshot } from '../cache.ts';
 import type { NodeInfo, PodInfo } from '../node-info.ts';
 import { maxScore, type SchedulerPlugin, rejection } from '../plugin.ts';
 
-const noAffinity = rejection(true, "node(s) didn't match pod affinity rules");
-const noAntiAffinity = rejection(false, "node(s) didn't match pod anti-affinity rules");
+export const noAffinity = rejection(true, "node(s) didn't match pod affinity rules");
+export const noAntiAffinity = rejection(false, "node(s) didn't match pod anti-affinity rules");
 const existingAntiAffinity = rejection(
   false,
   "node(s) didn't satisfy existing pods anti-affinity rules",

@@ -8,9 +8,6 @@ import { type RequestMessage, caption, kubeletParty, type Party, value } from '.
 
 const visitors: Party = { id: 'visitors', role: 'helper', lines: [text('title', say('visitors'))] };
 
-/** The exit code of a process that SIGKILL has ended. */
-const killed = 137;
-
 const containerParty = (image: string, key: string): Party => ({
   id: 'container',
   role: 'server',
@@ -66,7 +63,7 @@ export function stopCalls(context: FormContext): RequestMessage[] {
   const seconds = Math.round((exit.at - at) / 1_000);
   const delay = caption(seconds > 0 ? say('later', seconds) : say('atOnce'), 'accent');
   const tone = exitCode === 0 ? 'ready' : 'failed';
-  const isKilled = exitCode === killed;
+  const isKilled = exit.record.killed?.by === 'runtime';
   const kill = {
     from: kubelet,
     to: container,

@@ -15,9 +15,19 @@ const isServer = ({ observed }: ShownMachine): boolean => observed.components.ha
 const portOf = ({ matches }: FirewallRule): string | undefined =>
   /^-p tcp (?:-m tcp )?--dport (\d+)$/.exec(matches)?.[1];
 
-function drops({ firewall }: ShownMachine, chain: string, port: number): boolean {
-  const first = firewall.find((rule) => rule.chain === chain && portOf(rule) === String(port));
-  return /^(DROP|REJECT)$/.test(first?.target ?? '');
+/** Asks the packet filters of both machines. */
+async function isBlocked(
+  from: ShownMachine,
+  to: ShownMachine,
+  dport: number,
+  { world }: FormContext,
+): Promise<boolean> {
+  const ends = { src: from.observed.description.ip, dst: to.observed.description.ip, dport };
+  const answers = await Promise.all([
+    world.queryMachine(from.name, { type: 'connection', chain: 'OUTPUT', ...ends }),
+    world.queryMachine(to.name, { type: 'connection', chain: 'INPUT', ...ends }),
+  ]);
+  return answers.some((answer) => answer?.connection?.isAccepted === false);
 }
 
 /** The API server or the kubelet, with the two ends at which it calls and is called. */
@@ -48,15 +58,15 @@ export const firewallItem = ({ firewall }: ShownMachine): Item | false =>
     { gap: 0, names: ['iptables'] },
   );
 
-export function connectionLinks(
+export async function connectionLinks(
   machines: readonly ShownMachine[],
-  { fields, hidesCauses }: FormContext,
-  hasLabels: boolean,
-): Link[] {
+  context: FormContext,
+): Promise<Link[]> {
+  const { fields, hidesCauses } = context;
   const server = machines.find(isServer);
   if (!fields.has('ports') || server === undefined) return [];
-  const link = (from: ShownMachine, to: ShownMachine, port: number): Link => {
-    const isBroken = !hidesCauses && (drops(from, 'OUTPUT', port) || drops(to, 'INPUT', port));
+  const link = async (from: ShownMachine, to: ShownMachine, port: number): Promise<Link> => {
+    const isBroken = !hidesCauses && (await isBlocked(from, to, port, context));
     const tone = isBroken ? 'failed' : 'ready';
     return {
       from: `${from.name}/caller`,
@@ -65,15 +75,15 @@ export function connectionLinks(
       axis: 'x',
       tone,
       isBroken,
-      label: hasLabels
-        ? text('caption', say(port === apiPort ? 'reports' : 'logs'), { tone })
-        : undefined,
+      label: text('caption', say(port === apiPort ? 'reports' : 'logs'), { tone }),
     };
   };
-  return machines
-    .filter((each) => each !== server && runs(each, 'kubelet'))
-    .flatMap((worker) => [
-      ...(fields.has('reports') ? [link(worker, server, apiPort)] : []),
-      ...(fields.has('log-calls') ? [link(server, worker, kubeletPort)] : []),
-    ]);
+  return Promise.all(
+    machines
+      .filter((each) => each !== server && runs(each, 'kubelet'))
+      .flatMap((worker) => [
+        ...(fields.has('reports') ? [link(worker, server, apiPort)] : []),
+        ...(fields.has('log-calls') ? [link(server, worker, kubeletPort)] : []),
+      ]),
+  );
 }

@@ -1,6 +1,6 @@
 /** Machines side by side, each with its operating system, its background programs and its containers. */
 import { box, changedValue, column, grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item } from '../../../../lib/picture/picture.ts';
+import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/machines.ts';
 import type { Form, FormContext } from '../../form.ts';
@@ -97,7 +97,12 @@ function machineBox(machine: ShownMachine, context: FormContext, size: Size): Gr
   );
 }
 
-function arrange(machines: readonly ShownMachine[], context: FormContext, size: Size): Arrangement {
+function arrange(
+  machines: readonly ShownMachine[],
+  links: readonly Link[],
+  context: FormContext,
+  size: Size,
+): Arrangement {
   const { fields } = context;
   const hasLinks = fields.has('ports');
   const hasLabels = !size.isTight || machines.length < 3;
@@ -123,7 +128,11 @@ function arrange(machines: readonly ShownMachine[], context: FormContext, size: 
       [row(boxes, { gap }), hypervisor, hidden > 0 && text('caption', common('more', hidden))],
       { gap: 8 },
     ),
-    links: connectionLinks(machines, context, hasLabels),
+    links: links
+      .filter(({ from, to }) =>
+        [from, to].every((end) => machines.some(({ name }) => end.startsWith(`${name}/`))),
+      )
+      .map((link) => (hasLabels ? link : { ...link, label: undefined })),
   };
 }
 
@@ -133,13 +142,16 @@ export const machines: Form = {
 
   async draw(context) {
     const shown = await readMachines(context);
+    const links = await connectionLinks(shown, context);
     const failedAt = shown.find(({ poweredOffAt }) => poweredOffAt !== undefined)?.poweredOffAt;
     return {
       arrangements: [
         ...[4, 3, 2, 1].flatMap((maxItems) =>
-          [false, true].map((isTight) => arrange(shown, context, { maxItems, isTight, failedAt })),
+          [false, true].map((isTight) =>
+            arrange(shown, links, context, { maxItems, isTight, failedAt }),
+          ),
         ),
-        arrange(shown.slice(0, 2), context, { maxItems: 1, isTight: true, failedAt }),
+        arrange(shown.slice(0, 2), links, context, { maxItems: 1, isTight: true, failedAt }),
       ],
       moments: [],
     };

@@ -1,10 +1,8 @@
 /** Draws connections between Pods, and the NetworkPolicies that stand between them. */
-import { allowsConnection, appliesTo, rulesOf } from '../../../../addons/policy-rules.ts';
-import { isPodReady } from '../../../../api/kinds/pod/queries.ts';
+import { appliesTo, rootChain, rulesOf } from '../../../../addons/policy-rules.ts';
 import { formatLabelSelector } from '../../../../api/selectors.ts';
 import type {
   LabelSelector,
-  Namespace,
   NetworkPolicy,
   NetworkPolicyPeer,
   Pod,
@@ -16,6 +14,7 @@ import { podsOf } from '../../../diagrams/builder.ts';
 import { resultOf } from '../../../diagrams/request-path/result.ts';
 import { ipOf } from '../../../diagrams/request-path/services.ts';
 import type { TracedRequest } from '../../../diagrams/request-path/tracker.ts';
+import type { ConnectionReading } from '../../connection-reader.ts';
 import type { Form, FormContext } from '../../form.ts';
 import {
   heading,
@@ -51,8 +50,6 @@ interface Facts {
   readonly enforcer: string | undefined;
 }
 
-const enforcerImage = /kube-network-policies|calico(?=\/node)/;
-
 const portOf = (pod: Pod | undefined, { observer }: FormContext): number | undefined =>
   observer.runtime.get(pod?.metadata.uid ?? '')?.listening?.[0];
 
@@ -71,34 +68,52 @@ function currentRequests(context: FormContext): TracedRequest[] {
   );
 }
 
-function readFacts(context: FormContext): Facts {
+/** Asks the policies' chains on the nodes of both Pods about a connection between them. */
+function askNodes(
+  from: Pod,
+  to: Pod,
+  context: FormContext,
+): Promise<(ConnectionReading | undefined)[]> {
+  const [src = '0.0.0.0', dst = '0.0.0.0'] = [from.status?.podIP, to.status?.podIP];
+  const query = {
+    type: 'connection',
+    chain: rootChain,
+    src,
+    dst,
+    dport: portOf(to, context) ?? 0,
+  } as const;
+  return Promise.all(
+    [from, to].map(
+      async (pod) =>
+        (await context.world.queryMachine(context.observer.machineOf(pod), query))?.connection,
+    ),
+  );
+}
+
+async function readFacts(context: FormContext): Promise<Facts> {
   const { objects, observer, fields } = context;
   const [first, ...others] = objects.filter(({ kind }) => kind !== 'NetworkPolicy');
   const [server] = podsOf(first, observer);
-  const pods = allOf<Pod>('Pod', context);
-  const [enforcer] = pods
-    .filter((pod) => isPodReady(pod))
-    .flatMap(({ spec }) => enforcerImage.exec(spec.containers[0]?.image ?? '')?.[0] ?? []);
-  const sources = {
-    pods,
-    namespaces: allOf<Namespace>('Namespace', context),
-    policies: enforcer ? allOf<NetworkPolicy>('NetworkPolicy', context) : [],
-  };
+  const example = server ?? allOf<Pod>('Pod', context).find(({ spec }) => spec.nodeName);
+  const enforcer = example && (await askNodes(example, example, context))[0]?.enforcer;
   const requests = currentRequests(context);
   const sentBy = ({ metadata }: Pod): TracedRequest[] =>
     requests.filter(({ pod }) => pod?.metadata.uid === metadata.uid);
-  function hasPassed(pod: Pod): boolean | undefined {
-    const port = portOf(server, context);
+  async function hasPassed(pod: Pod): Promise<boolean | undefined> {
     if (fields.has('verdict'))
-      return server && port ? allowsConnection(sources, pod, server, port) : undefined;
+      return server && pod.status?.podIP && portOf(server, context)
+        ? (await askNodes(pod, server, context)).every((node) => node?.isAccepted !== false)
+        : undefined;
     const call = sentBy(pod).findLast((each) =>
       each.call?.packet.hops.some(({ dst }) => ipOf(dst) === server?.status?.podIP),
     )?.call;
     return call && call.arrival !== undefined;
   }
-  const clients = others
-    .flatMap((each) => podsOf(each, observer).slice(0, 1))
-    .map((pod) => ({ pod, hasPassed: hasPassed(pod) }));
+  const clients = await Promise.all(
+    others
+      .flatMap((each) => podsOf(each, observer).slice(0, 1))
+      .map(async (pod) => ({ pod, hasPassed: await hasPassed(pod) })),
+  );
   const lookups = clients
     .flatMap(({ pod }) => sentBy(pod))
     .findLast((each) => each.lookups.length > 0)?.lookups;
@@ -235,8 +250,8 @@ function arrange(facts: Facts, axis: 'x' | 'y', isBrief = false): Arrangement {
 export const policy: Form = {
   title: say('policyTitle'),
   appliesTo: onlyInLessons,
-  draw(context) {
-    const facts = readFacts(context);
+  async draw(context) {
+    const facts = await readFacts(context);
     const arrangements = [arrange(facts, 'x'), arrange(facts, 'y'), arrange(facts, 'y', true)];
     return { arrangements, moments: [] };
   },

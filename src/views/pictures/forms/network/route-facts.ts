@@ -4,7 +4,7 @@ import { gatewayLabel } from '../../../../addons/gateway/provisioner.ts';
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Ingress, Pod, Service } from '../../../../api/types.gen.ts';
 import { isHttpRequest } from '../../../../host/net/http.ts';
-import { isIngressController, isServedBy } from '../../../../trace/ingress-controller.ts';
+import { isIngressController } from '../../../../trace/ingress-controller.ts';
 import type { PathStep } from '../../../diagrams/request-path-data.ts';
 import { PathDescription } from '../../../diagrams/request-path/describe.ts';
 import { statusOf } from '../../../diagrams/request-path/result.ts';
@@ -54,7 +54,7 @@ export const controllerOf = (context: FormContext): Pod | undefined =>
   );
 
 function ingressFacts(ingress: Ingress, context: FormContext): RouteFacts {
-  const { cluster } = context.observer;
+  const { cluster, verdicts } = context.observer;
   const controller = controllerOf(context);
   const rules = (ingress.spec.rules ?? []).flatMap(({ host = '*', http }) =>
     (http?.paths ?? []).map(({ path = '/', backend }) => ({
@@ -67,7 +67,9 @@ function ingressFacts(ingress: Ingress, context: FormContext): RouteFacts {
       ),
     })),
   );
-  return { object: ingress, rules, isUsed: controller && isServedBy(controller, ingress, cluster) };
+  const reported = verdicts.get(ingress.metadata.uid);
+  const isUsed = controller && reported?.[`servedBy ${controller.metadata.name}`];
+  return { object: ingress, rules, isUsed };
 }
 
 function httpRouteFacts(route: Route, { observer: { cluster } }: FormContext): RouteFacts {

@@ -167,11 +167,14 @@ function attemptsOf(
       const alike = latest.filter((each) => idOf(each) === idOf(request));
       if (alike[0] !== request) return [];
       const scope = scopeOf(request);
-      const allows = (grant: Grant): boolean =>
-        grant.accounts.includes(account) &&
-        (grant.scope === '' || grant.scope === scope) &&
-        (grant.role?.rules ?? []).some((rule) => isAllowedByRule(rule, request.attributes));
-      const allowedBy = request.verdict === 'forbidden' ? undefined : grants.find(allows);
+      // The binding may have changed since, and then the picture's rules would not explain the verdict.
+      const allowedBy = grants.find(
+        ({ binding, role, accounts: bound }) =>
+          binding !== undefined &&
+          binding.metadata.uid === request.binding &&
+          bound.includes(account) &&
+          role?.rules?.some((rule) => isAllowedByRule(rule, request.attributes)),
+      );
       const isOutdated =
         request.verdict === 'allowed' && !allowedBy && request.at < context.changes.start;
       if (isOutdated) return [];

@@ -1,10 +1,11 @@
 /** Draws a Pod's rules, and how one node meets each of them. */
 import type { Deployment, Node, Pod, PodAffinityTerm, Taint } from '../../../../api/types.gen.ts';
+import { hardEffects, untoleratedTaint } from '../../../../k8s/client/index.ts';
+import type { NodeReport } from '../../../../k8s/scheduler/node-report.ts';
 import {
-  hardEffects,
-  matchesRequiredAffinity,
-  untoleratedTaint,
-} from '../../../../k8s/client/index.ts';
+  noAffinity,
+  noAntiAffinity,
+} from '../../../../k8s/scheduler/plugins/inter-pod-affinity.ts';
 import { changedValue, column, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
@@ -14,7 +15,6 @@ import {
   antiAffinityOf,
   type FitFacts,
   formatAmount,
-  hasRival,
   labelsOn,
   requestOf,
   requiredKeysOf,
@@ -110,16 +110,9 @@ export function strategyItems({ owner }: PlacedPod, { context }: FitFacts): Grou
 
 /** Returns a node's lines. A line about room or other Pods has no verdict on the Pod's own node. */
 export function checksOn(node: NodeFacts, facts: FitFacts, density: Density): Check[] {
-  const { context, focus } = facts;
+  const { context } = facts;
   if (node.node === undefined) return [];
-  const showsVerdicts = context.fields.has('verdicts') && !context.hidesCauses;
-  const drawing = new NodeChecks(
-    node,
-    node.node,
-    showsVerdicts ? focus?.pod : undefined,
-    facts,
-    density,
-  );
+  const drawing = new NodeChecks(node, node.node, facts, density);
   const has = (field: string): boolean => context.fields.has(field);
   const checks = [
     ...drawing.cordon(),
@@ -129,7 +122,7 @@ export function checksOn(node: NodeFacts, facts: FitFacts, density: Density): Ch
     ...resourcesOf(facts).flatMap((resource) => drawing.room(resource)),
     ...(has('usage') ? drawing.usage() : []),
   ];
-  return checks.some(({ passes }) => passes === false) ? checks : [...checks, ...drawing.refusal()];
+  return [...checks, ...drawing.otherFailures()];
 }
 
 function check(items: Items, passes?: boolean): Check {
@@ -139,29 +132,55 @@ function check(items: Items, passes?: boolean): Check {
   return { item: row([...items, sign], { gap: 6, keepsSize: true }), passes };
 }
 
+function shortReason(plugin: string, reason: string): Phrase {
+  if (reason.includes("PersistentVolume's node affinity")) return say('volumeElsewhere');
+  return plugin === 'NodeResourcesFit' ? shorten(reason, 24) : plugin;
+}
+
 class NodeChecks {
   private readonly facts: NodeFacts;
   private readonly node: Node;
+  private readonly report: NodeReport | undefined;
   /** The Pod to check, if verdicts are drawn. */
   private readonly pod: Pod | undefined;
   private readonly waiting: Pod | undefined;
   private readonly fit: FitFacts;
   private readonly density: Density;
+  /** The scheduler's reasons that a line has shown. */
+  private readonly shown = new Set<string>();
 
-  constructor(facts: NodeFacts, node: Node, pod: Pod | undefined, fit: FitFacts, density: Density) {
+  constructor(facts: NodeFacts, node: Node, fit: FitFacts, density: Density) {
     this.facts = facts;
     this.node = node;
-    this.pod = pod;
-    this.waiting = pod?.spec.nodeName ? undefined : pod;
+    this.report = fit.reportOn?.(node.metadata.name);
+    this.pod = this.report && fit.focus?.pod;
+    this.waiting = this.pod?.spec.nodeName ? undefined : this.pod;
     this.fit = fit;
     this.density = density;
   }
 
+  private reasonsOf(plugin: string): readonly string[] {
+    return this.report?.failures.find((each) => each.plugin === plugin)?.reasons ?? [];
+  }
+
+  /** Whether a filter gave no reason that contains this text. Any such reason counts as shown. */
+  private passes(plugin: string, part = ''): boolean {
+    const reasons = this.reasonsOf(plugin).filter((reason) => reason.includes(part));
+    for (const reason of reasons) this.shown.add(reason);
+    return reasons.length === 0;
+  }
+
   cordon(): Check[] {
     if (this.node.spec?.unschedulable !== true) return [];
+    const verdicts = [
+      this.passes('NodeUnschedulable'),
+      this.passes('TaintToleration', 'node.kubernetes.io/unschedulable'),
+    ];
+    const passes = this.waiting && verdicts.every(Boolean);
     const moment = this.facts.cordonedAt ? 'cordoned' : undefined;
     const part = { tone: 'warning', badge: moment, addedIn: moment } as const;
-    return [check([text('title', say('cordoned'), part)], this.waiting && false)];
+    const tolerated = passes && text('caption', say('tolerated'));
+    return [check([text('title', say('cordoned'), part), tolerated], passes)];
   }
 
   labels(): Check[] {
@@ -170,8 +189,7 @@ class NodeChecks {
     const labels = labelsOn(this.facts, keys, context)
       .toSorted((a, b) => Number(keys.includes(b.key)) - Number(keys.includes(a.key)))
       .slice(0, 2);
-    const passes =
-      this.pod && keys.length > 0 ? matchesRequiredAffinity(this.pod.spec, this.node) : undefined;
+    const passes = this.pod && keys.length > 0 ? this.passes('NodeAffinity') : undefined;
     const absent = keys.find((key) => labels.every((label) => label.key !== key));
     const items = labels.flatMap(({ pair, addedAt, removedAt }): Items => {
       const moment = addedAt ? 'labelled' : undefined;
@@ -205,8 +223,9 @@ class NodeChecks {
     );
     if (facts.taints.length === 0)
       return hasOtherTaints ? [check([text('caption', say('noTaint'))], pod && true)] : [];
-    const refusing = untoleratedTaint(facts.taints, pod?.spec.tolerations, hardEffects);
-    const taint = refusing ?? (facts.taints[0] as Taint);
+    // The filter names only the first taint that it does not tolerate, which may be the cordon's.
+    const untolerated = untoleratedTaint(facts.taints, pod?.spec.tolerations, hardEffects);
+    const taint = untolerated ?? (facts.taints[0] as Taint);
     const moment = facts.taintedAt ? 'tainted' : undefined;
     const part = { tone: 'warning', addedIn: moment } as const;
     const name = row(
@@ -217,6 +236,7 @@ class NodeChecks {
       { names: ['taint', 'Taints', taint.key, taint.effect], keepsSize: true },
     );
     if (pod === undefined) return [{ item: name }];
+    const refusing = untolerated !== undefined && !this.passes('TaintToleration');
     const verdict = check(
       [text('caption', say(refusing ? 'notTolerated' : 'tolerated'))],
       !refusing,
@@ -225,50 +245,51 @@ class NodeChecks {
   }
 
   rivals(): Check[] {
-    const { waiting, node, fit } = this;
-    if (waiting === undefined) return [];
-    return antiAffinityOf(waiting).map((term) => {
-      const isTaken = hasRival(waiting, term, node, fit.context);
-      const caption = text('caption', say(isTaken ? 'hasPodWith' : 'hasNoPodWith'));
-      const pair = text('pair', termText(term));
-      return check(this.density.detail === 'least' && isTaken ? [pair] : [caption, pair], !isTaken);
-    });
+    const terms = this.waiting ? antiAffinityOf(this.waiting) : [];
+    // The filter stops at the Pod's affinity.
+    const isUnchecked = this.reasonsOf('InterPodAffinity')[0] === noAffinity.reasons[0];
+    if (terms.length === 0 || isUnchecked) return [];
+    const passes = this.passes('InterPodAffinity', noAntiAffinity.reasons[0]);
+    const caption = text('caption', say(passes ? 'hasNoPodWith' : 'hasPodWith'));
+    const pair = text('pair', terms.map(termText).join(' | '));
+    return [check([(this.density.detail !== 'least' || passes) && caption, pair], passes)];
   }
 
   room(resource: Resource): Check[] {
-    const { requested, allocatable } = roomOn(this.node, resource, this.fit.context);
+    const { requested, allocatable } = roomOn(this.node, resource, this.fit);
     const { pod, waiting, node, fit } = this;
     // A workload's next Pod may never come, but a single Pod shows why it is not on this node.
     const isElsewhere = !fit.focus?.owner && pod?.spec.nodeName !== node.metadata.name;
     const candidate = isElsewhere ? pod : waiting;
-    const [free, wanted] = [allocatable - requested, candidate && requestOf(candidate, resource)];
+    const [free, wanted] = [
+      this.report?.free[resource] ?? 0,
+      candidate && requestOf(candidate, resource),
+    ];
     const [taken, all, left, needed] = [requested, allocatable, free, wanted ?? 0].map((amount) =>
       formatAmount(amount, resource),
     );
     const line = this.bar(say('requested'), `${taken}/${all}`, requested / allocatable, 'node');
     if (!wanted) return [line];
+    const passes = this.passes('NodeResourcesFit', `Insufficient ${resource}`);
     const sum = `${left} ${wanted > free ? '<' : '≥'} ${needed}`;
-    return [line, check([text('caption', say('free')), text('name', sum)], wanted <= free)];
+    return [line, check([text('caption', say('free')), text('name', sum)], passes)];
   }
 
   usage(): Check[] {
     const used = this.fit.usage.get(this.facts.name);
     if (used === undefined) return [];
-    const { allocatable } = roomOn(this.node, 'cpu', this.fit.context);
+    const { allocatable } = roomOn(this.node, 'cpu', this.fit);
     return [this.bar(say('inUse'), formatAmount(used, 'cpu'), used / allocatable, 'ready')];
   }
 
-  /** The scheduler's own reason, where no other line has it. */
-  refusal(): Check[] {
-    const { waiting, node, fit } = this;
-    const table = waiting && fit.context.observer.decisionOf(waiting)?.table;
-    const rejected = table?.rejected.find((each) => each.node === node.metadata.name);
-    if (rejected === undefined) return [];
-    const isVolume = rejected.reasons.some((reason) =>
-      reason.includes("PersistentVolume's node affinity"),
+  /** The scheduler's reasons that no other line has. Call it last. */
+  otherFailures(): Check[] {
+    const failures = (this.waiting && this.report?.failures) ?? [];
+    return failures.flatMap(({ plugin, reasons }) =>
+      reasons
+        .filter((reason) => !this.shown.has(reason))
+        .map((reason) => check([text('caption', shortReason(plugin, reason))], false)),
     );
-    const reason = isVolume ? say('volumeElsewhere') : rejected.plugin;
-    return [check([text('caption', reason)], false)];
   }
 
   private bar(caption: Phrase, value: string, share: number, tone: 'node' | 'ready'): Check {

@@ -1,13 +1,14 @@
 /** Reads what a Pod asks of a node, and what each node has of it. */
 import { podCondition } from '../../../../api/kinds/pod/queries.ts';
 import type { Node, Pod, PodAffinityTerm } from '../../../../api/types.gen.ts';
-import { quantityMillis, quantityValue } from '../../../../api/quantity.ts';
-import { selectorMatches } from '../../../../k8s/client/index.ts';
+import type { SchedulerCache } from '../../../../k8s/scheduler/cache.ts';
 import { podInfo } from '../../../../k8s/scheduler/node-info.ts';
+import type { NodeReport } from '../../../../k8s/scheduler/node-report.ts';
 import { preemptionReason } from '../../../../k8s/scheduler/preemption.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import type { FormContext } from '../../form.ts';
 import { type Facts, indexPods } from './facts.ts';
+import { presentCache, verdictsOn } from './fit-verdicts.ts';
 import type { NodeFacts } from './node-facts.ts';
 import { type PlacedPod, readPods } from './pod-facts.ts';
 
@@ -16,6 +17,9 @@ export type Resource = 'cpu' | 'memory';
 export interface FitFacts extends Facts {
   /** The Pod whose rules are checked: the subject's newest without a node, or else its newest. */
   readonly focus: PlacedPod | undefined;
+  readonly cache: SchedulerCache;
+  /** Returns the scheduler's verdicts on that Pod for a node, if they are drawn. */
+  readonly reportOn: ((node: string) => NodeReport | undefined) | undefined;
   /** With the field `usage`: the millicores that each machine's containers use. */
   readonly usage: ReadonlyMap<string, number>;
 }
@@ -37,10 +41,15 @@ export async function readFit(facts: Facts): Promise<FitFacts> {
   const machines = nodes.map(({ name }) => name);
   const pods = readPods({ ...context, objects: [], machines }, context.changes);
   const own = new Set(facts.pods.map(({ pod }) => pod));
+  const focus = living.findLast(({ machine }) => machine === '') ?? living.at(-1);
+  const cache = presentCache(context.observer);
+  const showsVerdicts = focus && context.fields.has('verdicts') && !context.hidesCauses;
   return {
     ...facts,
     ...indexPods([...facts.pods, ...pods.filter(({ pod }) => !own.has(pod))]),
-    focus: living.findLast(({ machine }) => machine === '') ?? living.at(-1),
+    focus,
+    cache,
+    reportOn: showsVerdicts ? verdictsOn(focus.pod, cache, context.observer) : undefined,
     usage: await readCpuUsage(context, machines),
   };
 }
@@ -54,46 +63,20 @@ export const requestOf = (pod: Pod, resource: Resource): number =>
 export const formatAmount = (amount: number, resource: Resource): string =>
   resource === 'cpu' ? `${Math.round(amount)}m` : `${Math.round(amount / 2 ** 20)}Mi`;
 
-/** Returns the Pods that count on a node, including the system's. */
-const podsOnNode = ({ metadata }: Node, { observer }: FormContext): Pod[] =>
-  [...observer.cluster.of<Pod>('Pod').values()].filter(
-    ({ spec, status }) =>
-      spec.nodeName === metadata.name && !/^(Succeeded|Failed)$/.test(status?.phase ?? ''),
-  );
-
 export function roomOn(
-  node: Node,
+  { metadata }: Node,
   resource: Resource,
-  context: FormContext,
+  { cache }: FitFacts,
 ): { readonly requested: number; readonly allocatable: number } {
-  const amount = node.status?.allocatable?.[resource] ?? '0';
-  return {
-    requested: podsOnNode(node, context).reduce((sum, pod) => sum + requestOf(pod, resource), 0),
-    allocatable: resource === 'cpu' ? quantityMillis(amount) : quantityValue(amount),
-  };
+  const info = cache.node(metadata.name);
+  const [requested = 0, allocatable = 0] =
+    resource === 'cpu'
+      ? [info?.milliCpu, info?.allocatableMilliCpu]
+      : [info?.memory, info?.allocatableMemory];
+  return { requested, allocatable };
 }
 
 export const antiAffinityOf = (pod: Pod): readonly PodAffinityTerm[] => podInfo(pod).antiAffinity;
-
-/** Whether a Pod that the term selects runs in the node's topology domain. */
-export function hasRival(
-  pod: Pod,
-  { labelSelector, topologyKey, namespaces }: PodAffinityTerm,
-  node: Node,
-  context: FormContext,
-): boolean {
-  const domain = node.metadata.labels?.[topologyKey];
-  const isSelected = selectorMatches(labelSelector);
-  return [...context.observer.cluster.of<Node>('Node').values()]
-    .filter(({ metadata }) => domain !== undefined && metadata.labels?.[topologyKey] === domain)
-    .flatMap((each) => podsOnNode(each, context))
-    .some(
-      ({ metadata }) =>
-        metadata.uid !== pod.metadata.uid &&
-        (namespaces ?? [pod.metadata.namespace]).includes(metadata.namespace ?? '') &&
-        isSelected(metadata.labels),
-    );
-}
 
 /** Returns the keys of the node labels that a Pod requires. */
 export const requiredKeysOf = ({ spec }: Pod): string[] => [

@@ -34,7 +34,7 @@ export function podToleration(
 ): Item | false {
   if (!context.fields.has('tolerations') || !applies(placed)) return false;
   if (!isAffected(node) && nodes.some(isAffected)) return false;
-  const { pod, predecessor = pod, scheduledAt = 0 } = placed;
+  const { pod, predecessor = pod } = placed;
   const [seconds, before] = [secondsOf(pod, node), secondsOf(predecessor, node)];
   const part = {
     names: ['toleration', 'tolerations', 'tolerationSeconds'],
@@ -42,12 +42,8 @@ export function podToleration(
   };
   const ended = { tone: 'accent', badge: 'expired', addedIn: 'expired' } as const;
   if (seconds === 0) return text('caption', say('noToleration'), { ...part, ...ended });
-  if (
-    hasExpired(placed) ||
-    seconds === Infinity ||
-    node.taintedAt === undefined ||
-    node.taints[0]?.effect !== 'NoExecute'
-  )
+  const { evictsAt } = context.observer.verdicts.get(pod.metadata.uid) ?? {};
+  if (hasExpired(placed) || seconds === Infinity || evictsAt === undefined)
     return row(
       [
         text('caption', label),
@@ -59,15 +55,14 @@ export function podToleration(
       ],
       { ...part, gap: 4 },
     );
-  const passedMs = context.world.now - Math.max(node.taintedAt, scheduledAt);
-  const left = Math.max(0, Math.ceil(seconds - passedMs / 1000));
+  const left = Math.max(0, Math.ceil((evictsAt - context.world.now) / 1000));
   return column(
     [
       row(
         [text('caption', label), text('caption', say('secondsLeft', left), { tone: 'warning' })],
         { gap: 4 },
       ),
-      { type: 'meter', share: left / seconds, width: 110, tone: 'warning' },
+      { type: 'meter', share: Math.min(1, left / seconds), width: 110, tone: 'warning' },
     ],
     part,
   );

@@ -20,8 +20,6 @@ interface Stage {
   readonly sentence: Phrase;
 }
 
-const killedCode = 137;
-
 function stagesOf(facts: PodFacts, { changes, world }: FormContext): Stage[] {
   const { pod, deletedAt, contents } = facts;
   const [{ name = '', image = '', lifecycle } = {}] = pod.spec.containers;
@@ -33,7 +31,7 @@ function stagesOf(facts: PodFacts, { changes, world }: FormContext): Stage[] {
     );
   const stop = records.find(({ record }) => record.state === 'stopping');
   const exit = records.find(({ record }) => record.state === 'exited');
-  const isKilled = exit?.record.exitCode === killedCode;
+  const isKilled = exit?.record.killed !== undefined;
   const signal = contents?.stopSignals[image] ?? 'SIGTERM';
   const secondsSince = (start: Ms, end = world.now): number => Math.round((end - start) / 1000);
   const ranOn = stop ? secondsSince(stop.at, exit?.at) : 0;

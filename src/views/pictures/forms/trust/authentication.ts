@@ -40,8 +40,10 @@ export interface Authentication {
   readonly key: Document | undefined;
   readonly certificate: Document | undefined;
   readonly authority: Certificate | undefined;
+  /** Whether that CA signed the certificate. Once it has been presented, the API server says so. */
+  readonly isSigned: boolean;
   readonly csr: ApiObject | undefined;
-  /** The step's latest request by the certificate's user, or with a certificate that was refused. */
+  /** The step's latest request with the certificate. */
   readonly request: JudgedRequest | undefined;
 }
 
@@ -53,15 +55,23 @@ export function readAuthentication(
     (type) => login?.[type] ?? all.find((each) => each.type === type && !each.object),
   );
   const start = Math.max(stepStartOf(context), certificate?.changedAt ?? 0);
+  const content = certificate?.content;
   const request = judgedRequests(context).findLast(
-    ({ at, user, verdict, credential, isImpersonated }) =>
+    ({ at, certificate: presented, isImpersonated }) =>
       at > start &&
-      credential === 'certificate' &&
       !isImpersonated &&
-      (verdict === 'unauthorized' || user.name === certificate?.content?.commonName),
+      presented &&
+      content &&
+      presented.holder.commonName === content.commonName &&
+      presented.holder.issuerKey === content.issuerKey,
   );
   const csr = context.objects.findLast(isSigningRequest);
-  return { login, key, certificate, authority: clusterAuthority(context), csr, request };
+  const signer = request?.certificate?.signer;
+  const authority = signer ?? clusterAuthority(context);
+  const isSigned = request
+    ? signer !== undefined
+    : !!authority && !!content && hasSigned(authority, content);
+  return { login, key, certificate, authority, isSigned, csr, request };
 }
 
 const actionOf = ({ attributes }: JudgedRequest): string =>
@@ -153,7 +163,7 @@ function csrBox(csr: ApiObject, { context }: Style): Group {
 }
 
 export function arrangeAuthentication(facts: Authentication, style: Style): Arrangement {
-  const { login, key, certificate, authority, csr, request } = facts;
+  const { login, key, certificate, authority, isSigned, csr, request } = facts;
   const { context, width } = style;
   const isWide = width === 'wide';
   const cardStyle: Style = isWide ? { context, width: 'medium' } : style;
@@ -188,7 +198,6 @@ export function arrangeAuthentication(facts: Authentication, style: Style): Arra
   });
   const place = certificate?.place ?? 'laptop';
   const content = certificate?.content;
-  const isSigned = !!authority && !!content && hasSigned(authority, content);
   const isRefused = request?.verdict === 'unauthorized';
   const from = certificate?.id ?? `place/${place}`;
   const presents = arrow(`place/${place}`, 'identity', isWide ? say('presents') : undefined, {
