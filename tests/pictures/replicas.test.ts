@@ -63,16 +63,16 @@ test('a relabelled Pod is released, and adopted again', async () => {
 
 test('a rolling update keeps its stages', async () => {
   expect(await after('kubectl set image deploy/web nginx=nginx:1.31', 40)).toMatchInlineSnapshot(`
-    "Deployment web Pod template (was nginx:1.30) → nginx:1.31 wanted 3 3 ready
+    "Deployment web wanted 3 3 ready Pod template (was nginx:1.30) → nginx:1.31
     ReplicaSet web-*, revision 1, nginx:1.30, wanted 3 → 0, no Pods
-      ReplicaSet web-*, revision 2, nginx:1.31, wanted 3
+    ReplicaSet web-*, revision 2, nginx:1.31, wanted 3
       Pod web-* ✓
       Pod web-* ✓
       Pod web-* ✓
     Pods, step by step always at least 3 ready, 1.30, 1.30, 1.30 → 1.31, 1.30, 1.30, 1.30 → 1.31, 1.30, 1.30 → 1.31, 1.31, 1.30, 1.30 → 1.31, 1.31, 1.30 → 1.31, 1.31, 1.31, 1.30 → 1.31, 1.31, 1.31
     Deployment controller will check again
-    Deployment web Pod template (was nginx:1.30) → nginx:1.31 wanted 3 3 ready → ReplicaSet web-*: old
-    Deployment web Pod template (was nginx:1.30) → nginx:1.31 wanted 3 3 ready → ReplicaSet web-*: creates
+    Deployment web wanted 3 3 ready Pod template (was nginx:1.30) → nginx:1.31 → ReplicaSet web-*: old
+    Deployment web wanted 3 3 ready Pod template (was nginx:1.30) → nginx:1.31 → ReplicaSet web-*: creates
     1. The Pod template of the Deployment web changed.
     2. The ReplicaSet web-* was created.
     3. New Pods replaced old ones. The lowest number of ready Pods was 3."

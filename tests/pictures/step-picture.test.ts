@@ -1,5 +1,6 @@
 /** What the query adds to any form: targets, marks, outlines and the strip. */
 import { describe, expect, it } from 'vitest';
+import { foldArrangement } from '../../src/lib/picture/fold.ts';
 import { messages } from '../../src/app/locales/en/picture-words.ts';
 import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
 import type { LessonSource } from '../../src/lesson/read/index.ts';
@@ -92,7 +93,7 @@ describe('in one cluster', () => {
 
   it('keeps only the failing objects of earlier steps if room is short', async () => {
     const { arrangements = [] } = (await queryPicture(learner.observed, {}))?.picture ?? {};
-    const smallest = JSON.stringify(arrangements.at(-1));
+    const smallest = JSON.stringify(foldArrangement(arrangements[0], 'low'));
     expect(smallest).toContain('-n shop');
     expect(smallest).not.toMatch(/"more"|"Secret"/);
   });

@@ -14,7 +14,7 @@ const nameOf = (shape: Shape): string => (shape.type === 'text' ? `"${shape.text
 export function flawsOf(picture: Picture, { shapes, fits, arrangement }: PictureLayout): string[] {
   const ids = shapes.map(({ id }) => id);
   const labels = shapes.filter(({ type }) => type === 'text' || type === 'badge');
-  const ends = picture.arrangements[arrangement]?.links.flatMap(({ from, to }) => [from, to]) ?? [];
+  const ends = arrangement.links.flatMap(({ from, to }) => [from, to]);
   const hasBadge = (moment: string): boolean =>
     shapes.some(({ type, addedIn }) => type === 'badge' && addedIn === moment);
   return [

@@ -3,7 +3,6 @@ import { layOutLanes, sizeOfLanes } from './lanes/lanes-layout.ts';
 import { type Dictionary, translatePhrase } from './phrase.ts';
 import {
   afterReplay,
-  type Frame,
   type Group,
   type Item,
   type NumberedMoment,
@@ -19,27 +18,11 @@ import {
   type Rectangle,
   type Shape,
 } from './shapes.ts';
+import { gapOf, paddingOf, sizeOfSpace } from './spacing.ts';
 import { type Size, textSize } from './text-size.ts';
-
-const paddings: Readonly<Record<Frame, readonly [number, number]>> = {
-  pod: [16, 9],
-  card: [12, 8],
-  machine: [14, 10],
-  area: [14, 12],
-  virtual: [18, 8],
-  outline: [16, 9],
-};
 
 const badgeRoom = badgeSize + 5;
 const shares = { start: 0, centre: 0.5, end: 1 } as const;
-
-const paddingOf = ({ frame, padding }: Group): readonly [number, number] =>
-  padding ?? (frame ? paddings[frame] : [0, 0]);
-
-function gapOf({ gap, items }: Group): readonly [number, number] {
-  if (gap !== undefined) return typeof gap === 'number' ? [gap, gap] : gap;
-  return items.some((item) => item.type === 'group' && item.frame) ? [14, 10] : [7, 3];
-}
 
 const lengthOf = (tracks: readonly number[], gap: number): number =>
   tracks.reduce((sum, track) => sum + track, Math.max(0, tracks.length - 1) * gap);
@@ -151,13 +134,8 @@ export class GridLayout {
         ? { width: width + badgeRoom, height: Math.max(height, badgeSize) }
         : { width, height };
     }
-    if (item.type === 'space') {
-      const label = item.link?.label && this.sizeOf(item.link.label);
-      return {
-        width: Math.max(item.width ?? 0, label?.width ?? 0),
-        height: Math.max(item.height ?? 0, label?.height ?? 0),
-      };
-    }
+    if (item.type === 'space')
+      return sizeOfSpace(item, item.link?.label && this.sizeOf(item.link.label));
     if (item.isSequence) return layOutSequence(item, (each) => this.sizeOf(each)).size;
     const [[columns, rows], gap, padding] = [this.tracksOf(item), gapOf(item), paddingOf(item)];
     return {

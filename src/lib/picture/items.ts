@@ -1,6 +1,17 @@
 /** Short ways to write a picture's items. */
 import type { Phrase } from './phrase.ts';
-import type { Frame, Group, Item, Part, Space, Text, TextStyle } from './picture.ts';
+import type {
+  Frame,
+  Group,
+  Item,
+  ItemPart,
+  Link,
+  Part,
+  Priority,
+  Space,
+  Text,
+  TextStyle,
+} from './picture.ts';
 
 /** Lets a caller write `isShown && item`. */
 export type Items = readonly (Item | false | undefined)[];
@@ -22,7 +33,7 @@ export const column = (items: Items, options?: GroupOptions): Group => grid(1, i
 export const box = (frame: Frame, items: Items, options?: GroupOptions): Group =>
   column(items, { frame, ...options });
 
-export const text = (style: TextStyle, phrase: Phrase, part?: Part): Text => ({
+export const text = (style: TextStyle, phrase: Phrase, part?: ItemPart): Text => ({
   type: 'text',
   style,
   text: phrase,
@@ -30,6 +41,45 @@ export const text = (style: TextStyle, phrase: Phrase, part?: Part): Text => ({
 });
 
 export const space = (size?: Omit<Space, 'type'>): Space => ({ type: 'space', ...size });
+
+/** Lets the layout leave an item out, or put a smaller one in its place. */
+export const foldable = <T extends Item>(priority: Priority, item: T, brief?: Item | false): T => ({
+  ...item,
+  priority,
+  brief: brief || undefined,
+});
+
+/** A text with a shorter wording. */
+export const briefText = (style: TextStyle, full: Phrase, brief: Phrase, part?: ItemPart): Text =>
+  foldable(
+    part?.priority ?? 'low',
+    text(style, full, part),
+    text(style, brief, { ...part, priority: undefined }),
+  );
+
+/** A link of a chain, from the item before it to the item after it. */
+export type Step = Omit<Link, 'from' | 'to' | 'axis' | 'below'>;
+
+/** Items with an `id`, and the links between them. It is one row, or one column where that fits better. */
+export function chain(
+  parts: readonly (Item | Step | false | undefined)[],
+  options?: GroupOptions,
+): Group {
+  const given = parts.filter((part) => part !== false && part !== undefined);
+  const axis = options?.columns === 1 ? 'y' : 'x';
+  const items = given.map((part, index): Item => {
+    if ('type' in part) return part;
+    const [from = '', to = ''] = [given[index - 1]?.id, given[index + 1]?.id];
+    return space({ axis, link: { ...part, from, to } });
+  });
+  const links = items.flatMap((item) => (item.type === 'space' && item.link) || []);
+  return row(items, {
+    wraps: 'whole',
+    gap: 0,
+    ...options,
+    links: [...links, ...(options?.links ?? [])],
+  });
+}
 
 /** Shows a value. If a moment changed it, the old one stays beside it, struck out. */
 export function changedValue(now: Text, before: string | undefined, moment: string): Item {
@@ -45,3 +95,10 @@ export function changedValue(now: Text, before: string | undefined, moment: stri
 /** Returns an item and all that it contains. */
 export const itemsIn = (item: Item): Item[] =>
   item.type === 'group' ? [item, ...item.items.flatMap(itemsIn)] : [item];
+
+/** Returns an item, all that it contains, and the links of its groups with their labels. */
+export const partsIn = (item: Item, links: readonly Link[] = []): Part[] => {
+  const items = itemsIn(item);
+  const all = [...links, ...items.flatMap((each) => (each.type === 'group' && each.links) || [])];
+  return [...items, ...all, ...all.flatMap(({ label }) => label ?? [])];
+};

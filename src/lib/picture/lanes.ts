@@ -1,9 +1,9 @@
 /** Lanes on one time axis, as data. Times are simulated milliseconds. The layout gives them their places, and folds long waits. */
 import type { Phrase } from './phrase.ts';
-import type { Part, Tone } from './picture.ts';
+import type { ItemPart, Part, Tone } from './picture.ts';
 import type { Size } from './text-size.ts';
 
-export interface Lanes extends Part {
+export interface Lanes extends ItemPart {
   readonly type: 'lanes';
   /** One run, or two that share the axis: before and after a change. */
   readonly runs: readonly Run[];

@@ -1,11 +1,14 @@
 /** Lays a picture out for its room. The page and `lesson check` get the same result. */
+import { foldArrangement, folds } from './fold.ts';
 import { GridLayout } from './grid-layout.ts';
+import { column } from './items.ts';
 import { fitLanes } from './lanes/fit-lanes.ts';
 import { placeLinks } from './link-layout.ts';
 import type { Dictionary } from './phrase.ts';
-import type { Arrangement, Picture } from './picture.ts';
+import type { Arrangement, Group, Picture } from './picture.ts';
 import type { PictureLayout, Shape } from './shapes.ts';
 import { fonts, type Size } from './text-size.ts';
+import { wrappingsOf } from './wrap.ts';
 
 /** No text is drawn smaller than this many pixels. */
 const readableSize = 12;
@@ -31,23 +34,48 @@ export function layOutPicture(
   const grid = new GridLayout(dictionary, moments);
   // A projector's picture may grow more than that of a laptop.
   const largestScale = Math.max(1.3, Math.min(room.width / 750, room.height / 280));
-  let best = { shapes: [] as Shape[], width: 0, height: 0, scale: -1, arrangement: 0 };
-  for (const [arrangement, each] of arrangements.entries()) {
-    const placed = place(fitLanes(each, room, grid, { margin, smallestScale }), grid);
-    const scale = Math.min(largestScale, room.width / placed.width, room.height / placed.height);
-    if (scale > best.scale) best = { ...placed, scale, arrangement };
-    if (scale >= smallestScale) break;
+  const scaleOf = ({ width, height }: Size): number =>
+    Math.min(largestScale, room.width / width, room.height / height);
+  const numbered = moments.map(({ id }) => id);
+
+  /** Wraps its rows only if it would not be readable otherwise. */
+  function fit(arrangement: Arrangement): Placed {
+    const placed = place(arrangement, grid);
+    if (scaleOf(placed) >= smallestScale) return placed;
+    const scaleOfRoot = (root: Group): number => {
+      const { width, height } = grid.sizeOf(root);
+      return scaleOf({ width: width + 2 * margin, height: height + 2 * margin });
+    };
+    const root = wrappingsOf(arrangement.root, (item) => grid.sizeOf(item)).reduce(
+      (best, each) => (scaleOfRoot(each) > scaleOfRoot(best) ? each : best),
+      arrangement.root,
+    );
+    return root === arrangement.root ? placed : place({ ...arrangement, root }, grid);
   }
+
+  let best: Placed | undefined;
+  search: for (const fold of folds)
+    for (const each of arrangements) {
+      const folded = foldArrangement(each, fold, numbered);
+      const placed = fit(fitLanes(folded, room, grid, { margin, smallestScale }));
+      if (!best || scaleOf(placed) > scaleOf(best)) best = placed;
+      if (scaleOf(best) >= smallestScale) break search;
+    }
+  best ??= place({ root: column([]), links: [] }, grid);
   // In steps, so that a word that changes does not resize everything.
-  const scale = Math.max(smallestScale, Math.floor(best.scale * 10) / 10);
-  return { ...best, scale, fits: best.scale >= smallestScale };
+  const scale = Math.max(smallestScale, Math.floor(scaleOf(best) * 10) / 10);
+  return { ...best, scale, fits: scaleOf(best) >= smallestScale };
 }
 
-function place({ root, links }: Arrangement, grid: GridLayout): Size & { shapes: Shape[] } {
+type Placed = Omit<PictureLayout, 'scale' | 'fits'>;
+
+function place(arrangement: Arrangement, grid: GridLayout): Placed {
+  const { root, links } = arrangement;
   const items = grid.place(root, { x: margin, y: margin, ...grid.sizeOf(root) }, 'root');
   const byId = new Map(items.map((shape) => [shape.id, shape]));
   const all = [...items, ...placeLinks(links, byId, grid)];
   return {
+    arrangement,
     shapes: layers.flatMap((layer) => all.filter(({ type }) => type === layer)),
     width: Math.max(...all.map(({ x, width }) => x + width)) + margin,
     height: Math.max(...all.map(({ y, height }) => y + height)) + margin,

@@ -61,26 +61,43 @@ export interface Part {
   readonly missingIn?: string | undefined;
   /** The moment from which it is struck out. */
   readonly removedIn?: string | undefined;
+  /** Lets the layout leave it out when room is short. A part without one always stays, and so does a number. */
+  readonly priority?: Priority | undefined;
 }
+
+/** `low` goes first. */
+export type Priority = 'low' | 'medium' | 'high';
 
 /** The `addedIn` of a live state, which a replay hides until its last moment. */
 export const afterReplay = 'after-replay';
 
 export type Item = Group | Text | Dots | Meter | Lanes | Space;
 
+export interface ItemPart extends Part {
+  /** What takes its place when its `priority` is reached, such as a shorter text. It may have a higher priority of its own. */
+  readonly brief?: Item | undefined;
+}
+
+/** Horizontal and vertical. */
+export type Pixels = readonly [number, number];
+
 /** `virtual` is something that no machine has. `outline` is something that does not exist yet. */
 export type Frame = 'pod' | 'card' | 'machine' | 'area' | 'virtual' | 'outline';
 
 /** A grid of items, with or without a frame. A group fills its cell, unless it has `keepsSize`. */
-export interface Group extends Part {
+export interface Group extends ItemPart {
   readonly type: 'group';
   readonly items: readonly Item[];
   readonly columns: number;
   readonly frame?: Frame | undefined;
-  /** Pixels between cells: one number, or those between columns and between rows. */
-  readonly gap?: number | readonly [number, number] | undefined;
-  /** Pixels inside its left and its top edge, if not those of its frame. */
-  readonly padding?: readonly [number, number] | undefined;
+  /** Whether the layout may change its columns: to any even number of rows, or only between one `whole` row and one column. */
+  readonly wraps?: 'rows' | 'whole' | undefined;
+  /** The links that are drawn while this group is. */
+  readonly links?: readonly Link[] | undefined;
+  /** The room between cells. `links` is enough for a link. Unlike pixels, a named size shrinks when room is short. */
+  readonly gap?: 'wide' | 'links' | number | Pixels | undefined;
+  /** The room inside its edges, if not that of its frame. */
+  readonly padding?: 'slim' | Pixels | undefined;
   /** Where its items lie if there is spare width, or height. Both default to the centre. */
   readonly align?: 'start' | 'end' | undefined;
   readonly verticalAlign?: 'start' | 'end' | undefined;
@@ -98,14 +115,14 @@ export interface Group extends Part {
 /** `pair` is a label or a selector's condition, drawn in that label's colour. `focus` is the value that matters most. */
 export type TextStyle = 'title' | 'name' | 'caption' | 'value' | 'focus' | 'number' | 'pair';
 
-export interface Text extends Part {
+export interface Text extends ItemPart {
   readonly type: 'text';
   readonly style: TextStyle;
   readonly text: Phrase;
 }
 
 /** A count as a row of dots. A text beside it must give the number. */
-export interface Dots extends Part {
+export interface Dots extends ItemPart {
   readonly type: 'dots';
   readonly count: number;
   /** The number of dots that it has room for. */
@@ -113,7 +130,7 @@ export interface Dots extends Part {
 }
 
 /** A bar, such as a countdown. A text beside it must give the value. */
-export interface Meter extends Part {
+export interface Meter extends ItemPart {
   readonly type: 'meter';
   /** From 0 to 1. */
   readonly share: number;
@@ -121,11 +138,13 @@ export interface Meter extends Part {
 }
 
 /** An empty cell, at least as large as the label of a link that crosses it. */
-export interface Space extends Part {
+export interface Space extends ItemPart {
   readonly type: 'space';
   readonly width?: number | undefined;
   readonly height?: number | undefined;
   readonly link?: Link | undefined;
+  /** In a chain: the direction of its link. */
+  readonly axis?: 'x' | 'y' | undefined;
 }
 
 export interface Link extends Part {

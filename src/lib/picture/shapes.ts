@@ -1,6 +1,6 @@
 /** A picture after its layout: a flat list of shapes, in pixels at a scale of 1. */
 import type { TimeAxis } from './lanes/time-axis.ts';
-import type { Dots, Group, Link, Meter, Part, Text } from './picture.ts';
+import type { Arrangement, Dots, Group, Link, Meter, Part, Text } from './picture.ts';
 import type { Size } from './text-size.ts';
 
 export interface Rectangle extends Size {
@@ -64,8 +64,8 @@ export interface PictureLayout extends Size {
   readonly scale: number;
   /** False if it would be too small to read in its room. It is then drawn larger, and scrolls. */
   readonly fits: boolean;
-  /** The index of the chosen arrangement. */
-  readonly arrangement: number;
+  /** What is left of the picture after folding. */
+  readonly arrangement: Arrangement;
 }
 
 export const badgeSize = 22;

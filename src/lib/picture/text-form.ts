@@ -1,4 +1,5 @@
 /** Turns a picture into an outline with the same facts, for screen readers and tests. */
+import { foldArrangement } from './fold.ts';
 import { itemsIn } from './items.ts';
 import { linesOfLanes } from './lanes/lanes-text.ts';
 import { type Dictionary, type Phrase, translatePhrase } from './phrase.ts';
@@ -19,10 +20,11 @@ export interface TextLine {
 
 /** Returns a line for each box, then for each link, then for each moment. */
 export function textFormOf(
-  { arrangements: [first], moments }: Picture,
+  { arrangements: [whole], moments }: Picture,
   dictionary: Dictionary,
 ): TextLine[] {
-  if (first === undefined) return [];
+  if (whole === undefined) return [];
+  const first = foldArrangement(whole, 'none');
   const read = (phrase: Phrase): string => translatePhrase(phrase, dictionary);
 
   /** Returns an item's texts, without those in inner boxes. */

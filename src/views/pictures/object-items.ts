@@ -1,7 +1,7 @@
 /** The items that all forms share, so that a Pod or a label looks the same in every picture. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { box, type GroupOptions, type Items, row, text } from '../../lib/picture/items.ts';
+import { briefText, row, text } from '../../lib/picture/items.ts';
 import type { Group, Part, Text, Tone } from '../../lib/picture/picture.ts';
 import { say } from '../../lib/picture/words/all-forms.ts';
 import type { DisplayState } from '../views.ts';
@@ -51,12 +51,20 @@ export const shortLabel = (whole: string, length = 36): string =>
 /** Returns an image's name without its registry and folders. */
 export const shortImage = (image: string): string => shorten(image.replace(/^.*\//, ''), 28);
 
-/** `Deployment web` */
-export const heading = (object: ApiObject, length?: number): Group =>
-  row([
-    text('caption', object.kind),
-    text('name', shortName(object, length), { field: { path: 'metadata.name' } }),
-  ]);
+/** `Deployment web`. A Pod's frame shows its kind, so that word is the first to go. */
+export function heading(object: ApiObject, length?: number): Group {
+  const [name, field] = [shortName(object, length), { path: 'metadata.name' }];
+  return row(
+    [
+      text('caption', object.kind, { priority: object.kind === 'Pod' ? 'low' : undefined }),
+      briefText('name', name, shortName(object, Math.min(length ?? 16, 16)), {
+        field,
+        priority: 'medium',
+      }),
+    ],
+    { wraps: 'whole' },
+  );
+}
 
 export const labelPair = (key: string, value: string, part?: Part): Text =>
   text('pair', shortLabel(`${key}=${value}`), { names: [`${key}=${value}`], ...part });
@@ -88,29 +96,4 @@ export function podState(
       tone,
     }),
   };
-}
-
-/** A Pod with its name and these items. Its state is written unless it is ready. */
-export function podBox(
-  pod: Pod,
-  context: FormContext,
-  items: Items = [],
-  options?: GroupOptions,
-): Group {
-  const { tone, word } = podState(pod, context);
-  return box('pod', [heading(pod), ...items, tone !== 'ready' && word], {
-    ...partOf(pod, context),
-    tone,
-    ...options,
-  });
-}
-
-export function outlineBox(outline: Outline, options?: GroupOptions): Group {
-  const { kind, name } = outline;
-  const title = row([text('caption', kind), name !== undefined && text('name', shorten(name))]);
-  return box('outline', [title, text('caption', say('notCreated'))], {
-    id: idOf(outline),
-    names: name === undefined ? [] : [name],
-    ...options,
-  });
 }

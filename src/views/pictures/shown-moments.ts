@@ -1,6 +1,6 @@
 /** For forms whose fields decide which of the things that happened are drawn. */
 import type { Ms } from '../../kernel/index.ts';
-import { itemsIn } from '../../lib/picture/items.ts';
+import { partsIn } from '../../lib/picture/items.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
 import type { Arrangement, Moment } from '../../lib/picture/picture.ts';
 import type { Drawing } from './form.ts';
@@ -14,7 +14,7 @@ export function withShownMoments(
   arrangements: readonly Arrangement[],
   moments: readonly Moment[],
 ): Drawing {
-  const parts = arrangements.slice(0, 1).flatMap(({ root, links }) => [...itemsIn(root), ...links]);
+  const parts = arrangements.slice(0, 1).flatMap(({ root, links }) => partsIn(root, links));
   const badges = new Set(parts.map(({ badge }) => badge));
   return { arrangements, moments: moments.filter(({ id }) => badges.delete(id)) };
 }

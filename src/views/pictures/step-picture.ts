@@ -89,7 +89,9 @@ export async function pictureOfStep(
   const picture = await drawForm(form, context, numbers);
   const everywhere = { ...context, world: whole, observer: whole.observer };
   const othersBeside = otherObjects(lesson, step, everywhere);
-  const arrangements = withStrip(picture.arrangements, othersBeside, everywhere);
+  const arrangements = picture.arrangements.map((each) =>
+    withStrip(each, othersBeside, everywhere),
+  );
   return {
     form,
     forms: [{ name: form, title: picture.title }],

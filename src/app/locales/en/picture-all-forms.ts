@@ -6,6 +6,7 @@ export const messages: Wording<CommonWords> = {
   link: (from, to) => `${from} → ${to}`,
   possibleLink: (from, to) => `${from} can lead to ${to}`,
   brokenLink: (from, to) => `${from} does not reach ${to}`,
+  node: 'node',
   deleted: 'deleted',
   added: 'new',
   notReady: 'not ready',

@@ -6,6 +6,7 @@ export const messages: Wording<CommonWords> = {
   link: (from, to) => `${from} → ${to}`,
   possibleLink: (from, to) => `${from} 可以通往 ${to}`,
   brokenLink: (from, to) => `${from} 无法到达 ${to}`,
+  node: '节点',
   deleted: '已删除',
   added: '新建',
   notReady: '未就绪',

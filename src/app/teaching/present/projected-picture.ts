@@ -12,6 +12,6 @@ export function projectedPicture(
   dictionary: Dictionary,
 ): { readonly picture: Picture; readonly height: number } {
   const { arrangement, height } = layOutPicture(picture, pictureRooms.full, dictionary);
-  const arrangements = picture.arrangements.slice(arrangement, arrangement + 1);
+  const arrangements = [arrangement];
   return { picture: { ...picture, arrangements }, height };
 }

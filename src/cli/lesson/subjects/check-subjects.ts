@@ -58,8 +58,7 @@ export function checkSubjects(
 export const roomOf = ({ step, subject }: StepPictures): Size =>
   (step.open ?? subject.beside) === undefined ? pictureRooms.full : pictureRooms.shared;
 
-const itemsOf = ({ arrangements }: Picture, index = 0): Item[] =>
-  arrangements[index] ? itemsIn(arrangements[index].root) : [];
+const itemsOf = ({ arrangements: [first] }: Picture): Item[] => (first ? itemsIn(first.root) : []);
 
 function findMissing(pictures: StepPictures): string[] {
   const { subject, missing, picks = {} } = pictures;
@@ -102,21 +101,21 @@ function findUnreadable(pictures: StepPictures): string[] {
   });
 }
 
-/** Returns the named targets that a layout's smaller arrangement leaves out, or some of whose fields it does. */
+/** Returns the named targets that folding leaves out, or some of whose fields it does. */
 function findFolded(
   { named, subject }: StepPictures,
   picture: Picture,
   { arrangement }: PictureLayout,
 ): string[] {
-  const partsOf = (uid: string, index: number): string[] =>
-    itemsOf(picture, index)
+  const partsOf = (uid: string, items: readonly Item[]): string[] =>
+    items
       .filter(({ key }) => key === uid)
       .flatMap(itemsIn)
       // The other forms choose their details themselves.
       .map(({ field }) => (subject.form === 'objects' && field ? field.path : uid));
   return [...named].flatMap(([uid, target]) => {
-    const kept = new Set(partsOf(uid, arrangement));
-    return partsOf(uid, 0).every((part) => kept.has(part)) ? [] : target;
+    const kept = new Set(partsOf(uid, itemsIn(arrangement.root)));
+    return partsOf(uid, itemsOf(picture)).every((part) => kept.has(part)) ? [] : target;
   });
 }
 

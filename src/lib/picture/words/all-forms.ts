@@ -6,6 +6,7 @@ export interface CommonWords {
   link: [from: string, to: string];
   possibleLink: [from: string, to: string];
   brokenLink: [from: string, to: string];
+  node: [];
   deleted: [];
   added: [];
   notReady: [];

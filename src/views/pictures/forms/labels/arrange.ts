@@ -6,16 +6,9 @@ import { textSize } from '../../../../lib/picture/text-size.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/labels.ts';
 import type { FormContext } from '../../form.ts';
-import {
-  heading,
-  isDeleted,
-  outlineBox,
-  partOf,
-  podState,
-  shorten,
-  shortName,
-} from '../../object-items.ts';
-import { sampleOf } from '../../sample.ts';
+import { outlineCard } from '../../cards.ts';
+import { heading, isDeleted, partOf, podState, shorten, shortName } from '../../object-items.ts';
+import { sampleOf } from '../../../../lib/picture/list.ts';
 import { type ComparedPod, type Comparison, type SelectorFacts, workloadOf } from './facts.ts';
 import { isLabelChanged, labelItem } from './label-items.ts';
 import { conditionPair, formatCondition, isGeneratedKey } from './selectors.ts';
@@ -106,7 +99,7 @@ function selectorCard(
   { shape }: Options,
 ): Group | undefined {
   const { holder, outline, command, conditions } = selector;
-  if (outline) return outlineBox(outline);
+  if (outline) return outlineCard(outline);
   if (!holder && !conditions) return undefined;
   const frame = holder?.kind === 'Service' ? 'virtual' : 'card';
   if (holder && isDeleted(holder, context))

@@ -10,7 +10,8 @@ import { resultOf } from '../../../diagrams/request-path/result.ts';
 import { ipOf, serviceAt } from '../../../diagrams/request-path/services.ts';
 import type { Exchange } from '../../../diagrams/request-path/tracker.ts';
 import type { Form, FormContext } from '../../form.ts';
-import { heading, outlineBox, partOf, podBox } from '../../object-items.ts';
+import { outlineCard, podCard } from '../../cards.ts';
+import { heading, partOf } from '../../object-items.ts';
 import { nodeHeading } from '../service/caller-items.ts';
 import {
   allOf,
@@ -57,7 +58,7 @@ function visitsOf(service: Service | undefined, context: FormContext): Visit[] {
 function serviceBox(service: Service | undefined, context: FormContext, isNarrow: boolean): Group {
   const { fields, changes, outlines } = context;
   if (service === undefined)
-    return outlineBox(outlines.find(({ kind }) => kind === 'Service') ?? { kind: 'Service' });
+    return outlineCard(outlines.find(({ kind }) => kind === 'Service') ?? { kind: 'Service' });
   const addressOf = (each: Service | undefined): string | undefined =>
     each?.status?.loadBalancer?.ingress?.[0]?.ip;
   const [address, before] = [addressOf(service), changes.before(service)];
@@ -129,7 +130,7 @@ function podOnNode(pod: Pod, { visits, context }: Facts): Group {
     ? [text('caption', say('seesSender')), text('focus', ipOf(sender), { tone: 'accent' })]
     : [];
   const isOff = context.observer.machines.get(context.observer.machineOf(pod))?.isOn === false;
-  return podBox(pod, context, lines, {
+  return podCard(pod, context, lines, {
     ...tight,
     keepsSize: true,
     ...(isOff && { tone: 'quiet' }),

@@ -16,14 +16,8 @@ import { ipOf } from '../../../diagrams/request-path/services.ts';
 import type { TracedRequest } from '../../../diagrams/request-path/tracker.ts';
 import type { ConnectionReading } from '../../connection-reader.ts';
 import type { Form, FormContext } from '../../form.ts';
-import {
-  heading,
-  labelPair,
-  outlineBox,
-  partOf,
-  shortLabel,
-  shortName,
-} from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
+import { heading, labelPair, partOf, shortLabel, shortName } from '../../object-items.ts';
 import {
   allOf,
   missingBox,
@@ -170,7 +164,7 @@ function policiesBox({ context, enforcer }: Facts, isBrief: boolean): Group {
     ...namedOf<NetworkPolicy>('NetworkPolicy', context).map((each) => policyBox(each, context)),
     ...context.outlines
       .filter(({ kind }) => kind === 'NetworkPolicy')
-      .map((one) => outlineBox(one)),
+      .map((one) => outlineCard(one)),
   ];
   const items = [
     ...(cards.length > 0

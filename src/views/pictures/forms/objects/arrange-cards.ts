@@ -3,7 +3,8 @@ import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, outlineBox, partOf, shorten } from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
+import { heading, partOf, shorten } from '../../object-items.ts';
 import { CardPainter, type Detail, keepBest, moreText, rankOf } from './card-items.ts';
 import type { Card } from './cards.ts';
 import { type Relation, relationsOf } from './relations.ts';
@@ -44,7 +45,7 @@ export function arrangeCards(cards: readonly Card[], context: FormContext): Arra
 }
 
 export const outlineBoxes = ({ outlines }: FormContext): Group[] =>
-  outlines.map((outline) => outlineBox(outline, { minHeight: 70 }));
+  outlines.map((outline) => outlineCard(outline, { minHeight: 70 }));
 
 /** Returns the machines that have no card as a Node. */
 export const machineBoxes = ({ machines, objects }: FormContext): Group[] =>

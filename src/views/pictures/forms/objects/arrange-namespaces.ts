@@ -3,7 +3,8 @@ import { box, column, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import type { FormContext } from '../../form.ts';
-import { outlineBox, shorten } from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
+import { shorten } from '../../object-items.ts';
 import { details, type Flow, machineBoxes, placeCards } from './arrange-cards.ts';
 import { CardPainter } from './card-items.ts';
 import type { Card } from './cards.ts';
@@ -62,7 +63,7 @@ export function placeNamespaces(
     const own = all.findLast(({ object }) => object.kind === 'Namespace');
     const inner = all.filter(({ object }) => object.kind !== 'Namespace');
     const boxes = [
-      ...context.outlines.flatMap((each) => (each.namespace === name ? outlineBox(each) : [])),
+      ...context.outlines.flatMap((each) => (each.namespace === name ? outlineCard(each) : [])),
       ...(name === undefined ? machines : []),
     ];
     const { root, links } = placeCards(inner, painter, flow, relations, boxes);

@@ -5,7 +5,8 @@ import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import type { FormContext } from '../../form.ts';
-import { partOf, podBox, shorten } from '../../object-items.ts';
+import { podCard } from '../../cards.ts';
+import { partOf, shorten } from '../../object-items.ts';
 import { moreText } from './card-items.ts';
 import type { Card } from './cards.ts';
 import { type FieldValue, readFields } from './field-values.ts';
@@ -36,7 +37,7 @@ export function arrangeNesting({ object, pods }: Card, context: FormContext): Ar
   }));
   return [12, 5].map((padding) => {
     const boxes = shown.map((pod) =>
-      podBox(
+      podCard(
         pod,
         context,
         readFields(pod, ['image']).map((image) => valueText(image, characters)),

@@ -8,7 +8,8 @@ import { say } from '../../../../lib/picture/words/permissions.ts';
 import { subjectIn } from '../../../diagrams/rbac-grants.ts';
 import { shortList, type Verdict } from '../../account-requests.ts';
 import type { FormContext, Outline } from '../../form.ts';
-import { heading, idOf, isDeleted, partOf, podBox, podState, shorten } from '../../object-items.ts';
+import { podCard } from '../../cards.ts';
+import { heading, idOf, isDeleted, partOf, podState, shorten } from '../../object-items.ts';
 import type { Account, Holder } from './accounts.ts';
 import type { Attempt, Grant } from './facts.ts';
 
@@ -58,7 +59,7 @@ export function accountBox(account: Account, { context, length, isCompact }: Sty
 
 export function holderBox({ pod, account, formerAccount, hasToken }: Holder, style: Style): Group {
   const name = text('value', shorten(account.name, style.length));
-  return podBox(
+  return podCard(
     pod,
     style.context,
     [
@@ -204,7 +205,7 @@ export function attemptBox(attempt: Attempt, hasSender: boolean, style: Style): 
 export function targetBox(object: ApiObject, { context, length }: Style): Item {
   if (object.kind === 'Pod') {
     const { tone, word } = podState(object as Pod, context);
-    return podBox(object as Pod, context, [tone === 'ready' && word], { keepsSize: true });
+    return podCard(object as Pod, context, [tone === 'ready' && word], { keepsSize: true });
   }
   const replicasOf = (version: ApiObject | undefined): string | undefined =>
     (version as { spec?: { replicas?: number } } | undefined)?.spec?.replicas?.toString();

@@ -6,7 +6,8 @@ import { box, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, isDeleted, outlineBox, partOf } from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
+import { heading, isDeleted, partOf } from '../../object-items.ts';
 import type { Density } from './folding.ts';
 
 const tooManyRequests = 429;
@@ -29,7 +30,8 @@ export function budgetItem(context: FormContext, { detail }: Density): Group | u
     (each) => each.kind === kind && !isDeleted(each, context),
   );
   const outline = context.outlines.find((each) => each.kind === kind);
-  if (budget === undefined) return outline && outlineBox(outline, { columns: 2, padding: [14, 4] });
+  if (budget === undefined)
+    return outline && outlineCard(outline, { columns: 2, padding: [14, 4] });
   const { status } = budget as PodDisruptionBudget;
   const { currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = status ?? {};
   const counts = row(

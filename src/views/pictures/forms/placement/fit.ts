@@ -4,14 +4,8 @@ import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Link, Moment, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
-import {
-  outlineBox,
-  partOf,
-  podState,
-  shorten,
-  shortImage,
-  shortName,
-} from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
+import { partOf, podState, shorten, shortImage, shortName } from '../../object-items.ts';
 import { momentAt } from '../../shown-moments.ts';
 import { type Check, checksOn, resourcesOf, ruleItems, strategyItems } from './fit-checks.ts';
 import {
@@ -82,7 +76,7 @@ function arrange(facts: FitFacts, density: Density): Arrangement {
   const [outline] = context.outlines;
   const waiting = podsOn('', facts).filter((each) => !each.isGone && each !== focus);
   const top = [
-    focus ? rulesCard(focus, facts, density) : outline && outlineBox(outline, { columns: 2 }),
+    focus ? rulesCard(focus, facts, density) : outline && outlineCard(outline, { columns: 2 }),
   ];
   const rest = [
     ...waiting.slice(0, 1).map((each) => podChip(each, facts, density, false)),

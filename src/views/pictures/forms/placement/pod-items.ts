@@ -3,15 +3,8 @@ import { box, column, grid, type Items, row, text } from '../../../../lib/pictur
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
-import {
-  heading,
-  outlineBox,
-  partOf,
-  podState,
-  shorten,
-  shortImage,
-  shortName,
-} from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
+import { heading, partOf, podState, shorten, shortImage, shortName } from '../../object-items.ts';
 import { runtimeUidOf, runtimeViewOf } from '../../pod-history.ts';
 import type { Facts } from './facts.ts';
 import { type Density, moreText, paddingOf, podsOn, shownPods } from './folding.ts';
@@ -209,7 +202,7 @@ export function unplacedItem(facts: Facts, density: Density): Item | false {
     return (
       outline !== undefined &&
       column([
-        outlineBox(outline, {
+        outlineCard(outline, {
           columns: 2,
           padding: paddingOf(density) ?? [14, 5],
           keepsSize: true,

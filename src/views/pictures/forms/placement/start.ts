@@ -3,7 +3,8 @@ import { box, column, grid, row, space, text } from '../../../../lib/picture/ite
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
-import { heading, partOf, podBox, shorten, shortImage } from '../../object-items.ts';
+import { podCard } from '../../cards.ts';
+import { heading, partOf, shorten, shortImage } from '../../object-items.ts';
 import { type Facts, indexPods } from './facts.ts';
 import { type Density, paddingOf, shownNodes } from './folding.ts';
 import { laptopBox } from './laptop.ts';
@@ -141,7 +142,7 @@ function worker(node: NodeFacts, facts: Facts, density: Density): Group {
 function startedPod({ pod, image, createdAt, startedAt }: PlacedPod, { context }: Facts): Group {
   const seconds = createdAt && startedAt && Math.max(1, Math.round((startedAt - createdAt) / 1000));
   const isStarted = startedAt !== undefined || pod.status?.phase === 'Running';
-  return podBox(
+  return podCard(
     pod,
     context,
     [

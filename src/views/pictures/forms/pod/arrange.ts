@@ -5,7 +5,8 @@ import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.t
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, isDeleted, partOf, podBox, shorten } from '../../object-items.ts';
+import { podCard } from '../../cards.ts';
+import { heading, isDeleted, partOf, shorten } from '../../object-items.ts';
 import { subjectPods } from '../../pod-history.ts';
 import type { PodFacts } from './facts.ts';
 import { Inside, type InsideOptions } from './inside.ts';
@@ -24,7 +25,7 @@ export function arrangeSeveral(
   const replaced = subjectPods(context)
     .filter((pod) => pod.metadata.deletionTimestamp ?? isDeleted(pod, context))
     .slice(-pods.length)
-    .map((pod) => podBox(pod, context, [], { removedIn: 'deleted', padding: [8, 4] }));
+    .map((pod) => podCard(pod, context, [], { removedIn: 'deleted', padding: [8, 4] }));
   const boxes = row(
     insides.map((inside) => ({ ...inside.box, grows: true })),
     { gap: options.isTight ? 6 : 14 },

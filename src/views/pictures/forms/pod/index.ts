@@ -3,7 +3,7 @@ import { column, text } from '../../../../lib/picture/items.ts';
 import type { Arrangement } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { Form } from '../../form.ts';
-import { outlineBox } from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
 import { subjectPods } from '../../pod-history.ts';
 import { momentAt, withShownMoments } from '../../shown-moments.ts';
 import { arrange, arrangeSeveral } from './arrange.ts';
@@ -44,7 +44,7 @@ export const pod: Form = {
       if (events) return events;
       const outline = context.outlines.find(({ kind }) => kind === 'Pod');
       const item = outline
-        ? outlineBox(outline, { minWidth: 240, minHeight: 140 })
+        ? outlineCard(outline, { minWidth: 240, minHeight: 140 })
         : text('caption', say('noPod'));
       return { arrangements: [{ root: column([item]), links: [] }], moments: [] };
     }

@@ -5,7 +5,8 @@ import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Arrangement, Group, Link, Moment, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { Drawing, FormContext } from '../../form.ts';
-import { podBox, shortImage } from '../../object-items.ts';
+import { podCard } from '../../cards.ts';
+import { shortImage } from '../../object-items.ts';
 import { runtimeUidOf } from '../../pod-history.ts';
 import { momentAt } from '../../shown-moments.ts';
 import type { PodFacts } from './facts.ts';
@@ -97,7 +98,7 @@ export function drawTermination(facts: PodFacts, context: FormContext): Drawing 
   const arrangement = (isTight: boolean, gap: number): Arrangement => ({
     root: column(
       [
-        podBox(facts.pod, context, [!isTight && text('pair', image)], { keepsSize: true }),
+        podCard(facts.pod, context, [!isTight && text('pair', image)], { keepsSize: true }),
         grid(
           isTight ? 1 : stages.length,
           stages.map((stage) => stageCard(stage, facts.deletedAt ?? 0, isTight)),

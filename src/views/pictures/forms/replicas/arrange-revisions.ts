@@ -1,7 +1,7 @@
 /** Arranges a Deployment above its ReplicaSets, one for each revision. */
 import type { Deployment, Pod } from '../../../../api/types.gen.ts';
 import { sizeOf } from '../../../../k8s/controllers/deployment/rollout.ts';
-import { box, column, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { box, briefText, column, foldable, row, text } from '../../../../lib/picture/items.ts';
 import {
   afterReplay,
   type Arrangement,
@@ -11,10 +11,11 @@ import {
 } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
+import { podCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, type History, lastChangeOf } from '../../object-histories.ts';
-import { heading, partOf, shortName } from '../../object-items.ts';
-import { sampleOf } from '../../sample.ts';
+import { heading, partOf } from '../../object-items.ts';
+import { list } from '../../../../lib/picture/list.ts';
 import type { Actor } from './actors.ts';
 import { type Facts, isPastDeadline, templateChangeOf } from './facts.ts';
 import { rolloutChart } from './rollout-chart.ts';
@@ -23,7 +24,6 @@ import {
   actorsItem,
   arrow,
   imagePair,
-  moreItem,
   refusalText,
   sortOfPod,
   stateOf,
@@ -32,109 +32,57 @@ import {
 import { deletionCause, isActive, isServing, type Tally } from './tally.ts';
 import { briefImage, changedContainer, imageOf, revisionOf } from './versions.ts';
 
-interface Options {
-  /** Where a ReplicaSet's Pods are, or that they are only counted. */
-  readonly pods: 'beside' | 'below' | 'counted';
-  readonly sets: number;
-  readonly isDense?: boolean;
-  readonly hasStacks?: boolean;
-}
-
-const choices: readonly Options[] = [
-  { pods: 'beside', sets: 4, hasStacks: true },
-  { pods: 'beside', sets: 3, hasStacks: true, isDense: true },
-  { pods: 'below', sets: 3, hasStacks: true, isDense: true },
-  { pods: 'counted', sets: 3, hasStacks: true, isDense: true },
-  { pods: 'counted', sets: 3, isDense: true },
-  { pods: 'counted', sets: 2, isDense: true },
-];
+const maxSets = 4;
 
 export interface Revisions extends Facts {
   readonly deployment: History<Deployment>;
   readonly rollout: Rollout | undefined;
 }
 
-export const arrangeRevisions = (
+export function arrangeRevisions(
   facts: Revisions,
   actors: readonly Actor[],
   context: FormContext,
-): Arrangement[] => choices.map((options) => arrange(facts, actors, context, options));
-
-function arrange(
-  facts: Revisions,
-  actors: readonly Actor[],
-  context: FormContext,
-  options: Options,
 ): Arrangement {
-  const { deployment, tallies, current, rollout } = facts;
-  const { isDense = false, hasStacks = false } = options;
+  const { tallies, current, rollout } = facts;
   const isInUse = ({ pods, isDeleted }: Tally): number => Number(pods.length > 0 || isDeleted);
-  const kept = tallies
-    .toSorted(
-      (a, b) =>
-        Number(b === current) - Number(a === current) ||
-        isInUse(b) - isInUse(a) ||
-        revisionOf(b.holder.object) - revisionOf(a.holder.object),
-    )
-    .slice(0, options.sets);
-  const shown = tallies.filter((each) => kept.includes(each));
-  const container = changedContainer(shown);
-  const sets = row(
-    [
-      moreItem(tallies.length - shown.length),
-      ...shown.map((tally) => setCard(tally, facts, container, context, options)),
-    ],
-    { gap: isDense ? 8 : 16 },
+  const ranked = tallies.toSorted(
+    (a, b) =>
+      Number(b === current) - Number(a === current) ||
+      isInUse(b) - isInUse(a) ||
+      revisionOf(b.holder.object) - revisionOf(a.holder.object),
   );
-  const links = shown
-
-    .map((tally): Link => {
-      const { object, first } = tally.holder;
-      const ends = {
-        from: partOf(deployment.object, context).id,
-        to: partOf(object, context).id,
-        axis: 'y',
-      } as const;
-      if (tally.isDeleted)
-        return {
-          ...ends,
-          style: 'dashed',
-          isBroken: true,
-          addedIn: 'replicaset-deleted',
-          label: isDense ? undefined : text('caption', say('noRollback'), { tone: 'failed' }),
-        };
-      if (tally !== current)
-        return {
-          ...ends,
-          style: 'relation',
-          label: text('caption', say(!isDense && readyIn(tally) > 0 ? 'stillReady' : 'old')),
-        };
-      if (!first)
-        return {
-          ...ends,
-          style: 'path',
-          addedIn: 'replicaset-created',
-          label: text('caption', say('createsSet'), { tone: 'accent' }),
-        };
-      const tone = templateChangeOf(deployment) ? 'accent' : 'plain';
-      return {
-        ...ends,
-        style: 'path',
-        tone,
-        addedIn: 'template',
-        label: text('caption', say(tone === 'accent' ? 'rollsBack' : 'current'), { tone }),
-      };
-    });
-  const tree = column([deploymentCard(facts, container, context, isDense), sets], {
-    gap: isDense || rollout ? 26 : 42,
+  const container = changedContainer(tallies.filter((each) => ranked.indexOf(each) < maxSets));
+  const sets = list(tallies, (tally) => setCard(tally, facts, container, context), {
+    places: maxSets + Number(tallies.length > maxSets),
+    fewest: 2,
+    sortOf: (tally) => ranked.indexOf(tally),
+    wraps: undefined,
   });
-  return {
-    root: column(
-      [tree, rollout && rolloutChart(rollout, container, hasStacks), actorsItem(actors, true)],
-      { gap: hasStacks ? 7 : 4 },
-    ),
-    links,
-  };
+  const tree = column([deploymentCard(facts, container, context), sets], { gap: 'links' });
+  const chart = rollout && rolloutChart(rollout, container);
+  return { root: column([tree, chart, actorsItem(actors.slice(-1))]), links: [] };
+}
+
+function linkTo(tally: Tally, { deployment, current }: Revisions, context: FormContext): Link {
+  const { object, first } = tally.holder;
+  const [from, to] = [partOf(deployment.object, context).id, partOf(object, context).id];
+  const ends = { from, to, axis: 'y' } as const;
+  if (tally.isDeleted) {
+    const label = text('caption', say('noRollback'), { tone: 'failed', priority: 'low' });
+    return { ...ends, style: 'dashed', isBroken: true, addedIn: 'replicaset-deleted', label };
+  }
+  if (tally !== current) {
+    const label = briefText('caption', say(readyIn(tally) > 0 ? 'stillReady' : 'old'), say('old'));
+    return { ...ends, style: 'relation', label };
+  }
+  if (!first) {
+    const label = text('caption', say('createsSet'), { tone: 'accent' });
+    return { ...ends, style: 'path', addedIn: 'replicaset-created', label };
+  }
+  const tone = templateChangeOf(deployment) ? 'accent' : 'plain';
+  const label = text('caption', say(tone === 'accent' ? 'rollsBack' : 'current'), { tone });
+  return { ...ends, style: 'path', tone, addedIn: 'template', label };
 }
 
 function strategyItem({ object, first = object }: History<Deployment>): Item {
@@ -147,7 +95,7 @@ function strategyItem({ object, first = object }: History<Deployment>): Item {
       gap: 4,
     }),
   );
-  return row(limits, { gap: 16 });
+  return row(limits, { gap: 'wide', wraps: 'whole' });
 }
 
 /** Returns a value, after the one that it had before a moment. */
@@ -180,7 +128,6 @@ function deploymentCard(
   { deployment, tallies }: Revisions,
   container: number,
   context: FormContext,
-  isDense: boolean,
 ): Group {
   const { object } = deployment;
   const before = lastChangeOf(deployment, sizeOf)?.before;
@@ -199,10 +146,13 @@ function deploymentCard(
   return box(
     'card',
     [
-      row([heading(object, isDense ? 16 : undefined), !isDense && template, ...counts], {
-        gap: isDense ? 14 : 26,
-      }),
-      isDense && template,
+      row(
+        [
+          row([heading(object), row(counts, { gap: 'wide' })], { gap: 'wide', wraps: 'whole' }),
+          template,
+        ],
+        { gap: 'wide', wraps: 'whole' },
+      ),
       context.fields.has('strategy') && strategyItem(deployment),
       object.spec.paused === true && text('caption', say('paused'), { tone: 'warning' }),
       isPastDeadline(object) &&
@@ -214,54 +164,35 @@ function deploymentCard(
     ],
     {
       ...partOf(object, context),
-      padding: [12, isDense ? 3 : 6],
-      gap: isDense ? 1 : 3,
+      padding: 'slim',
       badge: deployment.first ? undefined : 'applied',
     },
   );
 }
 
-function podPill(
-  pod: History<Pod>,
-  { rollout, current }: Revisions,
-  context: FormContext,
-  isDense: boolean,
-): Group {
+function podPill(pod: History<Pod>, { rollout, current }: Revisions, context: FormContext): Group {
   const { tone, word } = stateOf(pod, context);
   const deletion = deletionOf(pod);
   const removedIn = deletion && deletionCause(deletion);
-  const name = isDense ? text('name', shortName(pod.object, 16)) : heading(pod.object);
   const sign = text('caption', tone === 'ready' ? '✓' : '…', { tone });
   const isUsual = tone === 'ready' || tone === 'waiting';
-  return box(
-    'pod',
-    [
-      row([name, isUsual && sign], { gap: 4 }),
-      !isUsual && (removedIn ? { ...word, addedIn: removedIn, badge: removedIn } : word),
-    ],
-    {
-      ...partOf(pod.object, context),
-      tone,
-      removedIn,
-      addedIn: pod.first
-        ? undefined
-        : rollout
-          ? 'rolled'
-          : current?.holder.first
-            ? 'replicaset-scaled'
-            : 'replicaset-created',
-      padding: [9, rollout || isDense ? 2 : 5],
-      gap: 0,
-    },
-  );
+  return podCard(pod.object, context, [], {
+    beside: [isUsual && sign],
+    state: !isUsual && (removedIn ? { ...word, addedIn: removedIn, badge: removedIn } : word),
+    removedIn,
+    addedIn: pod.first
+      ? undefined
+      : rollout
+        ? 'rolled'
+        : current?.holder.first
+          ? 'replicaset-scaled'
+          : 'replicaset-created',
+    padding: 'slim',
+  });
 }
 
-function podItems(
-  tally: Tally,
-  facts: Revisions,
-  context: FormContext,
-  { pods: place, isDense = false }: Options,
-): Items {
+/** Returns a ReplicaSet's Pods. When room is short, it only counts those that are as expected. */
+function podsItem(tally: Tally, facts: Revisions, context: FormContext): Group {
   // The Pods that a rollout replaced are in its chart.
   const pods = tally.pods.filter(
     (pod) => isActive(pod) || (!facts.rollout && tally.pods.length <= 2),
@@ -271,46 +202,41 @@ function podItems(
     ? { ...refusal, badge: 'refused' }
     : pods.length === 0 &&
       text('caption', say('noPods'), { addedIn: tally.foundBefore > 0 ? afterReplay : undefined });
-  if (place === 'counted') {
-    const unusual = pods.find((pod) => sortOfPod(pod) <= 1);
-    const ready = readyIn(tally);
-    return [
-      (ready > 0 || (!note && !unusual)) &&
-        text('caption', say('readyPods', ready), { tone: ready > 0 ? 'ready' : 'waiting' }),
-      unusual && podPill(unusual, facts, context, true),
-      note,
-    ];
-  }
+  const unusual = pods.find((pod) => sortOfPod(pod) <= 1);
+  const ready = readyIn(tally);
+  const counted = column([
+    (ready > 0 || (!note && !unusual)) &&
+      text('caption', say('readyPods', ready), { tone: ready > 0 ? 'ready' : 'waiting' }),
+    unusual && podPill(unusual, facts, context),
+    note,
+  ]);
   const isKept =
-    !isDense &&
     tally.found > 0 &&
     tally.changes.length === 0 &&
     tally === facts.current &&
     templateChangeOf(facts.deployment);
-  const shown = sampleOf(pods, facts.rollout ? 3 : 5, sortOfPod);
-  return [
-    ...shown.map((pod) => podPill(pod, facts, context, isDense)),
-    moreItem(pods.length - shown.length),
-    isKept && text('caption', say('unchanged'), { tone: 'ready' }),
-    note,
-  ];
+  const each = list(pods, (pod) => podPill(pod, facts, context), {
+    columns: 1,
+    places: facts.rollout ? 3 : 5,
+    sortOf: sortOfPod,
+    wraps: undefined,
+    gap: 3,
+    after: [isKept && text('caption', say('unchanged'), { tone: 'ready', priority: 'low' }), note],
+  });
+  return foldable('medium', column([each], { keepsSize: true }), counted);
 }
 
-function setCard(
-  tally: Tally,
-  facts: Revisions,
-  container: number,
-  context: FormContext,
-  options: Options,
-): Group {
+function setCard(tally: Tally, facts: Revisions, container: number, context: FormContext): Group {
   const { object, first } = tally.holder;
-  const { isDense = false } = options;
   const image = imageOf(tally, container);
   const removedIn = tally.isDeleted ? 'replicaset-deleted' : undefined;
   const addedIn = first ? undefined : 'replicaset-created';
   const scaledIn = facts.rollout ? 'rolled' : 'replicaset-scaled';
-  const about = [
-    context.fields.has('revisions') &&
+  const hasRevision = context.fields.has('revisions');
+  const kind = text('caption', object.kind, { priority: hasRevision ? 'high' : undefined });
+  const about = column([
+    foldable('low', { ...heading(object), columns: facts.rollout ? 2 : 1 }, kind),
+    hasRevision &&
       row(
         [
           text('title', say('revision')),
@@ -321,30 +247,17 @@ function setCard(
     imagePair(image, {}, briefImage(image)),
     removedIn
       ? text('caption', common('deleted'), { addedIn: removedIn })
-      : row([...wantedItems(tally.wanted, first && sizeOf(first), scaledIn)], { gap: 4 }),
-  ];
-  const pods =
-    !removedIn && column(podItems(tally, facts, context, options), { gap: 3, keepsSize: true });
-  const isBeside =
-    options.pods === 'beside' && pods && pods.items.some(({ type }) => type === 'group');
-  const title = isDense
-    ? text('caption', object.kind)
-    : { ...heading(object), columns: facts.rollout ? 2 : 1, gap: [7, 0] as const };
-  const hasRoomForTitle = options.hasStacks === true || !context.fields.has('revisions');
-  const gap = facts.rollout || isDense ? 1 : 6;
-  return box(
-    'card',
-    isBeside
-      ? [row([column([title, ...about], { gap }), pods], { gap: 12 })]
-      : [hasRoomForTitle && title, ...about, pods],
-    {
-      ...partOf(object, context),
-      padding: isDense ? [6, 4] : [12, gap + 4],
-      gap,
-      addedIn,
-      removedIn,
-      badge: removedIn ?? addedIn,
-      grows: true,
-    },
-  );
+      : row(wantedItems(tally.wanted, first && sizeOf(first), scaledIn), { gap: 4 }),
+  ]);
+  return box('card', [about, !removedIn && podsItem(tally, facts, context)], {
+    ...partOf(object, context),
+    columns: tally.pods.some(isActive) ? 2 : 1,
+    wraps: 'whole',
+    gap: [12, 3],
+    addedIn,
+    removedIn,
+    badge: removedIn ?? addedIn,
+    grows: true,
+    links: [linkTo(tally, facts, context)],
+  });
 }

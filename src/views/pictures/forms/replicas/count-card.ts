@@ -1,9 +1,10 @@
 /** Draws a workload with its wanted and found numbers. */
 import { sizeOf } from '../../../../k8s/controllers/deployment/rollout.ts';
-import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
+import { box, column, foldable, grid, row, space, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
+import { objectCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, lastChangeOf } from '../../object-histories.ts';
 import { heading, labelPair, partOf } from '../../object-items.ts';
@@ -12,13 +13,6 @@ import { templateChangeOf } from './facts.ts';
 import { creationMoment, deletionMoment } from './moments.ts';
 import { arrow, templateImage } from './shared-items.ts';
 import { isByCollector, type Tally } from './tally.ts';
-
-export interface CardOptions {
-  /** Whether the numbers are below the name, and small. */
-  readonly isStacked: boolean;
-  /** Whether a link from its Deployment carries the number of its creation or deletion. */
-  readonly hasOwnerLink: boolean;
-}
 
 /** A number, and the word below it. */
 type Figure = readonly [number: Text, caption?: Text | undefined];
@@ -76,56 +70,47 @@ function foundFigures({ holder, found, foundBefore, imbalance, changes }: Tally)
 function counter(
   word: 'wanted' | 'found',
   figures: readonly Figure[],
-  isSmall: boolean,
   hasCaptions: boolean,
 ): Group {
-  const below = (item: Item, caption?: Text): Item =>
-    column([row([item], { minHeight: 35 }), hasCaptions && (caption ?? space({ height: 19 }))], {
-      gap: 0,
-    });
-  const items = figures.flatMap(([marked, caption], index): Item[] => {
-    const number = { ...marked, badge: undefined };
-    const figure = isSmall ? { ...number, style: 'focus' as const } : below(number, caption);
-    const step = arrow(number.addedIn);
-    return index === 0 ? [figure] : [isSmall ? step : below(step), figure];
-  });
   const [badge] = figures.flatMap(([number]) => number.badge ?? []);
   const title = text('caption', say(word), { tone: 'plain' });
-  if (isSmall)
-    return row([badge !== undefined && text('caption', '', { badge }), title, ...items], {
-      gap: 4,
-    });
-  return box('area', [title, row(items, { gap: 4 })], {
-    gap: 0,
-    minHeight: 77,
-    padding: [12, 2],
-    badge,
-  });
+  const withArrows = (draw: (number: Text, caption?: Text) => Item): Item[] =>
+    figures.flatMap(([number, caption], index) => [
+      ...(index > 0 ? [draw(arrow(number.addedIn))] : []),
+      draw({ ...number, badge: undefined }, caption),
+    ]);
+  const large = withArrows((item, caption) =>
+    column([row([item], { minHeight: 35 }), hasCaptions && (caption ?? space({ height: 19 }))], {
+      gap: 0,
+    }),
+  );
+  const small = withArrows((item) =>
+    item.style === 'number' ? { ...item, style: 'focus' } : item,
+  );
+  return foldable(
+    'low',
+    box('area', [title, row(large, { gap: 4 })], {
+      gap: 0,
+      minHeight: 77,
+      padding: [12, 2],
+      badge,
+    }),
+    row([badge !== undefined && text('caption', '', { badge }), title, ...small], { gap: 4 }),
+  );
 }
 
-export function countCard(
-  tally: Tally,
-  context: FormContext,
-  { isStacked, hasOwnerLink }: CardOptions,
-): Group {
+/** @param hasOwnerLink whether a link from its Deployment carries the number of its creation or deletion. */
+export function countCard(tally: Tally, context: FormContext, hasOwnerLink: boolean): Group {
   const { holder } = tally;
   const { object } = holder;
   const { fields } = context;
-  const part = {
-    ...partOf(object, context),
-    padding: [isStacked && (holder.first || hasOwnerLink) ? 6 : 12, 5],
-  } as const;
   if (tally.isDeleted) {
     const removedIn = deletionMoment(holder);
-    return box(
-      'card',
-      [
-        { ...heading(object), columns: isStacked ? 1 : 2 },
-        text('caption', common('deleted'), { addedIn: removedIn }),
-      ],
+    return objectCard(
+      object,
+      context,
+      [text('caption', common('deleted'), { addedIn: removedIn })],
       {
-        ...part,
-        padding: isStacked ? [6, 10] : part.padding,
         removedIn,
         badge: hasOwnerLink && isByCollector(deletionOf(holder)) ? undefined : removedIn,
       },
@@ -150,22 +135,22 @@ export function countCard(
         names: ['pod-template'],
         badge: !fields.has('image') && templateChangeOf(holder) ? 'template' : undefined,
       }),
-      grid(3, template),
+      grid(3, template, { wraps: 'rows' }),
     ]);
   const about = [heading(object), selector, templateRow];
   const hasCaptions = tally.imbalance !== undefined;
   const counters = [
-    counter('wanted', wantedFigures(tally), isStacked, hasCaptions),
-    counter('found', foundFigures(tally), isStacked, hasCaptions),
+    counter('wanted', wantedFigures(tally), hasCaptions),
+    counter('found', foundFigures(tally), hasCaptions),
   ];
   const addedIn = holder.first ? undefined : creationMoment(holder);
-  const options = {
-    ...part,
+  return row([column(about), row(counters, { gap: 'wide', wraps: 'whole' })], {
+    ...partOf(object, context),
     frame: 'card',
+    padding: 'slim',
+    gap: 'wide',
+    wraps: 'whole',
     addedIn,
     badge: hasOwnerLink ? undefined : addedIn,
-  } as const;
-  return isStacked
-    ? column([...about, row(counters, { gap: 14 })], { ...options, gap: 2 })
-    : row([column(about, { gap: 6 }), ...counters], { ...options, gap: 14 });
+  });
 }

@@ -2,13 +2,14 @@
 import { matches } from '../../../../api/selectors.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
 import { controllerRefOf } from '../../../../k8s/controllers/owner.ts';
-import { box, row, text } from '../../../../lib/picture/items.ts';
+import { foldable, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
+import { podCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, type History } from '../../object-histories.ts';
-import { heading, partOf, shorten, shortName } from '../../object-items.ts';
+import { shorten } from '../../object-items.ts';
 import { isLabelChanged, labelItem } from '../labels/label-items.ts';
 import { conditionsOf, isGeneratedKey } from '../labels/selectors.ts';
 import { type Facts, imagesOf } from './facts.ts';
@@ -16,36 +17,26 @@ import { additionOf, creationMoment, relabellingOf } from './moments.ts';
 import { imagePair, stateOf } from './shared-items.ts';
 import { changesBy, deletionCause, isGone, isServing, type Tally } from './tally.ts';
 
-export interface PodOptions {
-  readonly isDense: boolean;
-  /** Whether to leave out the unchanged labels that match the selector, and a deleted Pod's image. */
-  readonly isBare: boolean;
-  /** The moment whose number is on the arrow to the Pods. */
-  readonly onArrow?: string | undefined;
-}
-
-function labelItems(
-  pod: History<Pod>,
-  tally: Tally | undefined,
-  { fields }: FormContext,
-  isBare: boolean,
-): Item[] {
+function labelItems(pod: History<Pod>, tally: Tally | undefined, { fields }: FormContext): Item[] {
   if (!fields.has('selector') && !fields.has('labels')) return [];
   const { labels = {} } = pod.object.metadata;
   const conditions = (tally && conditionsOf(tally.holder.object)) ?? [];
   const keys = [
     ...conditions
-      .filter(
-        (each) =>
-          isLabelChanged(pod, each.key) ||
-          (!isGeneratedKey(each.key) && !(isBare && matches([each], labels))),
-      )
+      .filter(({ key }) => isLabelChanged(pod, key) || !isGeneratedKey(key))
       .map(({ key }) => key),
     ...Object.keys(labels)
       .filter((key) => (!tally || fields.has('labels')) && !isGeneratedKey(key))
       .slice(0, 3),
   ];
-  return [...new Set(keys)].map((key) => labelItem(pod, key));
+  const isAsExpected = (key: string): boolean =>
+    tally !== undefined &&
+    !isLabelChanged(pod, key) &&
+    conditions.some((each) => each.key === key && matches([each], labels));
+  return [...new Set(keys)].map((key) => ({
+    ...labelItem(pod, key),
+    priority: isAsExpected(key) ? 'medium' : undefined,
+  }));
 }
 
 /** Says how long a deleted Pod took to disappear. */
@@ -58,13 +49,16 @@ function goneText(pod: History<Pod>): Text | false {
   });
 }
 
-/** @param tally undefined for a Pod that none counts. */
+/**
+ * @param tally undefined for a Pod that none counts.
+ * @param onArrow the moment whose number is on the arrow to the Pods.
+ */
 export function countedPod(
   pod: History<Pod>,
   tally: Tally | undefined,
   facts: Facts,
   context: FormContext,
-  { isDense, isBare, onArrow }: PodOptions,
+  onArrow?: string,
 ): Group {
   const { object, first } = pod;
   const { fields } = context;
@@ -95,18 +89,20 @@ export function countedPod(
       ]);
     if (first || tone !== 'ready') return word;
     const added = text('caption', common('added'), { tone: 'accent' });
-    return isDense ? { ...added, badge: word.badge } : row([added, word]);
+    return foldable('low', row([added, word]), { ...added, badge: word.badge });
   }
 
   const isOwnerless = fields.has('owner') && !controllerRefOf(object);
-  return box(
-    'pod',
+  return podCard(
+    object,
+    context,
     [
-      isDense ? text('name', shortName(object)) : heading(object),
-      ...labelItems(pod, tally ?? facts.tallies.at(-1), context, isBare),
+      ...labelItems(pod, tally ?? facts.tallies.at(-1), context),
       fields.has('image') &&
-        !(isBare && deletion) &&
-        imagePair(imagesOf(object.spec)[0] ?? '', { field: { path: 'spec.containers.0.image' } }),
+        imagePair(imagesOf(object.spec)[0] ?? '', {
+          field: { path: 'spec.containers.0.image' },
+          priority: deletion && 'medium',
+        }),
       fields.has('node') &&
         (nodeName
           ? text('caption', say('onNode', shorten(nodeName)), {
@@ -127,14 +123,12 @@ export function countedPod(
     ],
     // A replay shows a deleted Pod as it was.
     {
-      ...partOf(object, context),
+      state: false,
       tone: deletion && isServing(deletion.before) ? 'ready' : tone,
       addedIn,
       missingIn: addedIn === 'created' ? gapMoment : undefined,
       removedIn,
       badge,
-      padding: isDense ? [badge ? 10 : 7, 7] : [11, 8],
-      gap: isDense ? 1 : 3,
     },
   );
 }

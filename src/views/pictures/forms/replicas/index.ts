@@ -1,7 +1,8 @@
 /** Self-healing: what a ReplicaSet wants and finds, and who corrects the difference. */
-import { itemsIn } from '../../../../lib/picture/items.ts';
+
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { Form } from '../../form.ts';
+import { withShownMoments } from '../../shown-moments.ts';
 import { readActors } from './actors.ts';
 import { arrangeCounts } from './arrange-counts.ts';
 import { arrangeRevisions } from './arrange-revisions.ts';
@@ -19,21 +20,15 @@ export const replicas: Form = {
     const { deployment, showsRevisions, tallies } = facts;
     const actors = fields.has('controller') ? await readActors(facts, context) : [];
     const rollout = showsRevisions && fields.has('rollout') ? rolloutOf(facts) : undefined;
-    const arrangements =
+    const arrangement =
       showsRevisions && deployment
         ? arrangeRevisions({ ...facts, deployment, rollout }, actors, context)
         : arrangeCounts(facts, actors, context);
-    // The fields decide what is drawn, and only that is numbered.
-    const badges = new Set(
-      arrangements
-        .slice(0, 1)
-        .flatMap(({ root, links }) => [...itemsIn(root), ...links].map(({ badge }) => badge)),
-    );
     const moments = momentsOf(
       facts,
       rollout,
       tallies.some(({ holder }) => holder.object.kind === 'ReplicaSet'),
     );
-    return { arrangements, moments: moments.filter(({ id }) => badges.has(id)) };
+    return withShownMoments([arrangement], moments);
   },
 };

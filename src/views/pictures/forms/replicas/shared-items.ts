@@ -1,15 +1,14 @@
 /** The items that the picture of a count shares with that of revisions. */
 import type { Pod } from '../../../../api/types.gen.ts';
-import { grid, row, text } from '../../../../lib/picture/items.ts';
+import { foldable, row, text } from '../../../../lib/picture/items.ts';
 import {
   afterReplay,
   type Group,
   type Item,
-  type Part,
+  type ItemPart,
   type Text,
   type Tone,
 } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/replicas.ts';
 import type { FormContext } from '../../form.ts';
 import { deletionOf, type History } from '../../object-histories.ts';
@@ -19,14 +18,11 @@ import { imagesOf, refusalOf, templateChangeOf } from './facts.ts';
 import { isStuck } from './moments.ts';
 import { isServing, type Tally, type Workload } from './tally.ts';
 
-export const imagePair = (image: string, part?: Part, label = shortImage(image)): Text =>
+export const imagePair = (image: string, part?: ItemPart, label = shortImage(image)): Text =>
   text('pair', label, { names: [image], ...part });
 
 export const arrow = (addedIn: string | undefined): Text =>
   text('value', '→', { tone: 'accent', addedIn });
-
-export const moreItem = (count: number): Text | false =>
-  count > 0 && text('caption', common('more', count));
 
 /** Returns the image of one container in a template, after the one that it replaced. */
 export function templateImage(
@@ -91,22 +87,22 @@ const failedStates: ReadonlySet<string> = new Set([
   'unschedulable',
 ]);
 
-/** @param isDense whether there is room for only one. */
-export function actorsItem(actors: readonly Actor[], isDense: boolean): Group | false {
-  const boxes = actors.slice(isDense ? -1 : 0).map(({ name, state, isNext }) => {
+export function actorsItem(actors: readonly Actor[]): Group | false {
+  const boxes = actors.map(({ name, state, isNext }, index) => {
     const tone = failedStates.has(state) ? 'failed' : isNext ? 'accent' : 'quiet';
-    return row(
+    const line = row(
       [
         isNext && text('caption', say('next')),
         text('title', say(name)),
         text('caption', say('state', state), { tone }),
       ],
-      {
-        id: name,
-        names: [name.endsWith('Controller') ? 'controller' : name],
-        ...(!isDense && { frame: 'card', padding: [12, 3], tone }),
-      },
+      { id: name, names: [name.endsWith('Controller') ? 'controller' : name] },
+    );
+    return foldable(
+      'low',
+      { ...line, frame: 'card', padding: 'slim', tone },
+      index === actors.length - 1 && line,
     );
   });
-  return boxes.length > 0 && grid(2, boxes, { addedIn: afterReplay });
+  return boxes.length > 0 && row(boxes, { addedIn: afterReplay });
 }

@@ -5,7 +5,8 @@ import { box, changedValue, column, type Items, row, text } from '../../../../li
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
-import { heading, isDeleted, labelPair, outlineBox, partOf, shorten } from '../../object-items.ts';
+import { outlineCard } from '../../cards.ts';
+import { heading, isDeleted, labelPair, partOf, shorten } from '../../object-items.ts';
 import type { ServiceFacts } from './facts.ts';
 
 /** The room that an arrangement is for: a whole pane, half of one, or a phone. */
@@ -100,7 +101,7 @@ export function serviceBox(facts: ServiceFacts, width: Width): Group {
     const outline = outlines.find(({ kind }) => kind === 'Service');
     const size = { minWidth: 150, minHeight: 60 };
     return outline
-      ? outlineBox(outline, size)
+      ? outlineCard(outline, size)
       : box('outline', [text('caption', say('noService'))], { id: 'service', ...size });
   }
   const part = partOf(service, context);

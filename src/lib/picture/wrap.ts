@@ -1,0 +1,65 @@
+/** Finds the shapes that a group can take when its rows wrap. */
+import type { Group, Item } from './picture.ts';
+import type { Size } from './text-size.ts';
+
+type Measure = (item: Item) => Size;
+
+/** Returns an item's useful shapes, from the widest to the narrowest. Each is taller than the one before. */
+export function wrappingsOf<T extends Item>(item: T, measure: Measure): T[];
+export function wrappingsOf(item: Item, measure: Measure): Item[] {
+  if (item.type !== 'group') return [item];
+  const choices = item.items.map((each) => wrappingsOf(each, measure));
+  if (!item.wraps && choices.every(({ length }) => length === 1))
+    return [{ ...item, items: choices.flat() }];
+  const shapes = columnCounts(item).flatMap((columns) =>
+    narrowings({ ...item, columns }, choices, measure),
+  );
+  let lowest = Infinity;
+  return shapes
+    .toSorted(
+      (a, b) => measure(a).width - measure(b).width || measure(a).height - measure(b).height,
+    )
+    .filter((shape) => measure(shape).height < lowest && (lowest = measure(shape).height) >= 0)
+    .reverse();
+}
+
+function columnCounts({ wraps, columns, items: { length } }: Group): number[] {
+  if (wraps === undefined || length < 2) return [columns];
+  // Rows of equal length: five items have 5, 3, 2 or 1 columns.
+  const even = Array.from({ length }, (_, rows) => Math.ceil(length / (rows + 1)));
+  return [...new Set([columns, ...(wraps === 'whole' ? [length, 1] : even)])];
+}
+
+/** Starts with each item's widest shape, and keeps narrowing the column for which that costs the least height. */
+function narrowings(group: Group, choices: readonly Item[][], measure: Measure): Group[] {
+  const shapeOf = (picks: readonly number[]): Group => ({
+    ...group,
+    items: picks.flatMap((pick, index) => turned(choices[index]?.[pick], group.columns) ?? []),
+  });
+
+  /** Returns the picks that make one column narrower, if all of its widest items can be. */
+  function narrowed(picks: readonly number[], shape: Group, column: number): number[] | undefined {
+    const widths = shape.items.map((item, index) =>
+      index % group.columns === column ? measure(item).width : -1,
+    );
+    const widest = Math.max(0, ...widths);
+    const next = picks.map((pick, index) => (widths[index] === widest ? pick + 1 : pick));
+    const isPossible = next.every((pick, index) => pick < (choices[index]?.length ?? 0));
+    return isPossible && widths.includes(widest) ? next : undefined;
+  }
+
+  const shapes: Group[] = [];
+  let picks: number[] | undefined = choices.map(() => 0);
+  while (picks) {
+    const [current, shape]: [number[], Group] = [picks, shapeOf(picks)];
+    shapes.push(shape);
+    picks = Array.from({ length: group.columns }, (_, column) => narrowed(current, shape, column))
+      .flatMap((next) => (next ? { next, height: measure(shapeOf(next)).height } : []))
+      .toSorted((a, b) => a.height - b.height)[0]?.next;
+  }
+  return shapes;
+}
+
+/** The space for an arrow of a chain runs the way that its group does. */
+const turned = (item: Item | undefined, columns: number): Item | undefined =>
+  item?.type === 'space' && item.axis ? { ...item, axis: columns === 1 ? 'y' : 'x' } : item;
