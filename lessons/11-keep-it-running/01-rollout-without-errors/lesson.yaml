@@ -15,7 +15,7 @@ setup:
   until: 'visitors.secondsWithoutFailure >= 3'
 steps:
   - id: plain-rollout
-    subject: {show: traffic, of: svc/web, fields: [image, readiness], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web], fields: [commands, pods, requests, start-up]}
     predict:
       id: what-visitors-get
       done: 'containerOf(deploy["web"]).image == "kubarium/shop:1.1"'
@@ -32,7 +32,7 @@ steps:
       - {id: watch-the-chart}
     wait: 25s
   - id: wait-until-ready
-    subject: {show: traffic, of: svc/web, fields: [image, readiness], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web], fields: [pods, rules, requests, start-up, rules-delay]}
     open: web.yaml
     predict:
       id: how-many-now
@@ -55,7 +55,7 @@ steps:
       - {id: wrong-port, when: 'portOf(deploy["web"], containerOf(deploy["web"]).readinessProbe.httpGet.port) != 8080'}
     wait: 30s
   - id: wait-before-stopping
-    subject: {show: traffic, of: svc/web, fields: [pre-stop], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web], fields: [commands, pods, requests]}
     open: web.yaml
     predict:
       id: does-it-help
@@ -73,7 +73,7 @@ steps:
       - {id: where-it-goes}
     wait: 30s
   - id: release-again
-    subject: {show: traffic, of: svc/web, fields: [image, readiness, pre-stop], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web], fields: [pods, requests, pre-stop], before: wait-before-stopping}
     open: web.yaml
     goals:
       - id: released
@@ -94,7 +94,7 @@ steps:
       answer: after-30
     wait: 35s
   - id: your-turn
-    subject: {show: traffic, of: svc/checkout, fields: [image], laterFields: [readiness, grace], numbers: []}
+    subject: {show: lanes, of: [deploy/checkout, svc/checkout], path: recent}
     setup:
       apply: [checkout.yaml]
       run:

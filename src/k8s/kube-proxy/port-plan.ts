@@ -27,7 +27,7 @@ export interface PortPlan {
 }
 
 /** Returns the ready endpoints or, as a last resort, the terminating ones that still serve. */
-function usableOf(endpoints: readonly ProxiedEndpoint[]): readonly ProxiedEndpoint[] {
+export function usableOf(endpoints: readonly ProxiedEndpoint[]): readonly ProxiedEndpoint[] {
   const ready = endpoints.filter((one) => one.isReady);
   return ready.length > 0 ? ready : endpoints.filter((one) => one.isServing && one.isTerminating);
 }

@@ -12,6 +12,7 @@ import type { EndpointSlice, Service } from '../../api/types.gen.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { InformerFactory } from '../client/index.ts';
 import { isServiceChain } from './chain-names.ts';
+import { usableOf } from './port-plan.ts';
 import type { ServiceHealth } from './service-health.ts';
 import { proxyJumpRules, buildProxyRules, type RuleOptions, type RuleSet } from './rules.ts';
 import { proxiedPorts, type ProxiedPort } from './service-ports.ts';
@@ -21,6 +22,16 @@ export interface ProxierOptions extends RuleOptions {
   readonly nodeName: string;
   readonly nodePortRanges: readonly string[];
 }
+
+/** A node's rules for a Service's port lead to other addresses than before. */
+export type ProxyRulesReport = {
+  readonly type: 'proxy-rules';
+  readonly machine: string;
+  /** `default/web:http`. */
+  readonly port: string;
+  /** Separated by spaces. */
+  readonly ips: string;
+};
 
 /** How long `iptables-restore` takes for a small cluster, in ms. */
 const restoreMs = 15;
@@ -34,6 +45,7 @@ export class Proxier {
   private readonly slices: { list(): readonly EndpointSlice[] };
   private readonly written = new Map<string, readonly IptablesRule[]>();
   private ports: readonly ProxiedPort[] = [];
+  private reported = new Map<string, string>();
   private syncs = 0;
   private zone: string | undefined;
 
@@ -102,6 +114,21 @@ export class Proxier {
       chains: rules.nat.size + rules.filter.size,
       endpoints: this.endpointCount(),
     });
+    this.reportChangedPorts();
+  }
+
+  private reportChangedPorts(): void {
+    const { reported: before, stack } = this;
+    this.reported = new Map();
+    for (const { name: port, endpoints } of this.ports) {
+      const ips = usableOf(endpoints)
+        .map(({ ip }) => ip)
+        .join(' ');
+      this.reported.set(port, ips);
+      if (before.get(port) === ips) continue;
+      const machine = stack.machine.name;
+      stack.site.report({ type: 'proxy-rules', machine, port, ips } satisfies ProxyRulesReport);
+    }
   }
 
   /** Returns the node's addresses in `nodePortAddresses`, or undefined if that allows all. */

@@ -27,6 +27,18 @@ interface StopRequest {
   readonly order?: StopOrder;
 }
 
+/** The kubelet has decided to stop a container, or gives up waiting for its preStop hook. */
+export type ContainerStopReport = {
+  readonly type: 'container-stop';
+  readonly step: 'begun' | 'hook-timed-out';
+  readonly uid: string;
+  readonly name: string;
+  /** Undefined if the whole Pod stops. */
+  readonly cause: StopCause | undefined;
+  readonly runsHook: boolean;
+  readonly signal: string;
+};
+
 type Stop = Coroutine<RuntimeResult<undefined>>;
 
 function graceSecondsOf(pod: Pod, { run, cause, graceSeconds }: StopRequest): number {
@@ -53,9 +65,23 @@ export function* stopContainer(
   const graceMs = graceSecondsOf(pod, request) * 1000;
   const since = machine.site.now;
   recordFor(kubelet, pod, name, events.killing(message ?? `Stopping container ${name}`));
+  const report = (step: ContainerStopReport['step']): void =>
+    machine.site.report({
+      type: 'container-stop',
+      step,
+      uid: pod.metadata.uid,
+      name,
+      cause: request.cause,
+      runsHook: spec?.lifecycle?.preStop !== undefined && graceMs > 0,
+      signal: run.image.stopSignal,
+    } satisfies ContainerStopReport);
+  report('begun');
   yield* waitForFirst((proceed) => {
     if (spec?.lifecycle?.preStop === undefined || graceMs <= 0) return proceed();
-    const deadline = timers.after(graceMs, `preStop ${pod.metadata.name}/${name}`, proceed);
+    const deadline = timers.after(graceMs, `preStop ${pod.metadata.name}/${name}`, () => {
+      report('hook-timed-out');
+      proceed();
+    });
     // The hook is a task of its own, because it goes on after the deadline.
     const hook = kubelet.run(runHook(kubelet, pod, run, spec, spec.lifecycle.preStop), (error) => {
       if (error !== undefined) recordFor(kubelet, pod, name, events.preStopFailed());

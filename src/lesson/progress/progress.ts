@@ -128,6 +128,13 @@ export class Progress {
     );
   }
 
+  /** Returns the time from a step's start to that of the next, once that has begun. */
+  periodOf(id: string): { readonly from: Ms; readonly to: Ms } | undefined {
+    const index = this.steps.findIndex(({ step }) => step.id === id);
+    const [step, next] = index < 0 ? [] : this.steps.slice(index);
+    return step && next && { from: step.begunAt, to: next.begunAt };
+  }
+
   /** When the current step was solved. */
   get solvedAt(): Ms | undefined {
     return this.steps.at(-1)?.solvedAt;

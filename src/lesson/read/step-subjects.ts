@@ -40,6 +40,11 @@ export function withSubjects(
       ...extras,
     };
     previous = subject;
+    const before = isPicture(subject) ? subject.before : undefined;
+    if (before !== undefined && !whole.steps.slice(0, i).some(({ id }) => id === before))
+      (parts.subject ?? lessonParts.subject)?.report(
+        `"before" must name a step before "${step.id}"`,
+      );
     if (subject.show === 'diagram' && subject.diagram === undefined) {
       (parts.pane ?? lessonParts.pane)?.report(
         `step "${step.id}" has no diagram to show: give it "diagram", or another "pane"`,

@@ -20,6 +20,7 @@ const pictureKeys = [
   'beside',
   'selector',
   'user',
+  'before',
   'rows',
 ] as const;
 const subjectKeys = ['show', 'of', ...pictureKeys, 'chart', 'diagram', 'reveal'] as const;
@@ -79,6 +80,7 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
   if (form !== 'labels') selector?.report('"selector" needs "show: labels"');
   if (form !== 'trust' && form !== 'permissions')
     parts.user?.report('"user" needs "show: trust" or "show: permissions"');
+  if (form !== 'lanes') parts.before?.report('"before" needs "show: lanes"');
   const subject: PictureSubject = {
     show: 'picture',
     form,
@@ -90,6 +92,7 @@ function readPicture(form: FormName, parts: SubjectParts): PictureSubject {
     ...(moments && { numbers: moments }),
     ...(beside && { beside: beside.oneOf(['browser'] as const) }),
     ...(selector && { selector: selector.text() }),
+    ...(parts.before && { before: parts.before.id() }),
     ...(parts.user && { user: parts.user.text() }),
   };
   const all = [...subject.fields, ...(later ?? [])];

@@ -3,6 +3,7 @@ import { compare } from './forms/compare.ts';
 import { exchange } from './forms/exchange.ts';
 import { files } from './forms/files.ts';
 import { labels } from './forms/labels.ts';
+import { lanes } from './forms/lanes.ts';
 import { machines } from './forms/machines.ts';
 import { dns, outside, policy, routes, traffic } from './forms/network.ts';
 import { objects } from './forms/objects.ts';
@@ -22,6 +23,7 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   machines,
   labels,
   exchange,
+  lanes,
   trust,
   permissions,
   compare,

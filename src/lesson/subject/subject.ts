@@ -9,6 +9,7 @@ export type FormName =
   | 'machines'
   | 'labels'
   | 'exchange'
+  | 'lanes'
   | 'trust'
   | 'permissions'
   | 'compare'
@@ -115,6 +116,8 @@ export interface PictureSubject extends SubjectExtras {
   readonly selector?: string;
   /** The user whose permissions, or whose context of the kubeconfig, are drawn. */
   readonly user?: string;
+  /** The id of an earlier step, whose run the form `lanes` draws above this one's. */
+  readonly before?: string;
   /** The values of the form `compare`. */
   readonly rows?: ComparedRows;
 }

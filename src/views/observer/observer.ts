@@ -25,6 +25,7 @@ import { RequestTracker } from '../diagrams/request-path/tracker.ts';
 import { ChangeLog } from '../pictures/change-log.ts';
 import { MessageLog } from '../pictures/forms/exchange/message-log.ts';
 import { ServiceCallLog } from '../pictures/forms/service/call-log.ts';
+import { Tracks } from '../../trace/lanes/tracks.ts';
 import { VisitorLog } from '../../trace/visitor-log.ts';
 import { IncidentLog } from '../incident/incident-log.ts';
 import { TrafficObserver } from '../traffic/traffic-observer.ts';
@@ -101,6 +102,7 @@ export class Observer {
   readonly machines: MachineFactsByName;
   readonly changeLog = new ChangeLog();
   readonly messageLog = new MessageLog(this.actors, this.state);
+  readonly tracks = new Tracks();
   readonly history = new DiagramHistory();
   /** Created with the first packet that is traced hop by hop after the world has opened. */
   requests: RequestTracker | undefined;
@@ -229,6 +231,7 @@ export class Observer {
     if (fields['type'] === 'visitor') this.changes?.addPart('traffic');
     if (request) this.serviceCalls.addVisitor(request);
     if (request) this.messageLog.addVisitor(request);
+    if (request) this.tracks.addRequest(request);
     if (request) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);
     if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
@@ -246,6 +249,7 @@ export class Observer {
     const previous = this.cluster.apply(entry);
     if (entry.at >= this.definition.openAt) this.changeLog.take(entry, previous);
     if (entry.at >= this.definition.openAt) this.messageLog.take(entry, cluster);
+    this.tracks.take(entry, cluster);
     this.incident?.take(entry);
     this.machineObserver.trackSetup(entry);
     this.actions.take(entry);

@@ -5,6 +5,7 @@ import { compare } from './forms/compare/index.ts';
 import { exchange } from './forms/exchange/index.ts';
 import { files } from './forms/files/index.ts';
 import { labels } from './forms/labels/index.ts';
+import { lanes } from './forms/lanes/index.ts';
 import { machines } from './forms/machines/index.ts';
 import { dns } from './forms/network/dns.ts';
 import { outside } from './forms/network/outside.ts';
@@ -41,4 +42,5 @@ export const forms: Readonly<Record<FormName, Form>> = {
   cloud,
   machines,
   objects,
+  lanes,
 };

@@ -25,9 +25,10 @@ export const detachFiles = (entries: readonly string[], scene: StepScene): strin
 
 /** The subject comes from a link, so it may name what this release or this world lacks. */
 export async function detachedPicture(
-  { form, of, files, fields, path, selector, user, comparison, cluster, since }: DetachedSubject,
+  subject: DetachedSubject,
   whole: ObservedWorld,
 ): Promise<PictureView | undefined> {
+  const { form, of, files, fields, path, selector, user, comparison, cluster, since } = subject;
   if (!Object.hasOwn(forms, form)) return undefined;
   const world = inCluster(
     whole,
@@ -50,8 +51,9 @@ export async function detachedPicture(
       ...targets.flatMap(({ kind, name = '' }) => (kind === 'machine' ? name : [])),
       ...objects.flatMap(({ kind, metadata }) => (kind === 'Node' ? metadata.name : [])),
     ];
-    return { objects: [...new Set(objects)], machines: [...new Set(machines)] };
+    return { targets, objects: [...new Set(objects)], machines: [...new Set(machines)] };
   };
+  const { from, to } = subject.earlier ?? {};
   const picture = await drawForm(form, {
     world,
     observer,
@@ -63,6 +65,7 @@ export async function detachedPicture(
     user,
     comparison: comparison && { ...comparison, whole, since: start },
     changes,
+    earlier: typeof from === 'number' && typeof to === 'number' ? { from, to } : undefined,
     since: start,
     outlines: [],
     hidesCauses: false,

@@ -8,7 +8,7 @@ export const drawsRequests = (form: FormName, path: string | undefined): boolean
   form === 'overlay' || path === 'request' || path === 'browser';
 
 /** Whether a form draws all that happened in a step, and not only the last action. */
-export const drawsWholeStep = (form: FormName): boolean => form === 'exchange';
+export const drawsWholeStep = (form: FormName): boolean => form === 'exchange' || form === 'lanes';
 
 /** @param numbers the moments to number, in this order. By default, all in the order of time. */
 export async function drawForm(

@@ -3,6 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { LookUp } from '../../lesson/goals/scope.ts';
 import type { ComparedRows } from '../../lesson/subject/forms/compare.ts';
+import type { ObjectTarget } from '../../lesson/subject/target.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
 import type { Arrangement, Moment } from '../../lib/picture/picture.ts';
 import type { ObservedWorld } from '../observed-world.ts';
@@ -37,6 +38,10 @@ export interface FormContext {
   /** The subject's objects, including some that were deleted during the step. */
   readonly objects: readonly ApiObject[];
   readonly machines: readonly string[];
+  /** The subject's targets, for a form that also draws objects that were deleted long ago. */
+  readonly targets?: readonly ObjectTarget[] | undefined;
+  /** The period of the earlier step that the subject is compared with. */
+  readonly earlier?: { readonly from: Ms; readonly to: Ms } | undefined;
   /** `readFiles` reads them. */
   readonly files?: readonly SubjectFile[] | undefined;
   /** Only these are drawn, so that a picture has nothing that was not taught. */

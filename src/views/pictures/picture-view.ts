@@ -16,6 +16,8 @@ export interface DetachedSubject {
   readonly comparison?:
     | { readonly rows: ComparedRows; readonly names: Readonly<Record<string, string>> }
     | undefined;
+  /** For the form `lanes`: the period of the step that it is compared with. */
+  readonly earlier?: { readonly from: number; readonly to: number } | undefined;
   readonly cluster?: string | undefined;
   /** When the step began, in simulated ms. */
   readonly since?: number | undefined;

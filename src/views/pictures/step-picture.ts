@@ -55,6 +55,8 @@ export async function pictureOfStep(
   const isLater = isSolved || (step.step.prediction !== undefined && !step.isOpen);
   const comparison = subject.rows && { rows: subject.rows, names: lesson.lesson.names };
   const files = isLater || !laterFields.includes('files') ? subject.files : undefined;
+  const period = subject.before === undefined ? undefined : lesson.periodOf(subject.before);
+  const earlier = period && { from: justAfter(period.from), to: Math.min(period.to, world.now) };
   const context: FormContext = {
     world,
     observer,
@@ -66,6 +68,8 @@ export async function pictureOfStep(
       ),
     ],
     machines: machinesOfTargets(of, step.scene),
+    targets: of.flatMap((target) => step.scene.parse(target) ?? []),
+    earlier,
     files: subjectFiles(files, (place) => ({
       machines: machinesOfTargets([place], step.scene),
       objects: objectsOfTarget(place, step.scene, whole, { changes, stepChanges }),
@@ -104,6 +108,7 @@ export async function pictureOfStep(
       selector,
       ...(subject.user !== undefined && { user: subject.user }),
       ...(comparison && { comparison }),
+      ...(earlier && { earlier }),
       cluster: clusterName,
       since: stepStart,
     },

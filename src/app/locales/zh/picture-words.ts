@@ -14,6 +14,7 @@ import { messages as pod } from './picture-pod.ts';
 import { messages as replicas } from './picture-replicas.ts';
 import { messages as service } from './picture-service.ts';
 import { messages as time } from './picture-time.ts';
+import { messages as tracks } from './picture-tracks.ts';
 import { messages as trust } from './picture-trust.ts';
 
 export const messages = {
@@ -25,6 +26,7 @@ export const messages = {
   machines,
   labels,
   exchange,
+  tracks,
   time,
   trust,
   permissions,

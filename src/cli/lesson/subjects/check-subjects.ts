@@ -70,7 +70,10 @@ function findMissing(pictures: StepPictures): string[] {
     ),
     ...times
       .filter(
-        (time) => !itemsOf(pictures[time]).some((item) => item.type === 'group' && item.frame),
+        (time) =>
+          !itemsOf(pictures[time]).some(
+            (item) => item.type === 'lanes' || (item.type === 'group' && item.frame),
+          ),
       )
       .map(
         (time) =>

@@ -1,0 +1,49 @@
+/** The lane of the visitors' requests. */
+import type { Sign } from '../../lib/picture/lanes.ts';
+import { say } from '../../lib/picture/words/tracks.ts';
+import { concerns, describeFailures, type Failure } from './failures.ts';
+import { arrow, type FoundGap, laneIdOf, type Sketch, type Source } from './sketch.ts';
+
+const lane = 'visitors';
+/** Failures are counted together while they follow each other within this time. */
+const burstPauseMs = 2_000;
+
+function burstsOf(failures: readonly Failure[]): Failure[][] {
+  const bursts: Failure[][] = [];
+  for (const failure of failures.toSorted((a, b) => a.at - b.at)) {
+    const burst = bursts.at(-1);
+    if (burst && failure.at - (burst.at(-1)?.at ?? 0) <= burstPauseMs) burst.push(failure);
+    else bursts.push([failure]);
+  }
+  return bursts;
+}
+
+export function requestSketch(failures: readonly Failure[], source: Source): Sketch {
+  const { tracks, now, hidesCauses } = source;
+  const served = tracks.served.filter((each) => each.endedAt <= now && concerns(each, source));
+  const bursts = burstsOf(failures);
+  const signs = [
+    ...served.map(({ endedAt }): Sign => ({ at: endedAt, shape: 'success' })),
+    ...bursts.flatMap((burst) =>
+      burst.map(({ at }, index): Sign => {
+        const label = index === 0 ? describeFailures(burst, hidesCauses) : undefined;
+        return { at, shape: 'failure', label, badge: 'request-failed' };
+      }),
+    ),
+  ];
+  return {
+    lanes: [{ id: lane, caption: say('requests'), name: say('visitors'), bars: [], signs }],
+    arrows: bursts.flatMap(([first]) =>
+      first?.life && first.exitAt !== undefined && first.exitAt <= first.at
+        ? arrow(laneIdOf(first.life.track), first.exitAt, lane, first.at)
+        : [],
+    ),
+    gaps: bursts.map((burst): FoundGap => ({
+      kind: 'outage',
+      lane,
+      from: burst[0]?.at ?? 0,
+      to: burst.at(-1)?.at ?? 0,
+      label: say('requestsFail'),
+    })),
+  };
+}

@@ -1,0 +1,127 @@
+/** Sketches every lane of the chosen objects, in the order from top to bottom. */
+import type { Ms } from '../../kernel/index.ts';
+import type { Lane, Sign } from '../../lib/picture/lanes.ts';
+import type { Phrase } from '../../lib/picture/phrase.ts';
+import { say } from '../../lib/picture/words/tracks.ts';
+import type { Action } from './actions.ts';
+import { type Failure, failuresOf } from './failures.ts';
+import { cronJobSketch, jobSketch } from './job-lanes.ts';
+import { etcdSketch, leaseSketch } from './leader-lanes.ts';
+import { nodeSketch } from './node-lanes.ts';
+import { podGaps } from './pod-gaps.ts';
+import { containerLanes, podLane } from './pod-lanes.ts';
+import { lifeOf, type PodLife } from './pod-life.ts';
+import { orderSketches } from './pod-order.ts';
+import { probeSketches } from './probe-lanes.ts';
+import { requestSketch } from './request-lane.ts';
+import type { PodTrack } from './scope.ts';
+import { serviceSketch } from './service-lanes.ts';
+import { endOf, type Sketch, type Source } from './sketch.ts';
+import { autoscalerSketch, budgetLane, workloadSketch } from './workload-lanes.ts';
+
+const maxPods = 40;
+/** Only this many Pods get lanes for their probes and containers. */
+const maxDetailedPods = 2;
+
+const ordinalOf = ({ object }: PodTrack): number =>
+  Number(object.metadata.labels?.['apps.kubernetes.io/pod-index'] ?? 0);
+
+const templateOf = ({ object: { metadata } }: PodTrack): string | undefined =>
+  metadata.labels?.['pod-template-hash'];
+
+/** `old Pod`, or `Pod on worker-1` */
+function captionOf({ track }: PodLife, lives: readonly PodLife[], source: Source): Phrase {
+  const { spec, metadata } = track.object;
+  const hasNodes = source.named.some(({ object }) => object.kind === 'Node');
+  if (spec.nodeName && (hasNodes || source.fields.has('node'))) return say('podOn', spec.nodeName);
+  const template = templateOf(track);
+  const workload = metadata.name.split(`-${template}`)[0];
+  const templates = lives.flatMap(({ track: other }) =>
+    other.object.metadata.name.startsWith(`${workload}-${templateOf(other)}`)
+      ? templateOf(other)
+      : [],
+  );
+  if (new Set(templates).size < 2) return 'Pod';
+  return say(template === templates.at(-1) ? 'newPod' : 'oldPod');
+}
+
+function podSketches(
+  lives: readonly PodLife[],
+  failures: readonly Failure[],
+  source: Source,
+  from: Ms,
+): Sketch[] {
+  const { fields } = source;
+  const troubleOf = ({ track }: PodLife): number =>
+    Number(track.probes.some(({ at, record }) => at >= from && record.failure)) +
+    Number(!track.end);
+  const detailed = lives.toSorted((a, b) => troubleOf(b) - troubleOf(a)).slice(0, maxDetailedPods);
+  return lives.flatMap((life) => {
+    const refusedAt = failures.find(
+      (each) => each.life === life && each.cause === 'portClosed',
+    )?.at;
+    const lane = { ...podLane(life, source, refusedAt), caption: captionOf(life, lives, source) };
+    const isDetailed = detailed.includes(life);
+    const containers = isDetailed && fields.has('containers') ? containerLanes(life, source) : [];
+    return [
+      { lanes: [lane, ...containers], gaps: podGaps(life, source, refusedAt) },
+      ...probeSketches(life, source, isDetailed && fields.has('probes')),
+    ];
+  });
+}
+
+function commandLane(actions: readonly Action[]): Lane {
+  const signs = actions.map(({ at, label }): Sign => ({
+    at,
+    shape: 'event',
+    label,
+    badge: 'command',
+  }));
+  return { id: 'commands', name: say('commands'), bars: [], signs };
+}
+
+/** @param from Pods that were gone by then are left out. */
+export function sketchAll(source: Source, actions: readonly Action[], from: Ms): Sketch[] {
+  const { fields, tracks, now, named } = source;
+  const present = source.pods.filter((pod) => endOf(pod, now) >= from);
+  const lives = present
+    .toSorted((a, b) => b.writtenAt - a.writtenAt)
+    .slice(0, maxPods)
+    .sort((a, b) => ordinalOf(a) - ordinalOf(b) || a.createdAt - b.createdAt)
+    .map((pod) => lifeOf(pod, tracks, now));
+  const failures = failuresOf(lives, source);
+  const hasTrouble = ({ lanes = [] }: Sketch): boolean =>
+    lanes.some(({ bars }) =>
+      bars.some(({ to, tone }) => to > from && tone !== 'ready' && to > (bars[0]?.to ?? 0)),
+    );
+  const nodes = source.nodes.flatMap((node) => {
+    const sketch = nodeSketch(node, lives, source);
+    const isShown = named.includes(node) ? !fields.has('etcd') : hasTrouble(sketch);
+    return isShown ? sketch : [];
+  });
+  const more = present.length - lives.length;
+  const rest: Lane = { id: 'more', name: say('morePods', more), bars: [], signs: [] };
+  return [
+    { lanes: fields.has('commands') ? [commandLane(actions)] : [] },
+    ...(fields.has('etcd') ? [etcdSketch(source)] : []),
+    ...source.leases.map((lease) => leaseSketch(lease, source)),
+    ...nodes,
+    ...source.autoscalers.map((autoscaler) => autoscalerSketch(autoscaler, source)),
+    ...source.workloads.map((workload) => workloadSketch(workload, source)),
+    { lanes: source.budgets.map(budgetLane) },
+    ...source.cronJobs.map((cronJob) => cronJobSketch(cronJob, source)),
+    ...source.jobs.map((job) => jobSketch(job, lives, source)),
+    ...(fields.has('pods') ? podSketches(lives, failures, source, from) : []),
+    { lanes: fields.has('pods') && more > 0 ? [rest] : [] },
+    ...orderSketches(lives, source),
+    ...source.services.map((service) => serviceSketch(service, lives, failures, source)),
+    ...(fields.has('requests')
+      ? [
+          requestSketch(
+            failures.filter(({ at }) => at >= from),
+            source,
+          ),
+        ]
+      : []),
+  ];
+}

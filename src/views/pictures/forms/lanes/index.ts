@@ -1,0 +1,70 @@
+/** Draws what happened to the subject as lanes on one time axis. `trace/lanes` builds them. */
+import type { ApiObject } from '../../../../api/object.ts';
+import { matchesTarget } from '../../../../lesson/progress/targets.ts';
+import { column, text } from '../../../../lib/picture/items.ts';
+import type { Run } from '../../../../lib/picture/lanes.ts';
+import { say } from '../../../../lib/picture/words/tracks.ts';
+import { type BuiltRun, buildRun, type RunRequest } from '../../../../trace/lanes/build-run.ts';
+import { labelsOf } from '../../../../trace/lanes/run-labels.ts';
+import type { Drawing, Form, FormContext } from '../../form.ts';
+
+/** How far the paths look back. */
+const maxHistoryMs = 15 * 60_000;
+
+/** Adds the objects that the targets named before they were deleted. */
+function objectsOf({ objects, targets = [], observer }: FormContext): ApiObject[] {
+  const removed = [...observer.tracks.objects.values()].flatMap(({ object, end }) =>
+    end && targets.some((target) => matchesTarget(object, target)) ? object : [],
+  );
+  return [...objects, ...removed];
+}
+
+function requestOf(context: FormContext): RunRequest {
+  const { world, observer, machines, fields, path, changes, numbers, hidesCauses } = context;
+  const historyStart = Math.max(world.definition.openAt, world.now - maxHistoryMs);
+  return {
+    objects: objectsOf(context),
+    machines,
+    cluster: observer.clusterName,
+    fields,
+    from: path === undefined ? changes.start : Math.min(changes.start, historyStart),
+    to: world.now,
+    startsAtLastAction: path === 'recent' || context.earlier !== undefined,
+    isSeekable: true,
+    hidesCauses,
+    moments: numbers,
+  };
+}
+
+/** Puts an earlier step's run above this step's. Until something happens in this one, it is drawn alone. */
+function withEarlier(built: BuiltRun, request: RunRequest, context: FormContext): Run[] {
+  const { earlier, observer } = context;
+  if (earlier === undefined) return [built.run];
+  const past = buildRun(observer.tracks, { ...request, ...earlier, endsAtRest: true, moments: [] });
+  if (!past.hasChanges) return [built.run];
+  if (!built.hasChanges) return [{ ...past.run, label: say('lastTime') }];
+  const labels = request.hidesCauses
+    ? [say('before'), say('now')]
+    : labelsOf(observer.tracks, request, past.run, built.run);
+  return [past.run, built.run].map((run, index) => ({ ...run, label: labels[index] }));
+}
+
+function draw(context: FormContext): Drawing {
+  const request = requestOf(context);
+  const built = buildRun(context.observer.tracks, request);
+  const runs = withEarlier(built, request, context).filter(({ lanes }) => lanes.length > 0);
+  const item = runs.length > 0 ? ({ type: 'lanes', id: 'lanes', runs } as const) : undefined;
+  return {
+    arrangements: [{ root: column([item ?? text('caption', say('nothingYet'))]), links: [] }],
+    moments: built.moments,
+  };
+}
+
+export const lanes: Form = {
+  title: say('title'),
+  appliesTo: ({ objects, machines, observer }) =>
+    objects.some(
+      ({ kind, metadata }) => kind !== 'EndpointSlice' && observer.tracks.objects.has(metadata.uid),
+    ) || machines.some((name) => observer.nodeOn(name) !== undefined),
+  draw,
+};
