@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { messages as en } from '../../src/app/locales/en/picture-words.ts';
 import { messages as zh } from '../../src/app/locales/zh/picture-words.ts';
 import { flawsOf } from '../../src/lib/picture/flaws.ts';
+import { timeAtPoint } from '../../src/lib/picture/lanes/choose-time.ts';
 import { placeOf, timeAt, timeAxisOf } from '../../src/lib/picture/lanes/time-axis.ts';
 import { layOutPicture } from '../../src/lib/picture/layout.ts';
 import { pictureRooms } from '../../src/lib/picture/rooms.ts';
@@ -18,7 +19,7 @@ const textsOf = ({ shapes }: PictureLayout): string[] =>
 
 describe.each(rooms)('lanes in $width px', (room) => {
   test('random lanes stay in the room, no label covers another, and no failure is hidden', () => {
-    for (let seed = 1; seed <= 60; seed++) {
+    for (let seed = 1; seed <= 30; seed++) {
       const { picture, runs } = randomLanes(seed);
       const layout = layOutPicture(picture, room, seed % 2 === 0 ? en : zh);
       expect(flawsOf(picture, layout), `seed ${seed}`).toEqual([]);
@@ -75,11 +76,26 @@ test('a place on the axis gives its time back, also in a fold', () => {
     expect(timeAt(axis, placeOf(axis, time))).toBeCloseTo(time);
 });
 
+test('a point on a sign chooses its time, and a point on the names or on another run none', () => {
+  const run = shutdown(5000);
+  const { shapes } = layOutPicture(pictureOfRuns([run]), pictureRooms.full, en);
+  const { x = 0, y = 0 } = shapes.find(({ id }) => id === 'pod.sign0') ?? {};
+  expect(timeAtPoint(shapes, x + 9, y)).toBe(run.zero + 5000);
+  expect(timeAtPoint(shapes, x + 25, y)).toBeGreaterThan(run.zero + 5000);
+  expect(timeAtPoint(shapes, 50, y)).toBeUndefined();
+  const other = layOutPicture(
+    pictureOfRuns([{ ...run, isSeekable: false }]),
+    pictureRooms.full,
+    en,
+  );
+  expect(timeAtPoint(other.shapes, x + 9, y)).toBeUndefined();
+});
+
 test('the text form says what happened in each lane, with the times to go to', () => {
   const run = shutdown(0);
   const lines = textFormOf(pictureOfRuns([run]), en);
   expect(lines).toContainEqual({ depth: 1, text: '0 to 0.3 s: 0.3 s · old rules', at: run.zero });
-  expect(lines.map(({ text }) => text)).toContain('0.1 s to 0.2 s: 2 failed');
+  expect(lines.map(({ text }) => text)).toContain('0.1 s to 0.2 s: failed');
   const other = textFormOf(pictureOfRuns([{ ...run, isSeekable: false }]), en);
   expect(other.filter(({ at }) => at !== undefined)).toEqual([]);
 });

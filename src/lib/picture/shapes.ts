@@ -16,7 +16,7 @@ export interface Inherited {
   readonly removedIn?: string | undefined;
 }
 
-/** What a path in a picture of lanes shows. */
+/** The meaning of a path in a picture of lanes. */
 export type Figure =
   | 'fold'
   | 'guide'
@@ -37,6 +37,8 @@ export interface Times {
   readonly from: number;
   readonly to: number;
   readonly zero: number;
+  /** The times of its signs and bars, each with the height of its lane. */
+  readonly changes: readonly { readonly at: number; readonly y: number }[];
 }
 
 export type Shape = Rectangle &

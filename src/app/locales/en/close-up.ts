@@ -2,6 +2,8 @@
 export const messages = {
   label: (title: string) => `Close-up: ${title}`,
   keys: 'Arrow keys move, and Enter opens the inspector.',
+  keysInTime: 'Arrow keys move. Enter opens the inspector, or moves the cluster to that time.',
+  toPresent: 'Back to the present',
   form: 'Kind of close-up',
   wholeCluster: 'Whole cluster',
   back: 'Back to the close-up',

@@ -7,7 +7,7 @@ export const messages: Wording<TimeWords> = {
   hours: (hours, minutes) => `${hours} h${minutes > 0 ? ` ${minutes} min` : ''}`,
   from: (start, end, what) => `${start} to ${end}: ${what}`,
   at: (time, what) => `${time}: ${what}`,
-  succeeded: (count) => `${count} succeeded`,
-  failed: (count) => `${count} failed`,
+  succeeded: 'succeeded',
+  failed: 'failed',
   leadsTo: (lane, time) => `affects ${lane} at ${time}`,
 };

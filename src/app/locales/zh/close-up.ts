@@ -3,6 +3,8 @@ import type { CloseUpMessages } from '../en/close-up.ts';
 export const messages: CloseUpMessages = {
   label: (title) => `特写：${title}`,
   keys: '用方向键移动，按 Enter 打开详情面板。',
+  keysInTime: '用方向键移动。按 Enter 打开详情面板，或让集群回到那一刻。',
+  toPresent: '回到现在',
   form: '特写的种类',
   wholeCluster: '整个集群',
   back: '返回特写',

@@ -7,7 +7,7 @@ export const messages: Wording<TimeWords> = {
   hours: (hours, minutes) => `${hours} 小时${minutes > 0 ? ` ${minutes} 分` : ''}`,
   from: (start, end, what) => `${start}至 ${end}：${what}`,
   at: (time, what) => `${time}：${what}`,
-  succeeded: (count) => `${count} 次成功`,
-  failed: (count) => `${count} 次失败`,
+  succeeded: '成功',
+  failed: '失败',
   leadsTo: (lane, time) => `在 ${time}影响 ${lane}`,
 };

@@ -13,6 +13,7 @@
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { guide } from '../guide.ts';
   import { EXPLANATION_HEIGHT, PICTURE_BAR_HEIGHT } from '../layout/pane-sizes.ts';
+  import { chosenMoment } from './chosen-moment.svelte.ts';
   import './close-up.css';
   import Drawing from './Drawing.svelte';
   import { dictionary, messages } from './messages.ts';
@@ -137,6 +138,16 @@
         note={note || ''}
         hasNumbers={name !== undefined && !hasRoomForList}
       />
+    {/if}
+    {#if chosenMoment.held && !isReadOnly && !isReplaying}
+      <Button
+        size="tiny"
+        icon="latest"
+        label={words.toPresent}
+        onclick={() => world.seek(world.playback.until)}
+      >
+        {#if width >= pictureRooms.shared.width}{words.toPresent}{/if}
+      </Button>
     {/if}
     {#if !isReadOnly && !isReplaying}<ViewControls {isFolded} {view} />{/if}
   </div>

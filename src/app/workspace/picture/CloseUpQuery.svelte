@@ -7,6 +7,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { guide } from '../guide.ts';
   import { panes } from '../layout/panes.svelte.ts';
+  import { chosenMoment } from './chosen-moment.svelte.ts';
   import { shownPicture } from './shown.svelte.ts';
   import { firstOwnObject } from './target.ts';
 
@@ -43,8 +44,13 @@
   const shown = $derived(answer ?? (stored?.topic === topic ? stored : undefined));
   const isStale = $derived(shown?.resets !== world.resets);
 
+  $effect(() => chosenMoment.follow(!isStale));
   $effect(() => {
-    shownPicture.closeUp = {
+    void topic;
+    return () => (chosenMoment.held = undefined);
+  });
+  $effect(() => {
+    shownPicture.closeUp = chosenMoment.held?.closeUp ?? {
       view: shown?.view,
       scene: `${topic} ${shown?.resets}`,
       isStale,

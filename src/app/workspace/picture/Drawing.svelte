@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Lays a picture out for its box, draws it, and handles the pointer and the keyboard. */
   import { untrack } from 'svelte';
+  import { timeAtPoint } from '../../../lib/picture/lanes/choose-time.ts';
   import { layOutPicture } from '../../../lib/picture/layout.ts';
   import type { Picture } from '../../../lib/picture/picture.ts';
   import type { PictureLayout } from '../../../lib/picture/shapes.ts';
@@ -13,19 +14,23 @@
   } from '../../../scene/picture/draw.ts';
   import { tracePaths } from '../../../scene/picture/motion.ts';
   import '../../../scene/picture/picture.css';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { awaitLongPress } from '../cluster-view/long-press.ts';
   import { chartVersions } from '../cluster-view/version-colours.svelte.ts';
   import type { GuidePick } from '../guide.ts';
   import { highlightedShapes, pointAtShape, pointInPicture } from '../pointing/point-in-picture.ts';
+  import { chosenMoment } from './chosen-moment.svelte.ts';
   import { dictionary, messages } from './messages.ts';
   import { NewMoments } from './new-moments.ts';
   import { shapeOfKey } from './pick-shapes.ts';
   import PickButtons from './PickButtons.svelte';
   import PictureTree from './PictureTree.svelte';
   import { shownPicture } from './shown.svelte.ts';
+  import TimeCursor from './TimeCursor.svelte';
   import { pictureRooms } from '../../../lib/picture/rooms.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
 
@@ -56,6 +61,7 @@
   let width = $state(0);
   let height = $state(0);
   let focused = $state<number>();
+  let pointedTime = $state<number>();
 
   const room = $derived({ width, height });
   const layout = $derived.by((): PictureLayout | undefined => {
@@ -67,6 +73,10 @@
   });
   const lines = $derived(textFormOf(picture, dictionary.current));
   const line = $derived(lines[focused ?? -1]);
+  const offersTimes = $derived(
+    !isReadOnly && !isStale && chosenMoment.isOffered && lines.some(({ at }) => at !== undefined),
+  );
+  const keys = $derived(offersTimes ? messages.current.keysInTime : messages.current.keys);
   const focusedShape = $derived(
     line && (layout?.shapes.find(({ id }) => id === line.id) ?? shapeOfKey(line.key, layout))?.id,
   );
@@ -140,9 +150,21 @@
   const keyAt = ({ target }: Event): string | undefined =>
     (target as Element).closest<SVGElement>('[data-owner]')?.dataset['owner'];
 
+  function timeAt({ clientX, clientY }: MouseEvent): number | undefined {
+    if (!offersTimes || layout === undefined) return undefined;
+    const [box, { x, y }, { shapes, scale }] = [
+      svg.getBoundingClientRect(),
+      originOf(layout, room),
+      layout,
+    ];
+    return timeAtPoint(shapes, (clientX - box.x - x) / scale, (clientY - box.y - y) / scale);
+  }
+
   /** The first half of a double click opens the inspector, which moves the picture. */
   function select(event: MouseEvent): void {
-    if (event.detail <= 1) selection.select(keyAt(event));
+    const at = timeAt(event);
+    if (at !== undefined) chosenMoment.choose(at);
+    else if (event.detail <= 1) selection.select(keyAt(event));
   }
 
   function openMenu(event: MouseEvent): void {
@@ -171,7 +193,10 @@
   <svg
     aria-hidden="true"
     bind:this={svg}
+    class:at-time={pointedTime !== undefined}
     onclick={select}
+    onpointermove={(event) => (pointedTime = timeAt(event))}
+    onpointerleave={() => (pointedTime = undefined)}
     oncontextmenu={openMenu}
     onpointerdown={awaitLongPress}
     {@attach pointInPicture(() => layout)}
@@ -179,10 +204,16 @@
   {#if lines.length > 0}
     <PictureTree
       {lines}
-      label={isReadOnly ? title : `${title}. ${messages.current.keys}`}
+      label={isReadOnly ? title : `${title}. ${keys}`}
       bind:focused
       onmenu={isReadOnly ? undefined : openMenuByKey}
+      ontime={offersTimes ? (at) => chosenMoment.choose(at) : undefined}
     />
+  {/if}
+  {#if layout && !isStale}
+    {@const [at, origin] = [pointedTime ?? line?.at, originOf(layout, room)]}
+    {#if at !== undefined}<TimeCursor {at} {layout} {origin} />{/if}
+    {#if lifecycle.isInPast}<TimeCursor at={world.now} {layout} {origin} isShown />{/if}
   {/if}
   {#if picks && layout}<PickButtons {picks} {layout} origin={originOf(layout, room)} />{/if}
 </div>
@@ -208,6 +239,7 @@
   :is(.stale, .read-only) svg {
     pointer-events: none;
   }
+  .at-time,
   svg :global([data-owner]) {
     cursor: pointer;
   }

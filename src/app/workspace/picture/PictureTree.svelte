@@ -11,9 +11,11 @@
     focused: number | undefined;
     /** Undefined if objects cannot be selected. */
     onmenu: ((key: string) => void) | undefined;
+    /** Undefined if the cluster cannot be moved to a line's time. */
+    ontime: ((at: number) => void) | undefined;
   }
 
-  let { lines, label, focused = $bindable(), onmenu }: Props = $props();
+  let { lines, label, focused = $bindable(), onmenu, ontime }: Props = $props();
 
   let list: HTMLElement;
   let lastFocused = $state(0);
@@ -28,7 +30,7 @@
   });
 
   function press(event: KeyboardEvent): void {
-    const { key, depth = 0 } = lines[at] ?? {};
+    const { key, depth = 0, at: time } = lines[at] ?? {};
     const actions: Record<string, () => void> = {
       ArrowDown: () => focusLine(at + 1),
       ArrowRight: () => focusLine(at + 1),
@@ -37,6 +39,7 @@
         focusLine(lines.findLastIndex((each, i) => i < at && each.depth < Math.max(1, depth))),
       Home: () => focusLine(0),
       End: () => focusLine(lines.length - 1),
+      ...(ontime && time !== undefined && { Enter: () => ontime(time), ' ': () => ontime(time) }),
       ...(onmenu &&
         key !== undefined && {
           Enter() {

@@ -85,7 +85,7 @@ export class LaneLayout {
     return middle;
   }
 
-  /** Of signs that would touch, one stands for all. A success gives way to a failure. Returns how many remain. */
+  /** Draws one sign for all that would touch it. A success gives way to a failure. Returns how many remain. */
   private addSigns(signs: readonly Sign[]): number {
     const places: number[] = [];
     for (const shape of ['failure', 'event', 'success'] as const) {

@@ -149,18 +149,15 @@ function drawLanes(pen: Pen, id: string, lanes: Lanes, room: Rectangle, detail: 
     drawGuides(pen, runId, axis, area);
     const height = area.height + (index === runs.length - 1 ? axisHeight : 0);
     const { from, to, zero, isSeekable } = run;
+    const changes = run.lanes.flatMap(({ id: lane, bars, signs, values = [] }) =>
+      [...signs, ...values, ...bars.map((bar) => ({ at: bar.from }))].map(({ at }) => ({
+        at,
+        y: middles.get(lane) ?? 0,
+      })),
+    );
+    const times = { axis, from, to, zero, changes };
     if (isSeekable)
-      pen.shapes.push({
-        type: 'times',
-        id: `${runId}.times`,
-        part: {},
-        axis,
-        from,
-        to,
-        zero,
-        ...area,
-        height,
-      });
+      pen.shapes.push({ type: 'times', id: `${runId}.times`, part: {}, ...times, ...area, height });
   }
   drawAxis(pen, id, axis, { x: start, y, width: end - start, height: 5 }, left, right);
   pen.label(`${id}.number`, 'caption', '', left, y + 13, lanes);
@@ -247,11 +244,20 @@ function drawAxis(
   row.take(least, least + 18);
   const write = (name: string, text: string, centre: number, tone?: 'plain'): boolean => {
     const { width } = textSize('caption', text);
-    const left = row.place([Math.min(centre - width / 2, most - width)], width, least, most);
+    const lefts = (tone ? [0, -8, 8, -16, 16] : [0]).map((shift) =>
+      Math.min(centre - width / 2 + shift, most - width),
+    );
+    const left = row.place(lefts, width, least, most);
     if (left !== undefined)
       pen.label(`${id}.${name}`, 'caption', text, left, box.y + 15, { tone, names: [] });
     return left !== undefined;
   };
+  const writeTicks = (times: readonly number[]): string[] =>
+    times
+      .filter((time) => write(`tick${time}`, pen.time(time), placeOf(axis, time)))
+      .map((time) => `M${placeOf(axis, time) - box.x},0v5`);
+  const times = ticksOf(axis, 64);
+  const ticks = writeTicks(times.filter((time) => time === 0));
   const line = axis.map(({ from, to, left, right, isFolded }, index) => {
     if (!isFolded) return `H${right - box.x}`;
     const length = to - from;
@@ -264,8 +270,6 @@ function drawAxis(
     write(`fold${index}`, fitting ?? shortest, (left + right) / 2, 'plain');
     return `H${(left + right) / 2 - box.x - 12}l3,-4l6,8l6,-8l6,8l3,-4H${right - box.x}`;
   });
-  const ticks = ticksOf(axis, 64)
-    .filter((time) => write(`tick${time}`, pen.time(time), placeOf(axis, time)))
-    .map((time) => `M${placeOf(axis, time) - box.x},0v5`);
+  ticks.push(...writeTicks(times.filter((time) => time !== 0)));
   pen.figure(`${id}.axis`, 'axis', box, `M0,0${line.join('')}${ticks.join('')}`);
 }

@@ -28,9 +28,8 @@ export function linesOfLanes({ runs }: Lanes, depth: number, dictionary: Diction
       ...lane.bars.flatMap(({ from, to, label }) => fact(from, to, read(label))),
       ...seriesOf(lane.signs).flatMap((series) => {
         const [{ at, shape, label }] = series;
-        const count =
-          shape === 'event' ? '' : say(shape === 'failure' ? 'failed' : 'succeeded', series.length);
-        return fact(at, series.at(-1)?.at ?? at, join(read(label), read(count)));
+        const result = shape === 'event' ? '' : say(shape === 'failure' ? 'failed' : 'succeeded');
+        return fact(at, series.at(-1)?.at ?? at, read(label ?? result));
       }),
       ...(lane.values ?? []).flatMap(({ at, label }) => fact(at, at, label)),
       ...arrows.flatMap(({ from, to }) => {

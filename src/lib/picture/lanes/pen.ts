@@ -5,7 +5,7 @@ import { badgeSize, type Figure, type Inherited, type Rectangle, type Shape } fr
 import { textSize } from '../text-size.ts';
 import { lengthOfTime } from '../words/time.ts';
 
-/** What the lanes need of the picture around them. */
+/** The picture around the lanes, which has their language and their numbers. */
 export interface Surroundings {
   readonly dictionary: Dictionary;
   replayedWith(moment: string | undefined): string | undefined;

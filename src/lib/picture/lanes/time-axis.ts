@@ -78,7 +78,7 @@ export function timeAxisOf(runs: readonly Run[], left: number, right: number): T
     const scale = count === 0 ? even : Math.min(even, Math.max(largestScale, 2 * forGaps));
     const each = count === 0 ? 0 : (width - scale * rest) / count;
     // A fold must be much shorter than the wait would be.
-    if ((longest[count - 1]?.length ?? Infinity) * scale > 1.5 * each)
+    if ((longest[count - 1]?.length ?? Infinity) * scale > 2.5 * each)
       choices.push({ count, scale, each, isBalanced: length <= rest * largestShare });
     rest -= length;
   }

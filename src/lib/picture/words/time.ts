@@ -7,8 +7,8 @@ export interface TimeWords {
   hours: [hours: number, minutes: number];
   from: [start: string, end: string, what: string];
   at: [time: string, what: string];
-  succeeded: [count: number];
-  failed: [count: number];
+  succeeded: [];
+  failed: [];
   leadsTo: [lane: string, time: string];
 }
 
