@@ -33,6 +33,11 @@ export const lessonGuide: Guide = {
       ?.text.trim();
     return !text || text.split('\n').length > SHORT_FILE;
   },
+  get codeWords() {
+    return (lesson.step?.task ?? [])
+      .flatMap((block) => ('text' in block ? block.text : 'list' in block ? block.list.flat() : []))
+      .flatMap((span) => (typeof span === 'object' && 'code' in span ? span.code : []));
+  },
   get picks() {
     const picks = lesson.canGuess ? lesson.prediction?.picks : undefined;
     if (picks === undefined) return undefined;

@@ -34,6 +34,8 @@ export interface Guide {
   readonly subject?: SubjectView | undefined;
   /** Whether the step is about a file that needs the window's height. */
   readonly hasLongFile?: boolean;
+  /** The inline code of the step's text, such as the name of a value to read. */
+  readonly codeWords?: readonly string[];
   /** Defined while a prediction can be answered in the picture. */
   readonly picks?: readonly GuidePick[] | undefined;
   /** Changes when the side panel has something new to read. */

@@ -140,7 +140,7 @@
   }
   /* A minimum height, so that the content below does not move when a suggestion is longer. */
   .try.short {
-    flex: none;
+    flex: 0 1 auto;
     min-height: 190px;
     max-height: 66%;
   }

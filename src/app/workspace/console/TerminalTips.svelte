@@ -2,6 +2,7 @@
   /** The scroll cue and the tips, in the empty end of the terminal's last row. */
   import { shell } from './console.svelte.ts';
   import { messages } from './messages.ts';
+  import NamedLines from './NamedLines.svelte';
   import type { ScrollTarget } from './output.ts';
   import ScrollCue from './ScrollCue.svelte';
   import type { TerminalPosition } from './scrollback.ts';
@@ -36,6 +37,7 @@
 
 <svelte:window onkeydowncapture={noteKey} onpointerupcapture={() => (usesKeyboard = false)} />
 
+<NamedLines {position} {onjump} />
 <div class="tips" class:tight={!hasText} style:top="{top}px" style:height="{height}px">
   {#if isBusy && width >= (TIPS_WIDTH + CUE_WIDTH) * height}
     <button tabindex="-1" onclick={() => shell.openNew()}>

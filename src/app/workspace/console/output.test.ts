@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lastLines, markTableRows, outputStart } from './output.ts';
+import { lastLines, markTableRows, namedLines, outputStart } from './output.ts';
 
 const $ = 'learner@laptop:~$ ';
 const startOf = (lines: readonly string[], prompt?: string): number =>
@@ -48,4 +48,17 @@ it.each([
   ['\n\n', '\n'],
 ])('the last two lines of %j are %j', (text, expected) => {
   expect(lastLines(text, 2)).toBe(expected);
+});
+
+describe('the lines that a task names', () => {
+  const summary = ['Summary:', '  Average:     0.4 secs', '  Requests/sec: 9.9', '  Total: 10'];
+  it('are those with one of its words before a value', () => {
+    expect(namedLines(summary, ['Requests/sec', 'Summary', 'Average', 'hey'])).toEqual([
+      'Average: 0.4 secs',
+      'Requests/sec: 9.9',
+    ]);
+  });
+  it('leave out a name that several lines have', () => {
+    expect(namedLines(['name: a', '  name: b'], ['name'])).toEqual([]);
+  });
 });

@@ -77,3 +77,15 @@ export function scrollTargetOf({ key, altKey }: KeyboardEvent): ScrollTarget | u
   if (altKey && key === 'ArrowUp') return 'start';
   return altKey && key === 'ArrowDown' ? 'prompt' : undefined;
 }
+
+/** Returns the first three lines of the form `NAME: value` whose name is one of `words`, and occurs only once. */
+export function namedLines(lines: readonly string[], words: readonly string[]): string[] {
+  const named = lines.flatMap((line) => {
+    const [, name = '', value] = /^\s*([^:]+):\s+(\S.*)/.exec(line) ?? [];
+    return words.includes(name) ? { name, text: `${name}: ${value}` } : [];
+  });
+  return named
+    .filter(({ name }) => named.filter((other) => other.name === name).length === 1)
+    .slice(0, 3)
+    .map(({ text }) => text);
+}

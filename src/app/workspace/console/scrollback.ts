@@ -4,12 +4,15 @@ import { firstRowOf, scrollToRow } from './geometry.ts';
 import { outputStart, type ScrollPosition, type ScrollTarget } from './output.ts';
 
 export interface TerminalPosition extends ScrollPosition {
+  /** The first of the output's lines that are above the visible ones. */
+  readonly linesAbove: readonly string[];
   /** The empty end of the row that has the tips, in pixels. */
   readonly free: { readonly top: number; readonly width: number; readonly height: number };
 }
 
 /** Real ms between two reports, since each reads the whole output. */
 const REPORT_MS = 100;
+const MOST_LINES_ABOVE = 200;
 
 /** Reports the position after each change. Returns the function that scrolls. */
 export function watchScrollback(
@@ -17,10 +20,12 @@ export function watchScrollback(
   currentPrompt: () => string,
   report: (position: TerminalPosition) => void,
 ): (target: ScrollTarget) => void {
+  const read = (row: number): string =>
+    terminal.buffer.active.getLine(row)?.translateToString(true) ?? '';
+
   function firstOutputRow(): number {
     const { active } = terminal.buffer;
     const end = firstRowOf(terminal, active.baseY + active.cursorY);
-    const read = (row: number): string => active.getLine(row)?.translateToString(true) ?? '';
     let row = outputStart(read, end, currentPrompt());
     while (row < end && active.getLine(row)?.isWrapped) row += 1;
     return row;
@@ -33,7 +38,10 @@ export function watchScrollback(
       if (!terminal.element?.isConnected) return;
       const { viewportY, baseY } = terminal.buffer.active;
       const above = Math.max(0, viewportY - firstOutputRow());
-      report({ above, isAtEnd: viewportY >= baseY, free: freeSpaceOf(terminal) });
+      const linesAbove = Array.from({ length: Math.min(above, MOST_LINES_ABOVE) }, (_, index) =>
+        read(viewportY - above + index),
+      );
+      report({ above, linesAbove, isAtEnd: viewportY >= baseY, free: freeSpaceOf(terminal) });
     }, REPORT_MS);
   });
 

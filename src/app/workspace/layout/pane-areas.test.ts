@@ -85,6 +85,17 @@ test.each([
   expect(firstBreaking(all, hasRoom)).toBeUndefined();
 });
 
+test.each([
+  { content: 'picture' },
+  { content: 'explained-picture' },
+  { content: 'picture', hasChartDetails: true },
+  { hasDiagram: true },
+])('the console keeps eight rows beside a picture and any chart: %j', (wishes) => {
+  const hasRows = ({ sizes }) => rowsOf(sizes) - sizes.chart / CONSOLE_CELL.height > 7.99;
+  for (const chart of [undefined, 'folded', 'shared', 'large'])
+    expect(firstBreaking({ ...wishes, chart }, hasRows)).toBeUndefined();
+});
+
 test('a close-up leaves a wide panel and 11 rows, and the user’s sizes come first', () => {
   const { sizes } = layoutFor(laptop, { ...lesson, content: 'picture' });
   expect([sizes.panel.size, rowsOf(sizes)]).toEqual([400, 11]);

@@ -26,6 +26,8 @@ export interface Wishes {
   readonly isEditingCode?: boolean;
   readonly isDemo?: boolean;
   readonly chart?: ChartSize | undefined;
+  readonly hasChartDetails?: boolean;
+  readonly hasDiagram?: boolean;
   readonly maximised?: Pane | undefined;
   readonly shares?: Shares;
   /** Set on a phone. */
@@ -66,6 +68,8 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     isEditingCode: wishes.isEditingCode,
     isDemo: wishes.isDemo,
     chart: wishes.chart,
+    needsWholeChart: wishes.hasChartDetails === true || phone !== undefined,
+    hasDiagram: wishes.hasDiagram,
     content: wishes.content,
     hasTask: wishes.hasTask,
     shares,

@@ -31,6 +31,9 @@ export interface Arrangement {
   /** Whether the panel has a task's text. */
   readonly hasTask?: boolean;
   readonly chart?: ChartSize | undefined;
+  /** Whether the chart keeps its axes, even if a close-up must shrink for them. */
+  readonly needsWholeChart?: boolean | undefined;
+  readonly hasDiagram?: boolean | undefined;
   readonly hasPanel: boolean;
   readonly hasEditor: boolean;
   readonly hasInspector?: boolean;
@@ -104,6 +107,8 @@ export function paneSizes(
     isEditingCode,
     isDemo,
     chart,
+    needsWholeChart,
+    hasDiagram,
     content,
     hasTask,
     shares = {},
@@ -143,13 +148,25 @@ export function paneSizes(
       )
     : CLOSED;
   const belowBars = height - TOP_BAR_HEIGHT - PLAYBACK_BAR_HEIGHT;
-  const forChart = chart ? SMALL_CHART : 0;
+  const hasPicture = content !== undefined && content !== 'none';
+  const forRows = consoleHeight(
+    (hasPicture || hasDiagram) && !isTerminalEditing && !isDemo
+      ? SMALLEST.rowsBelowPicture
+      : FEW_ROWS,
+  );
+  const below = hasPicture ? roomBelow(content, belowBars) : Infinity;
+  // Between a close-up and the console's rows, a laptop has room only for a low chart.
+  const leastChart = needsWholeChart
+    ? SMALL_CHART
+    : clamp(below - forRows, FOLDED_CHART, SMALL_CHART);
+  const forChart = chart ? leastChart : 0;
+  const rowsBelow = Math.floor((below - forChart - CONSOLE_FRAME.height) / CONSOLE_CELL.height);
   const usual = consoleHeight(isTerminalEditing || isDemo ? FEW_ROWS : consoleRows(height));
   const console = extent(
     'console',
     Math.min(
-      chart ? forChart + Math.max(usual - CHART_FROM_CONSOLE, consoleHeight(FEW_ROWS)) : usual,
-      roomBelow(content, belowBars, forChart),
+      chart ? forChart + Math.max(usual - CHART_FROM_CONSOLE, forRows) : usual,
+      forChart + Math.max(forRows, consoleHeight(rowsBelow)),
     ),
     forChart + consoleHeight(SMALLEST.consoleRows),
     belowBars - SMALLEST.mainHeight,
@@ -161,17 +178,14 @@ export function paneSizes(
     console,
     inspector,
     main,
-    chart: chart ? chartHeight(chart, console.size) : 0,
+    chart: chart ? chartHeight(chart, console.size, forChart, forRows) : 0,
   };
 }
 
 /** Returns the most that the console and the chart may take, so that a close-up keeps its height. */
-function roomBelow(content: MainContent | undefined, height: number, forChart: number): number {
-  if (content === undefined || content === 'none') return Infinity;
+function roomBelow(content: MainContent, height: number): number {
   const around = PICTURE_BAR_HEIGHT + (content === 'picture' ? 0 : EXPLANATION_HEIGHT);
-  const rest = height - pictureRooms.full.height - around - forChart;
-  const rows = Math.floor((rest - CONSOLE_FRAME.height) / CONSOLE_CELL.height);
-  return forChart + consoleHeight(Math.max(rows, forChart ? FEW_ROWS : SMALLEST.rowsBelowPicture));
+  return height - pictureRooms.full.height - around;
 }
 
 /** The width at which neither is cramped. */
@@ -183,9 +197,9 @@ export const browserWidthIn = (width: number): number =>
     ? 0
     : clamp(width - pictureRooms.shared.width, SMALLEST.browser, 0.38 * width);
 
-function chartHeight(size: ChartSize, room: number): number {
+function chartHeight(size: ChartSize, room: number, least: number, forRows: number): number {
   if (size === 'folded') return FOLDED_CHART;
   return size === 'large'
-    ? clamp(room - consoleHeight(FEW_ROWS), SMALL_CHART, 320)
-    : clamp(room - consoleHeight(12), SMALL_CHART, 180);
+    ? clamp(room - forRows, least, 320)
+    : clamp(room - consoleHeight(12), least, 180);
 }

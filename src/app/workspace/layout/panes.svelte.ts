@@ -122,6 +122,8 @@ class Panes {
 
   readonly #wishes = $derived({
     chart: this.#chart,
+    hasChartDetails: chartState.hasDetails,
+    hasDiagram: this.hasStepDiagram || this.main === 'diagram',
     content: this.#content,
     hasLongFile: this.#hasLongFile && !this.isPresenting,
     needsBrowser: this.wantsBrowser === true && this.main === 'close-up',

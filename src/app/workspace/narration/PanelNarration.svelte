@@ -11,7 +11,8 @@
 <style>
   .below {
     flex: 1;
-    min-height: 0;
+    /* The heading, and a sentence of four lines. */
+    min-height: min(160px, 27%);
     padding: 10px 12px 8px 20px;
     border-top: 1px solid var(--hairline);
   }

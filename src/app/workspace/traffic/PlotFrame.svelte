@@ -86,7 +86,7 @@
       {#each height > 4.5 * em ? [0, limit / 2, limit] : [0, limit] as value, index (index)}
         {@const y = Math.round(toY(value)) + 0.5}
         <path d="M-3 {y}H{value > 0 ? 0 : width}" />
-        <text x="-5" {y} dy={value > 0 ? '0.35em' : 0} text-anchor="end">
+        <text class:limit={value > 0} x="-5" {y} dy={value > 0 ? '0.35em' : 0} text-anchor="end">
           {value > 0 ? format(value) : 0}
         </text>
       {/each}
@@ -163,6 +163,22 @@
   }
   .flagged .area {
     top: 2.9em;
+  }
+  /* A low chart has its shapes and the counts of failures, and leaves the axes to the details. */
+  @container traffic (height < 60px) {
+    .area {
+      inset: 1.3em 0 1px 6.4em;
+    }
+    .plot .axis-title {
+      inset: auto auto 2px 0;
+      text-align: left;
+      writing-mode: horizontal-tb;
+      rotate: none;
+    }
+    b,
+    text:not(.limit) {
+      visibility: hidden;
+    }
   }
   .area :global(svg) {
     position: absolute;

@@ -299,6 +299,7 @@
     min-height: 0;
     padding: 0 8px;
     border-bottom: 1px solid var(--hairline);
+    container: traffic / size;
   }
   .detailed {
     grid-template-columns: minmax(0, 1fr) min(23em, 36%);
