@@ -51,7 +51,7 @@ it('reports a missing subject, and numbers that do not match', async () => {
         "G19 step "one-more": "deploy/wbe" never exists in the first solution (or waive: {G19 subject one-more: why})",
         "G19 step "one-more": the picture is empty before the action; add an object to "of", or an "outline" to a goal (or waive: {G19 subject one-more: why})",
         "G19 step "one-more": the picture is empty after the action; add an object to "of", or an "outline" to a goal (or waive: {G19 subject one-more: why})",
-        "G19 step "one-more": the moment "deleted" does not happen in the first solution (or waive: {G19 numbers one-more: why})",
+        "G19 step "one-more": the moment "deleted" does not happen in the first solution, or happens before an earlier one of "numbers" (or waive: {G19 numbers one-more: why})",
         "G19 step "one-more": "numbers" has 1, but the numbered list of "done" in en.md has 2 (or waive: {G19 numbers one-more: why})",
         "G19 step "one-more": "numbers" has 1, but the numbered list of "done" in zh-CN.md has 2 (or waive: {G19 numbers one-more: why})",
       ],

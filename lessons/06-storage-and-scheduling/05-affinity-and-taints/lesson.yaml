@@ -99,7 +99,7 @@ steps:
         when: 'deployments.exists(d, d.metadata.name == "web" && !has(d.spec.template.spec.affinity))'
     wait: 25s
   - id: raise-the-priority
-    subject: {show: placement, of: deploy/checkout, path: fit, fields: [requests, priority, verdicts], numbers: [preempted, scheduled, replaced]}
+    subject: {show: placement, of: deploy/checkout, path: fit, fields: [requests, priority, verdicts], numbers: [preempted, replaced, scheduled]}
     setup:
       files: [checkout.yaml]
       run: ['kubectl delete deployment web --ignore-not-found']

@@ -15,13 +15,15 @@ export function flawsOf(picture: Picture, { shapes, fits, arrangement }: Picture
   const ids = shapes.map(({ id }) => id);
   const labels = shapes.filter(({ type }) => type === 'text' || type === 'badge');
   const ends = arrangement.links.flatMap(({ from, to }) => [from, to]);
-  const hasBadge = (moment: string): boolean =>
-    shapes.some(({ type, addedIn }) => type === 'badge' && addedIn === moment);
+  const badgeFlaw = (moment: string): string | [] => {
+    const { length } = shapes.filter(({ type, addedIn }) => type === 'badge' && addedIn === moment);
+    return length === 1 ? [] : `${moment} has ${length === 0 ? 'no badge' : `${length} badges`}`;
+  };
   return [
     ...(fits ? [] : ['too small to read']),
     ...ids.filter((id, index) => ids.indexOf(id) < index).map((id) => `two shapes are ${id}`),
     ...ends.filter((id) => !ids.includes(id)).map((id) => `a link lacks its end ${id}`),
-    ...picture.moments.filter(({ id }) => !hasBadge(id)).map(({ id }) => `${id} has no badge`),
+    ...picture.moments.flatMap(({ id }) => badgeFlaw(id)),
     ...labels.flatMap((a, index) =>
       labels
         .slice(0, index)

@@ -7,6 +7,7 @@ import { placeLinks } from './link-layout.ts';
 import type { Dictionary } from './phrase.ts';
 import type { Arrangement, Group, Picture } from './picture.ts';
 import type { PictureLayout, Shape } from './shapes.ts';
+import { withSingleBadges } from './single-badges.ts';
 import { fonts, type Size } from './text-size.ts';
 import { wrappingsOf } from './wrap.ts';
 
@@ -53,9 +54,10 @@ export function layOutPicture(
     return root === arrangement.root ? placed : place({ ...arrangement, root }, grid);
   }
 
+  const described = arrangements.map((each) => withSingleBadges(each, moments));
   let best: Placed | undefined;
   search: for (const fold of folds)
-    for (const each of arrangements) {
+    for (const each of described) {
       const folded = foldArrangement(each, fold, numbered);
       const placed = fit(fitLanes(folded, room, grid, { margin, smallestScale }));
       if (!best || scaleOf(placed) > scaleOf(best)) best = placed;

@@ -55,6 +55,8 @@ export interface Part {
   readonly tone?: Tone | undefined;
   /** The moment whose number it carries. */
   readonly badge?: string | undefined;
+  /** Set by the layout in place of `badge`, if another part carries that number. */
+  readonly belongsTo?: string | undefined;
   /** A replay hides it before this moment. */
   readonly addedIn?: string | undefined;
   /** A replay draws its frame as an outline from this moment until `addedIn`. */

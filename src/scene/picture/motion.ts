@@ -24,7 +24,9 @@ export function fadeOut(element: Element): void {
 export function tracePaths(svg: SVGSVGElement, moments: readonly string[]): void {
   const paths = select(svg).selectAll<SVGGElement, Shape>('.style-path[data-shape]');
   const links = moments.flatMap((moment) =>
-    paths.filter(({ addedIn, part }) => (addedIn ?? part?.badge) === moment).nodes(),
+    paths
+      .filter(({ addedIn, part }) => (addedIn ?? part?.badge ?? part?.belongsTo) === moment)
+      .nodes(),
   );
   const duration = Math.min(LINK_MS, PATH_MS / links.length);
   for (const [index, link] of links.entries()) {

@@ -33,7 +33,7 @@ const clientPauseMs = 1_000;
 /** Returns a start that excludes what happened at exactly this time, such as a setup's last write. */
 export const justAfter = (at: Ms): Ms => at + timeResolution / 2;
 
-const isByUser = (record: HistoryRecord): boolean =>
+export const isByUser = (record: HistoryRecord): boolean =>
   record.type === 'write'
     ? !!record.by?.command || isLearnerUser(record.user)
     : record.type === 'fault' || record.type === 'power' || record.type === 'cable';

@@ -50,7 +50,7 @@ export interface FormContext {
   readonly selector?: string | undefined;
   readonly user?: string | undefined;
   readonly comparison?: Comparison | undefined;
-  /** The changes since the last action; in a step with `numbers`, since the step began. */
+  /** The changes since the last action; in a step with `numbers`, since its last attempt began. */
   readonly changes: Changes;
   /** The moments that get a number. Without it, all do. */
   readonly numbers?: readonly string[] | undefined;

@@ -1,11 +1,11 @@
 /** Builds the picture of a lesson's step. */
 import { helpLevelIn } from '../../lesson/help-level.ts';
 import { inCluster, type ObservedWorld } from '../observed-world.ts';
-import { justAfter } from './change-log.ts';
+import { type Changes, justAfter } from './change-log.ts';
 import { detachFiles, detachTargets } from './detached-picture.ts';
 import { drawForm, drawsRequests, drawsWholeStep } from './draw-form.ts';
 import type { FormContext } from './form.ts';
-import { lastActionAt } from './last-action.ts';
+import { lastActionAt, retriesIn } from './last-action.ts';
 import { otherObjects } from './other-objects.ts';
 import type { PictureRequest, PictureView } from './picture-view.ts';
 import { readFiles, subjectFiles } from './read-files.ts';
@@ -31,6 +31,9 @@ export async function existingFiles(world: ObservedWorld): Promise<string[]> {
   return found.flatMap((each) => (each.files.some(({ now }) => now) ? each.target.entry : []));
 }
 
+/** Each costs a drawing. */
+const maxRetries = 3;
+
 export async function pictureOfStep(
   whole: ObservedWorld,
   request: PictureRequest,
@@ -49,15 +52,15 @@ export async function pictureOfStep(
     drawsWholeStep(form) || (numbers && changeLog.isCompleteSince(stepStart))
       ? stepStart
       : lastActionAt(world, stepStart, drawsRequests(form, path));
-  const changes = changeLog.since(start, clusterName);
-  const stepChanges = start === stepStart ? changes : changeLog.since(stepStart, clusterName);
+  const recent = changeLog.since(start, clusterName);
+  const stepChanges = start === stepStart ? recent : changeLog.since(stepStart, clusterName);
   const isSolved = step.solvedAt !== undefined;
   const isLater = isSolved || (step.step.prediction !== undefined && !step.isOpen);
   const comparison = subject.rows && { rows: subject.rows, names: lesson.lesson.names };
   const files = isLater || !laterFields.includes('files') ? subject.files : undefined;
   const period = subject.before === undefined ? undefined : lesson.periodOf(subject.before);
   const earlier = period && { from: justAfter(period.from), to: Math.min(period.to, world.now) };
-  const context: FormContext = {
+  const contextOf = (changes: Changes): FormContext => ({
     world,
     observer,
     objects: [
@@ -89,8 +92,22 @@ export async function pictureOfStep(
     hidesCauses:
       !isSolved &&
       (request.hidesCauses ?? helpLevelIn(lesson.lesson, lesson.view) === 'on-request'),
-  };
-  const picture = await drawForm(form, context, numbers);
+  });
+  let context = contextOf(recent);
+  let picture = await drawForm(form, context, numbers, step.solvedAt);
+  // The last attempt has the numbers, if all that is numbered happened again in it.
+  const retries = numbers?.length ? retriesIn(world, recent, step.solvedAt ?? Infinity) : [];
+  for (const retry of retries.slice(0, maxRetries)) {
+    const hasOlder = picture.moments.some(({ at }) => at < retry);
+    if (!hasOlder && picture.moments.length === numbers?.length) break;
+    const since = contextOf(changeLog.since(retry, clusterName));
+    const attempt = await drawForm(form, since, numbers, step.solvedAt);
+    const hasMoment = (id: string): boolean => attempt.moments.some((each) => each.id === id);
+    if (!picture.moments.every(({ id }) => hasMoment(id))) continue;
+    if (!hasOlder && attempt.moments.length === picture.moments.length) continue;
+    [context, picture] = [since, attempt];
+    break;
+  }
   const everywhere = { ...context, world: whole, observer: whole.observer };
   const othersBeside = otherObjects(lesson, step, everywhere);
   const arrangements = picture.arrangements.map((each) =>

@@ -42,7 +42,7 @@ function fieldsOf({ part, owner: nearest }: Shape, { pods, owners }: SceneModel)
 
 function numbersOf(shape: Shape, shapes: readonly Shape[]): number[] {
   if (shape.type === 'badge') return [shape.number];
-  const { badge, addedIn, removedIn } = shape.part;
+  const { belongsTo, badge = belongsTo, addedIn, removedIn } = shape.part;
   const moments = badge === undefined ? [addedIn, removedIn] : [badge];
   return shapes.flatMap((each) =>
     each.type === 'badge' && moments.includes(each.addedIn) ? each.number : [],

@@ -143,7 +143,10 @@ function findWrongNumbers(
   return [
     ...numbers
       .filter((moment) => !after.moments.some(({ id }) => id === moment))
-      .map((moment) => `the moment "${moment}" does not happen in the first solution`),
+      .map(
+        (moment) =>
+          `the moment "${moment}" does not happen in the first solution, or happens before an earlier one of "numbers"`,
+      ),
     ...explanationLengths(source, step.id)
       .filter(([, length]) => length !== numbers.length)
       .map(

@@ -14,6 +14,14 @@
   const isCovered = $derived(
     panes.hasCloseUp && (panes.main === 'browser' || !panes.isShown('main')),
   );
+
+  /** The numbers of the step's picture. They stay while another picture is open. */
+  let numbers = $state.raw<readonly number[]>();
+  $effect(() => {
+    const { view, name, isStale } = shownPicture.closeUp ?? {};
+    if (view && name === undefined && !isStale)
+      numbers = view.picture.moments.map(({ number }) => number);
+  });
 </script>
 
 {#if isCovered}
@@ -26,7 +34,7 @@
 <ol class="moment-list">
   {#each items as spans, index (index)}
     <li
-      data-number={index + 1}
+      data-number={numbers?.includes(index + 1) === false ? undefined : index + 1}
       aria-current={shownPicture.playing === index + 1 ? 'step' : undefined}
       {@attach pointAs({ numbers: [index + 1] })}
     >
@@ -64,5 +72,11 @@
     font-weight: 650;
     line-height: 1.5;
     text-align: center;
+  }
+  /* The picture does not have its moment. */
+  li:not([data-number])::before {
+    content: '•';
+    background: none;
+    color: var(--quiet);
   }
 </style>
