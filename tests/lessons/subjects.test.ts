@@ -87,10 +87,14 @@ describe('a declared subject', () => {
   });
 
   it('has valid examples in the manual', () => {
-    const [, step] = /^```yaml(.*?)^```/ms.exec(readFileSync('lessons/SUBJECTS.md', 'utf8')) ?? [];
-    expect(
-      smallLesson([], { steps: step, solutions: '{first: {add-a-pod: [ls]}}' }).causes,
-    ).toEqual([]);
+    for (const [page, id] of [
+      ['SUBJECTS', 'scale'],
+      ['FORMS', 'add-a-pod'],
+    ]) {
+      const text = readFileSync(`lessons/${page}.md`, 'utf8');
+      const [, steps] = /^```yaml(.*?)^```/ms.exec(text) ?? [];
+      expect(smallLesson([], { steps, solutions: `{first: {${id}: [ls]}}` }).causes).toEqual([]);
+    }
     const recipes =
       readFileSync('docs/lesson-recipes.md', 'utf8').match(/(?<=\| `)\{(of|show):.*\}/g) ?? [];
     expect(recipes.map((subject) => stepOf(`${goals}, subject: ${subject}`).subject?.show)).toEqual(
