@@ -253,14 +253,15 @@ export const usages = {
     flags: { json: true },
   },
   chaos: {
-    usage: 'chaos [--seed N] [--seeds N] [--for 10m] [--world W] [--calm] [--save FILE]',
-    about: `Run random commands and faults, undo the faults, and check that the cluster recovers and no invariant is violated. With --calm, cause no faults. ${versionHelp}`,
+    usage: 'chaos [--seed N] [--seeds N] [--for 10m] [--world W] [--calm] [--holds] [--save FILE]',
+    about: `Run random commands and faults, undo the faults, and check that the cluster recovers and no invariant is violated. With --calm, cause no faults. With --holds, also hold, step and release components. ${versionHelp}`,
     flags: {
       seed: 'a whole number',
       seeds: 'a number',
       for: 'a duration',
       world: 'a world name',
       calm: true,
+      holds: true,
       save: 'a file',
     },
   },

@@ -16,6 +16,7 @@ import type { ClusterState } from '../trace/cluster-state.ts';
 import { recordOf } from '../trace/records.ts';
 import { VisitorLog } from '../trace/visitor-log.ts';
 import type { Input, TimedInput, World } from '../world/index.ts';
+import { releaseInputs } from '../world/inputs/apply-hold.ts';
 import type { Work } from '../lib/work.ts';
 import { ScriptedUser } from '../session/scripted-user.ts';
 
@@ -33,6 +34,8 @@ export interface Visits {
 /** Scripts of the session have higher numbers. */
 const firstLoadRun = -100;
 const sliceMs: Ms = 500;
+/** The time in which components that were held work off their queues, and new Pods start. */
+const afterReleaseMs: Ms = 30 * second;
 /** A remedy's command may wait for a Pod on a new node. */
 const commandTimeoutMs: Ms = 180 * second;
 
@@ -79,6 +82,10 @@ export class ClusterCopy {
     const copy = new ClusterCopy(history, until, run);
     for (; copy.now < until; yield) copy.engine.advance(Math.min(until, copy.now + second));
     copy.unpulled.clear();
+    for (const input of releaseInputs(copy.world.machines)) {
+      copy.enter(input);
+      yield* copy.user.wait(afterReleaseMs);
+    }
     let number = 1;
     while (!copy.user.terminal(terminalName(number)).isAtPrompt) number += 1;
     copy.terminal = terminalName(number);

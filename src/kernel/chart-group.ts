@@ -15,6 +15,8 @@ export interface ChartGroupOptions<M extends AnyStateMachine, Item> {
   readonly keeps: number;
   /** Executes an effect that an instance has emitted. */
   perform(effect: EmittedFrom<M>, item: Item): void;
+  /** Returns the due times of the timers that the owner runs for an instance, by their event's type. */
+  timersOf?(item: Item): readonly (readonly [string, Ms])[];
 }
 
 interface TimerEvent {
@@ -138,7 +140,8 @@ export class ChartInstance<M extends AnyStateMachine, Item> implements ChartPort
 
   /** The due time of each active timer, by its event's type. */
   get due(): ReadonlyMap<string, number> {
-    return new Map([...(this.timers ?? [])].map(([id, handle]) => [id, handle.at]));
+    const own = [...(this.timers ?? [])].map(([id, handle]) => [id, handle.at] as const);
+    return new Map([...own, ...(this.group.options.timersOf?.(this.item) ?? [])]);
   }
 
   /** Processes one event, then performs its effects. Returns false if the state ignores it. */

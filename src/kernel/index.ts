@@ -23,3 +23,10 @@ export { ChartLog, type ChartTransition } from './chart-log.ts';
 export { Actor } from './actor.ts';
 export type { TraceEntry, TraceRecord, TraceSink } from './trace.ts';
 export { historyHash, shardRunLimits, runLockstep } from './lockstep.ts';
+export {
+  type HoldableQueue,
+  type HoldReport,
+  type Holds,
+  maxNamedItems,
+  type QueueContents,
+} from './holds.ts';

@@ -4,6 +4,7 @@ import { RandomStreams } from './random-streams.ts';
 import type { ChartLogs } from './chart-log.ts';
 import type { Choices } from './choices.ts';
 import { RunningHash } from './hash.ts';
+import { Holds } from './holds.ts';
 import { type ScheduledEvent, cancelled } from './queue.ts';
 import type { Shard } from './shard.ts';
 import { type Ms, roundTime } from './time.ts';
@@ -26,6 +27,8 @@ export class Site {
   readonly name: string;
   /** The logs of the statecharts that run outside a group, by the chart's id. */
   readonly chartLogs = new Map<string, ChartLogs>();
+  /** The queues that a person has stopped. */
+  readonly holds: Holds = new Holds(this);
   /** Records random values that users may read and type again: names, addresses, ports. */
   choices: Choices;
   chartInstanceCount = 0;

@@ -13,24 +13,6 @@ export const chartsByComponent: Readonly<Record<string, readonly string[]>> = {
   coredns: ['coredns', 'reflector'],
 };
 
-/** The controller that has objects of a kind as the keys of its work queue. */
-export const controllerByKind: Readonly<Record<string, string>> = {
-  Deployment: 'deployment-controller',
-  ReplicaSet: 'replicaset-controller',
-  ReplicationController: 'replicationcontroller-controller',
-  StatefulSet: 'statefulset-controller',
-  DaemonSet: 'daemonset-controller',
-  Job: 'job-controller',
-  CronJob: 'cronjob-controller',
-  Service: 'endpointslice-controller',
-  PersistentVolumeClaim: 'persistentvolumeclaim-protection-controller',
-  PersistentVolume: 'persistentvolume-protection-controller',
-  PodDisruptionBudget: 'disruption-controller',
-  ResourceQuota: 'resourcequota-controller',
-  Namespace: 'namespace-controller',
-  Node: 'node-lifecycle-controller',
-};
-
 const nodeCharts = [
   'node-lease',
   'pod-worker',

@@ -1,4 +1,4 @@
-import { controllerByKind } from './chart-subjects.ts';
+import { controllerByKind } from '../lib/holds.ts';
 import type { DiagramKind, ObjectName } from './lesson.ts';
 import { resolveKindName } from './goals/resources.ts';
 

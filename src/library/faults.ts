@@ -3,6 +3,7 @@ import type { ScriptWorld } from '../cli/script-world.ts';
 import { explainRefusedFault, isHollowTarget } from '../host/fleet/fleet.ts';
 import { runtimeOf } from '../host/runtime/index.ts';
 import { systemdOf } from '../host/systemd/systemd-manager.ts';
+import type { HoldAction } from '../lib/holds.ts';
 import type { Pod } from '../api/types.gen.ts';
 import type { Fault as WorldFault, World } from '../world/index.ts';
 import {
@@ -35,7 +36,7 @@ const requiredFields: Record<Fault['do'], Readonly<Record<string, Rule>>> = {
   'kill-process': { machine: text, pid: wholeNumber() },
   'kill-pause': { pod: text },
   'kill-container': { pod: text, container: text },
-} satisfies Record<WorldFault['do'], unknown>;
+} satisfies Record<Exclude<WorldFault['do'], HoldAction['do']>, unknown>;
 
 /** Checks a fault's fields, and returns a copy. */
 export function readFault(fault: Fault): Fault {

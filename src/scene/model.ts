@@ -2,6 +2,7 @@
  * The page's copy of the cluster state, kept current by applying the director's updates. It is the
  * scene's only mutable state: everything drawn is a function of it and of the clock.
  */
+import type { HoldView } from '../lib/holds.ts';
 import type {
   CardView,
   Activity,
@@ -177,3 +178,7 @@ export const isChanging = ({ pods, owners }: SceneModel): boolean =>
   [...owners.values()].some(
     ({ kind, wanted, actual }) => !kind.endsWith('Job') && wanted !== actual,
   ) || [...pods.values()].some(({ look }) => /^(pending|pulling|creating|terminating)$/.test(look));
+
+/** Returns the components that a person holds. */
+export const holdsIn = ({ machines }: SceneModel): readonly HoldView[] =>
+  machines.get('laptop')?.holds ?? [];

@@ -9,7 +9,9 @@ export const withoutComponents = (model: SceneModel): SceneModel => ({
       name,
       {
         ...machine,
-        components: machine.components.filter(({ isRunning }) => machine.isOn && !isRunning),
+        components: machine.components.filter(
+          ({ isRunning, isHeld }) => machine.isOn && (!isRunning || isHeld),
+        ),
       },
     ]),
   ),

@@ -1,4 +1,5 @@
 /** The page's view of a machine: its Node, its setup state and its etcd member. */
+import type { HoldView } from '../lib/holds.ts';
 import type { RaftRecord } from '../trace/records.ts';
 import type { KubeadmWaitTarget } from '../trace/setup-records.ts';
 import type { CurrentContext, InCluster } from './cluster-views.ts';
@@ -23,6 +24,8 @@ export interface ComponentView {
   readonly name: string;
   readonly pid: number | undefined;
   readonly isRunning: boolean;
+  /** Set if a person holds it, or one of its controllers. */
+  readonly isHeld?: true;
 }
 
 /** A running container of Docker or Podman, which belongs to no Pod. */
@@ -68,6 +71,8 @@ export interface MachineView extends InCluster {
   readonly raft?: RaftView;
   /** Set for the laptop of a world with several clusters. */
   readonly context?: CurrentContext;
+  /** Set for the laptop while any component is held, wherever that runs. */
+  readonly holds?: readonly HoldView[];
 }
 
 /** A Node of a fleet that has no machine. Its key in the cluster view is that of a machine. */

@@ -14,6 +14,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   setBreakpoints: true,
   scrub: true,
   seek: true,
+  skipTo: true,
   step: true,
   undo: true,
   move: true,

@@ -13,6 +13,9 @@ import {
   recordLessonSetup,
   setUpLesson,
 } from './playback/lesson-setup.ts';
+import { allowsHolds } from '../lib/holds.ts';
+import { maxPlayedMs } from '../session/session-limits.ts';
+import { skipAhead } from './playback/skip-ahead.ts';
 import { advanceToNextSentence } from './playback/next-sentence.ts';
 import { PreparedLesson } from './playback/prepared-lesson.ts';
 import { checkpointsFor } from './playback/replay-checkpoints.ts';
@@ -189,6 +192,32 @@ export class SessionDirector extends DirectorQueries implements Director {
   async seek(at: number): Promise<void> {
     if (this.runner.isStartingIncident) return;
     await this.runner.goTo(Math.max(0, Math.min(at, this.runner.timeline.current.until)));
+  }
+
+  async skipTo(at: number): Promise<void> {
+    const { runner } = this;
+    const { timeline, environment } = runner;
+    if (environment.isForwardOnly || (timeline.lesson && !allowsHolds(timeline.lesson))) return;
+    runner.seeking.resume();
+    const engine = await runner.loadedEngine();
+    if (engine === undefined || !(at > engine.now)) return;
+    const { isPlaying } = runner.player;
+    runner.player.pauseForSeek();
+    engine.halt();
+    await runner.host.advancing;
+    await runner.runSeek(async (isWanted) => {
+      await skipAhead(
+        engine,
+        timeline,
+        Math.min(at, maxPlayedMs),
+        seekSlices(environment, isWanted),
+      );
+      if (!isWanted()) return;
+      runner.player.pacer.reset(engine.observer.narrator.newest);
+      // A breakpoint on the way has paused.
+      if (isPlaying && runner.player.breakpoints.stop === undefined) runner.player.play();
+    });
+    runner.afterAdvance();
   }
 
   async step(direction: 1 | -1): Promise<void> {

@@ -4,6 +4,7 @@
  */
 import type { Descriptions } from '../api/open-api.ts';
 import type { Machine } from '../host/index.ts';
+import { isIgnoredHold } from '../lesson/ignored-hold.ts';
 import type { Lesson, LessonKind } from '../lesson/lesson.ts';
 import { Progress } from '../lesson/progress/progress.ts';
 import { type Ms, type RecordedChoices, type TraceEntry, assert } from '../kernel/index.ts';
@@ -346,7 +347,7 @@ export class InlineEngine implements Engine {
       if (next.at > until || next.at > shard.queue.nextAt) break;
       entered.push(next);
       if (isMove(next)) this.recorder.move(next);
-      else {
+      else if (!isIgnoredHold(next.input, this.lesson?.lesson)) {
         inputMonitor.beforeInput?.(next.at);
         world.enter(next);
       }

@@ -270,6 +270,8 @@ export interface Director {
   scrub(at: number): Promise<void>;
   /** Shows the kept views of a time on the current branch, and resolves when the world is there. */
   seek(at: number): Promise<void>;
+  /** Plays up to a later time at once, as to the end of a timer. Only where components may be held. */
+  skipTo(at: number): Promise<void>;
   /** Moves to the next (or previous) write, and pauses. */
   step(direction: 1 | -1): Promise<void>;
   /** Forks a new branch just before the last input up to `at` or the time that is shown, and pauses there. */

@@ -19,6 +19,7 @@ const kinds = {
   'user actions': { withFaults: false },
   'user actions and faults': { withFaults: true },
   swarm: { withFaults: true, isSwarm: true },
+  holds: { withFaults: true, withHolds: true },
 };
 
 describe.each<[string, keyof typeof kinds, number[]]>([
@@ -26,6 +27,7 @@ describe.each<[string, keyof typeof kinds, number[]]>([
   ['three-nodes', 'user actions', [2]],
   ['three-nodes', 'user actions and faults', [11]],
   ['three-nodes', 'swarm', [1, 5]],
+  ['three-nodes', 'holds', [1]],
   ['ha', 'swarm', [1]],
   ['cloud@latest', 'user actions and faults', [2]],
 ])('%s, %s', (world, kind, seeds) => {

@@ -1,4 +1,5 @@
 /** Describes the open lesson, incident or task to the workspace. */
+import { allowsHolds } from '../../lib/holds.ts';
 import { incidentPhase, parseTaskName, plainText } from '../../worker/for-lessons.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { lessonInAddress } from '../route/address.ts';
@@ -62,6 +63,9 @@ export const lessonGuide: Guide = {
   },
   get isDemonstrating() {
     return world.lesson?.isShown === true;
+  },
+  get allowsHolds() {
+    return world.lessonId === undefined || allowsHolds(lesson.module?.lesson ?? {});
   },
   get restrictsCommands() {
     return world.lesson?.isRestricted === true;

@@ -307,6 +307,7 @@ class ShownWorld {
     this.seek(at);
     this.#report(this.#whenReady((director) => director.play()));
   };
+  skipTo = (at: number): void => this.#report(this.#whenReady((director) => director.skipTo(at)));
   step = (direction: 1 | -1): void =>
     this.#report(this.#whenReady((director) => director.step(direction)));
 

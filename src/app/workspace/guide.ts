@@ -47,6 +47,8 @@ export interface Guide {
   readonly guessHeight?: number;
   /** Whether a solution is being shown, whose inputs and files are not the user's. */
   readonly isDemonstrating?: boolean;
+  /** Whether the user may hold components, and skip to the end of a timer. */
+  readonly allowsHolds?: boolean;
   /** Whether the director may refuse a command. */
   readonly restrictsCommands?: boolean;
   /** The targets to which the task sends visitors. The user can then only stop those of others. */
@@ -80,6 +82,7 @@ export interface Guide {
 }
 
 export const guide = new Slot<Guide>({
+  allowsHolds: true,
   visitors: [],
   helpLevel: 'automatic',
   causes: [],

@@ -18,7 +18,16 @@ export async function run(args: ParsedArguments): Promise<number> {
   const { definition, seed } = worldOf(args);
   announceWorld({ definition, seed });
   const withFaults = args.flags['calm'] !== true;
-  const options = { definition, seed, epoch: defaultEpoch, forMs, withFaults, isSwarm: true };
+  const withHolds = args.flags['holds'] === true;
+  const options = {
+    definition,
+    seed,
+    epoch: defaultEpoch,
+    forMs,
+    withFaults,
+    withHolds,
+    isSwarm: true,
+  };
   if (textFlag(args, 'seeds') !== undefined) return sweep(args, options);
   const calmAt = definition.openAt + (definition.isCloud ? cloudSetUpMs : 0) + forMs;
   const { violations, hash, session, unsettled, world } = runChaos({

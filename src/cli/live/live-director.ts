@@ -155,6 +155,9 @@ export class LiveDirector implements Director {
     if (direction === -1 && newest !== undefined) await this.goBack(newest.at - timeResolution);
   }
 
+  /** A served world keeps real time. */
+  async skipTo(): Promise<void> {}
+
   async undo(): Promise<undefined> {
     throw new Error('undo is not available in a served cluster');
   }

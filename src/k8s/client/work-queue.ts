@@ -6,6 +6,9 @@
 import {
   ChartGroup,
   type ChartInstance,
+  type HoldableQueue,
+  maxNamedItems,
+  type QueueContents,
   type Site,
   type TimerHandle,
   assert,
@@ -34,7 +37,7 @@ export interface WorkQueueOptions {
 
 type Key = ChartInstance<typeof keyMachine, string>;
 
-export class WorkQueue {
+export class WorkQueue implements HoldableQueue {
   private readonly site: Site;
   private readonly address: number;
   private readonly options: WorkQueueOptions;
@@ -57,7 +60,12 @@ export class WorkQueue {
       subject: `controller ${options.name}`,
       keeps: 64,
       perform: (effect, key) => this.perform(effect, key),
+      timersOf: (key) => {
+        const timer = this.due.get(key);
+        return timer === undefined ? [] : [['due', timer.at]];
+      },
     });
+    site.holds.attach(options.name, this);
   }
 
   /** The number of keys that wait for a worker, excluding delayed keys. */
@@ -131,8 +139,25 @@ export class WorkQueue {
   shutDown(): void {
     this.isShutDown = true;
     this.waiting.length = 0;
+    this.site.holds.detach(this.options.name, this);
     this.group.stop();
     this.site.unregister(this.address);
+  }
+
+  contents(): QueueContents {
+    return { size: this.size, items: this.waiting.slice(0, maxNamedItems) };
+  }
+
+  takeOne(): string | undefined {
+    const key = this.busyWorkers < this.options.workers ? this.waiting.shift() : undefined;
+    if (key === undefined) return undefined;
+    this.busyWorkers += 1;
+    this.chartOf(key).send({ type: 'get', isReady: this.isReady(key) });
+    return key;
+  }
+
+  release(): void {
+    this.pump();
   }
 
   /** Called by the kernel only. */
@@ -146,12 +171,8 @@ export class WorkQueue {
       return;
     }
     this.isPumping = false;
-    while (this.busyWorkers < this.options.workers) {
-      const key = this.waiting.shift();
-      if (key === undefined) return;
-      this.busyWorkers += 1;
-      this.chartOf(key).send({ type: 'get', isReady: this.isReady(key) });
-    }
+    if (this.site.holds.has(this.options.name)) return;
+    while (this.takeOne() !== undefined);
   }
 
   private isReady(key: string): boolean {
@@ -172,6 +193,8 @@ export class WorkQueue {
   }
 
   private pump(): void {
+    const { holds } = this.site;
+    if (holds.has(this.options.name)) return holds.noteChange(this.options.name);
     if (this.isPumping || this.isShutDown || this.waiting.length === 0) return;
     if (this.busyWorkers >= this.options.workers) return;
     this.isPumping = true;

@@ -48,6 +48,7 @@ import { hostIpOf, type NodeStatusInputs, nodeLabels } from './node-status.ts';
 import { ObjectReader } from './object-reader.ts';
 import { type PendingResize, resizeProblem, memoryUsageProblem } from './resize.ts';
 import { type Eviction, PodWorker } from './pod-worker.ts';
+import { PodQueue } from './pod-queue.ts';
 import { reportPodSettings } from './pod-settings.ts';
 import { type ProbeFailure, ProbeManager } from './prober.ts';
 import { watchSystemOoms } from './oom-watcher.ts';
@@ -67,6 +68,7 @@ export class Kubelet {
   readonly config: KubeletConfig;
   readonly runtime: ContainerRuntime;
   readonly timers: DaemonTimers;
+  readonly queue: PodQueue;
   readonly images: ImageManager;
   readonly restartBackOff: BackOff;
   readonly probes: ProbeManager;
@@ -104,6 +106,7 @@ export class Kubelet {
     assert(runtime, `${process.machine.name} has a container runtime`);
     this.runtime = runtime;
     this.timers = new DaemonTimers(process);
+    this.queue = new PodQueue(this.machine.site);
     this.images = new ImageManager(runtime, config.maxParallelImagePulls, config.version);
     this.restartBackOff = new BackOff(config.maxRestartBackOffMs);
     this.health = new RuntimeHealth(this);
@@ -137,6 +140,7 @@ export class Kubelet {
     const { runtime, config } = this;
     this.log('I', 'server.go:530', `"Kubelet version" kubeletVersion="${config.version}"`);
     this.log('I', 'kubelet.go:2446', '"Starting kubelet main sync loop"');
+    this.queue.start();
     this.stops.push(runtime.onChange((uid) => this.onContainerChange(uid)));
     this.stops.push(
       runtime.onUp(() => this.onRuntimeStateChange()),
@@ -179,6 +183,7 @@ export class Kubelet {
 
   /** Stops the kubelet's work when its process ends. Pods keep running. */
   stop(): void {
+    this.queue.stop();
     for (const stop of this.stops) stop();
     for (const worker of this.workers.values()) worker.stop();
     for (const task of this.tasks) task.cancel();

@@ -12,6 +12,7 @@ import { timing } from './config.ts';
 import { events } from './events.ts';
 import { hostIpOf } from './node-status.ts';
 import { podWorkerChart, type podWorkerMachine, type PodWorkerEffect } from './pod-worker-chart.ts';
+import type { PodQueue } from './pod-queue.ts';
 import type { ProbeManager } from './prober.ts';
 import { hasResourceChange, type PendingResize, withResourcesOf } from './resize.ts';
 import type { RuntimeHealth } from './runtime-health.ts';
@@ -41,6 +42,7 @@ type SyncResult = { readonly again: number } | 'finished';
 const noVolumes: ReadonlyMap<string, MountedVolume> = new Map<string, MountedVolume>();
 
 interface WorkerContext extends SyncContext {
+  readonly queue: PodQueue;
   readonly probes: ProbeManager;
   readonly statuses: StatusManager;
   readonly health: RuntimeHealth;
@@ -73,6 +75,8 @@ export class PodWorker {
   private graceSeconds: number | undefined;
   /** The DisruptionTarget condition of a Pod that was evicted for node pressure. */
   private disruption: PodCondition | undefined;
+  /** Whether the last sync succeeded, and nothing has changed since. */
+  private isNextSyncPeriodic = false;
   private mountDelay = 500;
 
   constructor(kubelet: WorkerContext, pod: Pod, isStatic: boolean, eviction: Eviction | undefined) {
@@ -111,7 +115,7 @@ export class PodWorker {
     this.kubelet.probes.inherit(this.pod);
     const isOver = this.pod.metadata.deletionTimestamp !== undefined || this.eviction !== undefined;
     if (isOver) this.terminate();
-    else this.actor.send({ type: 'begin' });
+    else this.kubelet.queue.run(this, () => this.actor.send({ type: 'begin' }));
   }
 
   get uid(): string {
@@ -140,7 +144,10 @@ export class PodWorker {
 
   /** Triggers a sync because the Pod's containers, probes or spec changed. */
   update(): void {
-    if (!this.isTerminating) this.actor.send({ type: 'update' });
+    // The first sync sees every change before it.
+    if (this.isTerminating || this.actor.value === 'new') return;
+    this.isNextSyncPeriodic = false;
+    this.kubelet.queue.notify(this, () => this.actor.send({ type: 'update' }));
   }
 
   /** Accepts a new version of the Pod from its source. */
@@ -278,18 +285,22 @@ export class PodWorker {
   private readonly perform = (effect: PodWorkerEffect): void => {
     switch (effect.type) {
       case 'sync':
-        this.kubelet.run(this.sync(), (outcome) => this.synced(outcome), this.trackTask);
-        return;
+        return this.kubelet.queue.run(
+          this,
+          () => this.kubelet.run(this.sync(), (outcome) => this.synced(outcome), this.trackTask),
+          this.isNextSyncPeriodic,
+        );
       case 'cancelSync':
         this.cancelTasks();
         return;
       case 'stopContainers':
-        this.kubelet.run(
-          this.stopContainers(),
-          () => this.actor.send({ type: 'stopped' }),
-          this.trackTask,
+        return this.kubelet.queue.run(this, () =>
+          this.kubelet.run(
+            this.stopContainers(),
+            () => this.actor.send({ type: 'stopped' }),
+            this.trackTask,
+          ),
         );
-        return;
       case 'cleanUp':
         this.kubelet.run(
           this.cleanUp(),
@@ -312,11 +323,13 @@ export class PodWorker {
   }
 
   private cancelTasks(): void {
+    this.kubelet.queue.remove(this);
     this.task?.cancel();
     for (const task of this.work.tasks.splice(0)) task.cancel();
   }
 
   private *sync(): Coroutine<SyncResult> {
+    this.isNextSyncPeriodic = false;
     if (this.pendingResize !== undefined) this.allocate();
     const { kubelet, pod, work } = this;
     const random = kubelet.machine.site.randomFor('Pod sync', this.uid);
@@ -350,6 +363,7 @@ export class PodWorker {
     }
     const again = work.hasLiveVolumes ? random.jitter(timing.resyncInterval, 0.5) : Infinity;
     const retry = this.pendingResize === undefined ? Infinity : timing.resyncInterval;
+    this.isNextSyncPeriodic = again < Math.min(left, retry) && !this.actor.context.isDirty;
     return { again: Math.min(again, left, retry) };
   }
 

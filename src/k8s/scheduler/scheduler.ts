@@ -7,6 +7,8 @@ import { keyOf } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Node, Pod, PodCondition } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
+import type { HoldableQueue } from '../../kernel/index.ts';
+import { schedulerComponent } from '../../lib/holds.ts';
 import type { Process } from '../../host/index.ts';
 import {
   type ApiClient,
@@ -84,6 +86,8 @@ export class Scheduler {
   private readonly address: number;
   /** The decision of each Pod that is in a scheduling or binding cycle. */
   private readonly decisions = new Map<QueuedPodInfo, SchedulingDecision>();
+  /** Its name in a hold. A second scheduler has that of its first profile. */
+  private readonly holdName: string;
   private isLeading = false;
   private isArmed = false;
   private nextStart = 0;
@@ -103,8 +107,11 @@ export class Scheduler {
         component,
         new EventRecorder(events, { component, instance: machine.name }),
       );
+    const [firstName = ''] = this.recorders.keys();
+    this.holdName = this.recorders.has(defaultSchedulerName) ? schedulerComponent : firstName;
     this.queue = new SchedulingQueue(site, {
       wake: () => this.scheduleCycle(),
+      dropped: () => site.holds.noteChange(this.holdName),
       perform: (effect, pod) => this.perform(effect, pod),
     });
     this.process.onExit(() => this.queue.stop());
@@ -116,6 +123,14 @@ export class Scheduler {
   /** Starts scheduling, once this replica is the leader. */
   run(): void {
     this.isLeading = true;
+    const { holds } = this.process.site;
+    const holdable: HoldableQueue = {
+      contents: () => this.queue.contents(),
+      takeOne: () => (this.informers.hasSynced ? this.queue.scheduleNext() : undefined),
+      release: () => this.scheduleCycle(),
+    };
+    holds.attach(this.holdName, holdable);
+    this.process.onExit(() => holds.detach(this.holdName, holdable));
     this.informers.whenSynced(() => this.scheduleCycle());
   }
 
@@ -123,11 +138,13 @@ export class Scheduler {
   receive(): void {
     this.isArmed = false;
     if (!this.isLeading || !this.informers.hasSynced) return;
-    this.queue.scheduleNext();
+    if (!this.process.site.holds.has(this.holdName)) this.queue.scheduleNext();
     this.scheduleCycle();
   }
 
   private scheduleCycle(): void {
+    const { holds } = this.process.site;
+    if (holds.has(this.holdName)) return holds.noteChange(this.holdName);
     if (this.isArmed || !this.isLeading || !this.queue.hasActivePods) return;
     this.isArmed = true;
     this.process.site.after(cycleMs, this.address, {});

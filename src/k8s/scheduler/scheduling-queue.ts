@@ -4,7 +4,13 @@
  */
 import { keyOf } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { ChartGroup, type ChartInstance, type Site } from '../../kernel/index.ts';
+import {
+  ChartGroup,
+  type ChartInstance,
+  maxNamedItems,
+  type QueueContents,
+  type Site,
+} from '../../kernel/index.ts';
 import { podInfo, type PodInfo } from './node-info.ts';
 import type { ClusterChange } from './plugin.ts';
 import {
@@ -34,6 +40,8 @@ export class QueuedPodInfo {
 export interface QueueConsumer {
   /** Called when a Pod enters the active queue. */
   wake(): void;
+  /** Called when a Pod leaves the active queue without having been taken. */
+  dropped(): void;
   perform(effect: CycleEffect, pod: QueuedPodInfo): void;
 }
 
@@ -93,9 +101,17 @@ export class SchedulingQueue {
     this.counts.remove(key);
   }
 
-  /** Starts a scheduling cycle for the first active Pod. */
-  scheduleNext(): void {
-    popFirst(this.active)?.chart.send({ type: 'pop' });
+  /** Starts a scheduling cycle for the first active Pod, and returns its key. */
+  scheduleNext(): string | undefined {
+    const first = popFirst(this.active);
+    first?.chart.send({ type: 'pop' });
+    return first?.info.key;
+  }
+
+  /** Returns the active Pods. */
+  contents(): QueueContents {
+    const items = firstOf(this.active, maxNamedItems).map(({ info }) => info.key);
+    return { size: this.active.length, items };
   }
 
   /** Requeues the unschedulable Pods that a cluster change may help. */
@@ -124,7 +140,7 @@ export class SchedulingQueue {
         return this.consumer.wake();
       case 'dequeue':
         for (const other of this.active.splice(0)) if (other !== pod) push(this.active, other);
-        return;
+        return this.consumer.dropped();
       case 'park':
         this.unschedulable.add(pod);
         this.counts.add(pod.info.key, pod.info.pod);
@@ -168,6 +184,21 @@ function push(heap: QueuedPodInfo[], item: QueuedPodInfo): void {
     at = parent;
   }
   heap[at] = item;
+}
+
+/** Returns the first items of a heap in order, without reading the rest. */
+function firstOf(heap: readonly QueuedPodInfo[], count: number): QueuedPodInfo[] {
+  const itemAt = (index: number): QueuedPodInfo => heap[index] as QueuedPodInfo;
+  const first: QueuedPodInfo[] = [];
+  const candidates = new Set([0]);
+  while (first.length < Math.min(count, heap.length)) {
+    const best = [...candidates].reduce((a, b) => (isBefore(itemAt(b), itemAt(a)) ? b : a));
+    first.push(itemAt(best));
+    candidates.delete(best);
+    for (const child of [2 * best + 1, 2 * best + 2])
+      if (child < heap.length) candidates.add(child);
+  }
+  return first;
 }
 
 function popFirst(heap: QueuedPodInfo[]): QueuedPodInfo | undefined {

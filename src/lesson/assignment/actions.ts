@@ -222,6 +222,7 @@ class ActionRecorder {
   }
 
   private repeatFault(fault: Fault): Draft['repeat'] {
+    if ('component' in fault) return 'unsupported';
     if (!faultForms.some((form) => form.startsWith(`${fault.do} `))) return 'unsupported';
     if (!('pod' in fault)) return [{ fault: fault as Record<string, string> }];
     if (generatedPods(this.cluster).has(fault.pod)) return 'generated-name';

@@ -24,6 +24,7 @@ import { clusterNamesOf, suggestWorldNames, worldByName } from '../../world/defi
 import { isWatchablePath } from '../../trace/watch-records.ts';
 import { argumentProblems } from './arguments.ts';
 import { FieldChecker } from './fields.ts';
+import { checkHolds } from './holds.ts';
 import { checkHollowFaults } from './hollow-faults.ts';
 import { partProblem } from './partial-objects.ts';
 import { releaseOfWorld, withoutVersion } from '../../lib/kubernetes/world-name.ts';
@@ -53,6 +54,7 @@ export function checkExpressions(source: CheckedSource, problems: Problems): voi
   const machines = machinesOf(source, problems);
   const { proofs } = source;
   if (proofs) {
+    checkHolds({ ...source, proofs }, problems);
     checkHollowFaults({ ...source, proofs }, problems);
     checkVisitors({ ...source, proofs }, problems);
   }

@@ -17,6 +17,7 @@ import { defaultEpoch } from '../../world/definition.ts';
 import { busyUntil, isHeartbeat, quietMs } from './settled.ts';
 import { isForLessons, startRecording, type StepResult, type Recording } from './recording.ts';
 import { type Leftovers, leftoverStartMs } from './leftovers.ts';
+import { withoutIgnoredHolds } from '../ignored-hold.ts';
 import { LessonEvaluator } from './lesson-evaluator.ts';
 import {
   answerMove,
@@ -117,7 +118,7 @@ export class Learner {
     for (const { files } of this.world.machines.values()) {
       files.watch((path) => (this.isSystemTouched ||= systemPath.test(path)));
     }
-    if (typeof start !== 'number') this.replay(start);
+    if (typeof start !== 'number') this.replay(withoutIgnoredHolds(start, lesson));
   }
 
   get world(): World {

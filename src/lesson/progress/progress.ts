@@ -2,6 +2,7 @@
  * Computes a learner's progress as a fold over the trace entries and the learner's moves. It never
  * changes the world, so a lesson can be rewound, forked and replayed like any session.
  */
+import { isIgnoredHold } from '../ignored-hold.ts';
 import { wholeSession } from '../../lib/traffic/count-period.ts';
 import type { CountPeriod } from '../../lib/traffic/visitors.ts';
 import { parseIncidentId } from '../../lib/incident-name.ts';
@@ -417,6 +418,7 @@ export class Progress {
 
   /** Whether the current step accepts a learner's input. Lines have `forbiddenCommandIn`. */
   allows(input: Input): boolean {
+    if (isIgnoredHold(input, this.lesson)) return false;
     if (input.type !== 'visitors')
       return input.type !== 'stand-ins' && input.type !== 'assumptions';
     return allowsVisitors(input, this.lesson, this.steps.at(-1)?.step.id);

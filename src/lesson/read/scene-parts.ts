@@ -1,6 +1,7 @@
 /** Parses a step's camera cues, diagram and scripted faults. */
 import { reconcilers } from '../../k8s/controllers/list.ts';
-import { chartsByComponent, chartsOfSubject, controllerByKind } from '../chart-subjects.ts';
+import { controllerByKind } from '../../lib/holds.ts';
+import { chartsByComponent, chartsOfSubject } from '../chart-subjects.ts';
 import { diagramSubjects, parseSubject } from '../diagram-subjects.ts';
 import type { Cue, CueFocus, DiagramKind, ScriptedFault, StepDiagram } from '../lesson.ts';
 import { parseTarget } from '../subject/target.ts';

@@ -1,6 +1,7 @@
 /** Tests a step's goals on a copy of the learner's cluster, each after the actions of its `trial`. */
 import type { Ms } from '../../kernel/index.ts';
 import type { TrialMove } from '../../session/session-file.ts';
+import { releaseInputs } from '../../world/inputs/apply-hold.ts';
 import type { Learner } from '../check/learner.ts';
 import type { Goal, Lesson, Step } from '../lesson.ts';
 import { allStepsOf } from '../results/editions.ts';
@@ -34,6 +35,7 @@ export function runTrials(
     setup: { apply: [] },
     steps,
   });
+  for (const input of releaseInputs(copy.world.machines)) copy.enter(input, 1);
   copy.settle(limitMs);
   const met: string[] = [];
   for (const { id: step, goals } of steps) {

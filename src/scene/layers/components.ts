@@ -15,7 +15,7 @@ function drawComponent(g: SVGGElement, { box, shape, label, component }: Compone
   setAttrs(g, {
     transform: `translate(${round(box.x)},${round(box.y)})`,
     'data-shape': shape,
-    'data-state': component.isRunning ? 'running' : 'stopped',
+    'data-state': component.isRunning ? (component.isHeld ? 'held' : 'running') : 'stopped',
   });
   const [width, height, rx] = [round(box.width), round(box.height), RADIUS[shape]];
   setAttrs(childOf(g, 'rect', 'body'), { width, height, rx });
@@ -24,6 +24,9 @@ function drawComponent(g: SVGGElement, { box, shape, label, component }: Compone
     cy: height / 2,
     r: label === '' ? 2.5 : 0,
   });
+  // A pause sign on the upper right corner.
+  const sign = childOf(g, 'path', 'held');
+  setAttrs(sign, { d: component.isHeld ? `M${width - 9} -5v10m5 0v-10` : '' });
   const text = childOf(g, 'text', 'label');
   setAttrs(text, { x: round(width / 2), y: round(height / 2 + 4) });
   setText(text, label);

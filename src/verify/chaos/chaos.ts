@@ -35,6 +35,7 @@ import {
 import { cloudActions, cloudRepairSteps, cloudSetUpMs, cloudSetUpSteps } from './cloud.ts';
 import { faultActions, repairSteps } from './faults.ts';
 import { federationActions, federationRepairSteps } from './federation.ts';
+import { holdAction, releaseStep } from './holds.ts';
 import { hollowActions, hollowRepairSteps } from './hollow-nodes.ts';
 import { outageActions, cleanUpOutages } from './outages.ts';
 import { quorumFaults, quorumRepairSteps } from './quorum.ts';
@@ -57,6 +58,8 @@ export interface ChaosOptions {
   readonly calmMs?: Ms;
   /** If false, there are only user actions. */
   readonly withFaults?: boolean;
+  /** If true, components are also held, stepped and released. */
+  readonly withHolds?: boolean;
   /**
    * Draws a random subset of all actions and faults for each seed, so that rare combinations occur
    * in some run (Groce et al., "Swarm Testing", 2012).
@@ -122,6 +125,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   const triesQuorum =
     contexts.some((one) => controlPlanes(one).length > 1) && options.withFaults !== false;
   const choice = [...enabledActions(options, random), ...(triesQuorum ? quorumFaults : [])];
+  if (options.withHolds) choice.push(holdAction);
   const { fleet } = definition;
   if (fleet) choice.push(...hollowActions(fleet, options.withFaults !== false));
   if (definition.isCloud) choice.push(...cloudActions(options.withFaults !== false));
@@ -156,6 +160,7 @@ export function runChaos(options: ChaosOptions): ChaosReport {
   pending = [];
   for (const one of contexts)
     enter([...repairSteps(one), ...(options.isSwarm === true ? cleanUpOutages(one) : [])]);
+  if (options.withHolds) enter([releaseStep]);
   enter(federation.flatMap(federationRepairSteps));
   if (fleet) enter(hollowRepairSteps(fleet));
   if (definition.isCloud) enter(contexts.flatMap(cloudRepairSteps));

@@ -2,6 +2,7 @@
 import type { ObservedWorld } from '../observed-world.ts';
 import { isInfrastructureNamespace } from '../reference-views.ts';
 import { autoscalerRules } from './autoscaler/rules.ts';
+import { holdRules } from './cluster/holds.ts';
 import { clusterRules } from './cluster/rules.ts';
 import type { ChainLink, Diagnosis, RootCause } from './diagnosis.ts';
 import { Examination } from './examination.ts';
@@ -9,8 +10,8 @@ import { withTarget } from './kubectl-target.ts';
 import { networkRules } from './network/rules.ts';
 import { workloadRules } from './workloads/rules.ts';
 
-/** A dead node explains more than its Pods' own state does, so the cluster's rules come first. */
-const rules = [clusterRules, networkRules, workloadRules, autoscalerRules];
+/** A hold or a dead node explains more than a Pod's own state does, so their rules come first. */
+const rules = [holdRules, clusterRules, networkRules, workloadRules, autoscalerRules];
 /** An object counts as new for this many simulated ms. */
 const newMs = 4_000;
 /** At most this many of the objects that a cause affects keep a chain of their own. */
@@ -61,7 +62,7 @@ function causeId(
   return JSON.stringify([
     observer.clusterName,
     place,
-    cause.is,
+    cause.is === 'componentHeld' ? cause.component : cause.is,
     reference?.to?.kind,
     reference?.wanted,
   ]);

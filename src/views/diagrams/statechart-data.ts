@@ -89,6 +89,8 @@ export interface StatechartData extends ChartCounts {
   /** The controllers to choose from, busiest first. Empty unless there is a choice. */
   readonly controllers: readonly string[];
   readonly controller: string | undefined;
+  /** The component that a hold must name to stop this chart, if it shows one queue. */
+  readonly component: string | undefined;
   /** The instances that moved last, with the newest first. */
   readonly instances: readonly ChartInstanceView[];
   /** The number of instances that are not listed. */

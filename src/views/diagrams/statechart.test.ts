@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { controllerByKind } from '../../lesson/chart-subjects.ts';
+import { controllerByKind } from '../../lib/holds.ts';
 import type { ChartChoice, StatechartData } from '../views.ts';
 import { DirectorHarness } from '../../worker/testing.ts';
 import { queryDiagram } from './query.ts';

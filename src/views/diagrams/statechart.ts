@@ -1,4 +1,5 @@
 /** Builds the diagram of a statechart. The machines report its instances: see `statechart/reader.ts`. */
+import { kubeletComponent, schedulerComponent } from '../../lib/holds.ts';
 import { charts } from '../../world/chart-list.ts';
 import type { DiagramBuilder, DiagramSource } from './builder.ts';
 import type {
@@ -64,6 +65,7 @@ async function buildStatechart(
     shape,
     controllers,
     controller,
+    component: componentOf(scope, source),
     counts: sumByKey(
       readings.flatMap(({ counts }) => Object.entries(counts)).filter(([state]) => isActive(state)),
     ),
@@ -79,6 +81,16 @@ async function buildStatechart(
     omitted: readings.reduce((sum, { total }) => sum + total, 0) - instances.length,
     focus: (instances.find(({ id }) => id === choice.instance) ?? instances[0])?.id,
   };
+}
+
+function componentOf(
+  { chart, site, subjects }: ChartScope,
+  { observer }: DiagramSource,
+): string | undefined {
+  if (chart === 'scheduler-pod') return schedulerComponent;
+  if (chart === 'work-queue-key') return subjects?.[0]?.replace('controller ', '');
+  const machine = chart === 'pod-worker' ? observer.definition.machines[site ?? -1] : undefined;
+  return machine && kubeletComponent(machine.name);
 }
 
 const movedAt = ({ steps }: ChartInstanceView): number => steps.at(-1)?.at ?? 0;

@@ -2,7 +2,7 @@
 import { podRequests } from '../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
-import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { HoldReport, Ms, TraceEntry } from '../../kernel/index.ts';
 import type {
   CableRecord,
   DaemonRecord,
@@ -13,6 +13,7 @@ import type {
 import type { UnitRecord } from '../../trace/setup-records.ts';
 import { isNode, type WorldDefinition } from '../../world/definition.ts';
 import type { CurrentContext, FlightEndpoint, MachineView, ViewUpdate } from '../views.ts';
+import { HoldObserver } from './holds.ts';
 import { HollowNodeObserver, isHollow } from './hollow-nodes.ts';
 import {
   type MachineFacts,
@@ -41,6 +42,7 @@ export class MachineObserver {
   readonly hollow: HollowNodeObserver | undefined;
   /** Set only in the world `cloud`. */
   readonly provider: ProviderObserver | undefined;
+  readonly holds = new HoldObserver();
   private readonly described: WorldDefinition['machines'];
   /** The machines that exist, in the order of the world's definition. */
   private readonly machines = new Map<string, MachineFacts>();
@@ -205,6 +207,12 @@ export class MachineObserver {
     return this.podsOn(machine);
   }
 
+  hold(at: Ms, report: HoldReport, cluster: string | undefined): void {
+    this.holds.take(at, report, cluster);
+    for (const name of [report.machine, 'laptop'])
+      if (this.machines.has(name)) this.changed.add(name);
+  }
+
   cable({ machine, isCut }: CableRecord): void {
     const facts = this.machines.get(machine);
     if (facts === undefined) return;
@@ -244,7 +252,7 @@ export class MachineObserver {
   /** Returns undefined if the machine does not exist. */
   viewOf(name: string): MachineView | undefined {
     const facts = this.machines.get(name);
-    return facts && machineView(facts, this.nodes.get(name), this.provider);
+    return facts && this.holds.addTo(machineView(facts, this.nodes.get(name), this.provider));
   }
 
   reportChangesTo(changes: ViewChanges | undefined): void {

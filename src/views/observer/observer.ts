@@ -10,11 +10,12 @@ import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import type { VerdictReport, Verdicts } from '../../k8s/client/verdict.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
-import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { HoldReport, Ms, TraceEntry } from '../../kernel/index.ts';
 import type {
   ProgramExceptionReport,
   ProgramSourceReport,
 } from '../../lib/formats/node-exception.ts';
+import type { HoldView } from '../../lib/holds.ts';
 import type { CountPeriod } from '../../lib/traffic/visitors.ts';
 import { assumptionsOf } from '../../trace/assumptions.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
@@ -71,6 +72,7 @@ type ObservedRecord =
   | AssumptionsReport
   | ListeningReport
   | VerdictReport
+  | HoldReport
   | {
       readonly type: 'decision';
       readonly pod: string;
@@ -165,6 +167,11 @@ export class Observer {
   /** The descriptions of the machines that exist. */
   get descriptions(): WorldDefinition['machines'] {
     return [...this.machines.values()].map(({ description }) => description);
+  }
+
+  /** The components that a person holds. */
+  get holds(): readonly HoldView[] {
+    return this.machineObserver.holds.inCluster(this.clusterName);
   }
 
   /** Every object that etcd holds, by uid. */
@@ -295,6 +302,8 @@ export class Observer {
         return this.machineObserver.disk(entry.at, record);
       case 'hollow-power':
         return this.hollow?.power(record);
+      case 'hold':
+        return this.machineObserver.hold(entry.at, record, cluster);
       case 'cable':
         return this.machineObserver.cable(record);
       case 'terminal':

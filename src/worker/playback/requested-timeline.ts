@@ -5,6 +5,7 @@ import { defaultWorld } from '../../lib/kubernetes/world-name.ts';
 import { type WorldDefinition, worldByName } from '../../world/index.ts';
 import type { OpenRequest, SessionDifference, SessionProblem, SessionFile } from '../protocol.ts';
 import { Timeline } from './timeline.ts';
+import { withoutIgnoredHolds } from '../../lesson/ignored-hold.ts';
 import { bookOfLesson } from '../../lesson/lesson-world.ts';
 
 export interface RequestedTimeline {
@@ -26,7 +27,7 @@ export function requestedTimeline(request: OpenRequest): RequestedTimeline | Ses
   const definition = worldByName(name);
   if (definition === undefined) return unknownWorld(name);
   const timeline = saved
-    ? Timeline.fromSession(saved)
+    ? Timeline.fromSession(withoutIgnoredHolds(saved, lesson))
     : Timeline.fresh(definition.name, seed, definition.openAt);
   timeline.lesson = lesson;
   if (saved === undefined && lesson !== undefined)

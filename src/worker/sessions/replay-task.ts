@@ -6,6 +6,7 @@ import { TaskJudge } from '../../lesson/exam/judge.ts';
 import { HeadlessEngine } from '../../session/headless-engine.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { World } from '../../world/index.ts';
+import { withoutIgnoredHolds } from '../../lesson/ignored-hold.ts';
 import { type MigratedSession, migrateSession } from './migrate-session.ts';
 import { revisionOf } from '../../lib/corrections.ts';
 
@@ -36,7 +37,8 @@ export function replayTask<Listener extends ReplayListener>(
   listen: () => Listener,
 ): MigratedSession<HeadlessEngine & { judge: TaskJudge; listener: Listener }> {
   const { at: begunAt = 0, edition } = beginningOf(session, task) ?? {};
-  const replayed = migrateSession(session, (history) => {
+  const marked = withoutIgnoredHolds(session, task.module.lesson);
+  const replayed = migrateSession(marked, (history) => {
     const judge = new TaskJudge(task, edition);
     judge.cluster.startRevision = revisionOf(history.book);
     const listener = listen();

@@ -9,6 +9,7 @@ import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
 import { addStandIns } from './add-stand-ins.ts';
+import { applyHold } from './apply-hold.ts';
 import type { ApiPort } from './api-port.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { LoginTerminals } from './login-terminals.ts';
@@ -174,6 +175,10 @@ export class InputHandler {
       case 'stop-unit':
       case 'start-unit':
         return this.unit(fault.do === 'stop-unit' ? 'stop' : 'start', fault.unit);
+      case 'hold':
+      case 'step':
+      case 'release':
+        return applyHold(machine, fault);
       case 'kill-pause':
       case 'kill-container':
         return this.killInPod(fault);

@@ -2,6 +2,7 @@
 import type { EditRequest } from '../../host/terminals/editing.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
 import type { AssumedField } from '../../lib/assumptions.ts';
+import { type HoldAction, isHoldVerb, isValidHold } from '../../lib/holds.ts';
 import { areStoredFiles, type StoredFile } from '../../lib/import/stored-files.ts';
 import { isObject } from '../../lib/json.ts';
 import { hasVisitorsShape } from '../../lib/traffic/visitor-input.ts';
@@ -119,7 +120,12 @@ export type Fault =
   | { readonly do: 'kill-process'; readonly machine: string; readonly pid: number }
   | (FaultPod & { readonly do: 'kill-pause' })
   | (FaultPod & { readonly do: 'kill-container'; readonly container: string })
-  | { readonly do: 'stop-unit' | 'start-unit'; readonly machine: string; readonly unit: string };
+  | { readonly do: 'stop-unit' | 'start-unit'; readonly machine: string; readonly unit: string }
+  | HoldAction;
+
+/** Whether an input holds, steps or releases a component. */
+export const isHoldInput = (input: Input): boolean =>
+  input.type === 'fault' && isHoldVerb(input.fault.do);
 
 export interface TimedInput {
   readonly at: number;
@@ -160,7 +166,7 @@ function hasShape(input: Record<string, unknown>): boolean {
     );
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
-  if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
+  if (input['type'] === 'fault') return isFault(input['fault']);
   if (input['attributes'] !== undefined && !areFileAttributes(input['attributes'])) return false;
   if (input['type'] === 'visit' && typeof (input['body'] ?? '') !== 'string') return false;
   if (input['type'] === 'line' && !isWidth(input['columns'] ?? 1)) return false;
@@ -170,6 +176,9 @@ function hasShape(input: Record<string, unknown>): boolean {
   if (input['type'] === 'files') return areStoredFiles(input['files']);
   return fields.every((field) => typeof input[field] === 'string');
 }
+
+const isFault = (fault: unknown): boolean =>
+  isObject(fault) && (!isHoldVerb(fault['do']) || (isValidHold(fault) && !('machine' in fault)));
 
 const isWidth = (columns: unknown): boolean =>
   Number.isInteger(columns) && Number(columns) > 0 && Number(columns) <= 10_000;

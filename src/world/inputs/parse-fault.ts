@@ -1,4 +1,5 @@
 /** Parses faults and repairs from text: `power-off worker-1`, `kill-pause web-0`. */
+import { isHoldVerb, isValidHold } from '../../lib/holds.ts';
 import type { Fault } from './input.ts';
 
 /** The arguments of each fault, in order. */
@@ -11,6 +12,9 @@ const faultArguments = {
   'start-unit': ['machine', 'unit'],
   'kill-pause': ['pod'],
   'kill-container': ['pod', 'container'],
+  hold: ['component'],
+  step: ['component'],
+  release: ['component'],
 } as const;
 
 /** The syntax of each fault: `stop-unit MACHINE UNIT`. */
@@ -32,6 +36,12 @@ export function parseFault(text: string): Fault {
     throw new Error(`"${text.trim()}" is not a valid fault: write ${form}`);
   }
   const fields = Object.fromEntries(names.map((name, i) => [name, given[i]]));
+  // A lesson's `{name}` is filled in later.
+  const component = given[0]?.replace(/\{[\w-]+\}/, 'name');
+  if (isHoldVerb(what) && !isValidHold({ do: what, component }))
+    throw new Error(
+      `cannot ${what} "${given[0]}": write kube-scheduler, kubelet/MACHINE, or a controller such as deployment-controller`,
+    );
   const place = names[0] === 'pod' ? { namespace: 'default' } : {};
   return { do: what, ...place, ...fields } as Fault;
 }

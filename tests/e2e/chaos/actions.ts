@@ -13,6 +13,7 @@ import {
   useStandIn,
   useStandInBuild,
 } from './help.ts';
+import { holdController } from './holds.ts';
 import { correctImage } from './image-card.ts';
 import { fillGap } from './lesson-text.ts';
 import { names } from './names.ts';
@@ -101,6 +102,7 @@ export const actions: Readonly<Record<string, Action>> = {
     variants: ['background', 'moment', 'back', 'apply', 'proof', 'reload'],
     run: testApplication,
   },
+  hold: { weight: 1, variants: ['leave', 'step', 'release'], run: holdController },
   visitors: { weight: 1, run: time.toggleVisitors },
   chart: { weight: 1, run: time.resizeChart },
   'close-up': {

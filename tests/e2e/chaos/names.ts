@@ -8,6 +8,7 @@ import { messages as enEditor } from '../../../src/app/locales/en/editor.ts';
 import { messages as enExperiments } from '../../../src/app/locales/en/experiments.ts';
 import { messages as enDeploy } from '../../../src/app/locales/en/deploy.ts';
 import { messages as enFiles } from '../../../src/app/locales/en/home-files.ts';
+import { messages as enHolds } from '../../../src/app/locales/en/holds.ts';
 import { messages as enImageCard } from '../../../src/app/locales/en/image-card.ts';
 import { messages as enLearnerPlan } from '../../../src/app/locales/en/learner-plan.ts';
 import { messages as enMarks } from '../../../src/app/locales/en/marks.ts';
@@ -27,6 +28,7 @@ import { messages as zhEditor } from '../../../src/app/locales/zh/editor.ts';
 import { messages as zhExperiments } from '../../../src/app/locales/zh/experiments.ts';
 import { messages as zhDeploy } from '../../../src/app/locales/zh/deploy.ts';
 import { messages as zhFiles } from '../../../src/app/locales/zh/home-files.ts';
+import { messages as zhHolds } from '../../../src/app/locales/zh/holds.ts';
 import { messages as zhImageCard } from '../../../src/app/locales/zh/image-card.ts';
 import { messages as zhLearnerPlan } from '../../../src/app/locales/zh/learner-plan.ts';
 import { messages as zhMarks } from '../../../src/app/locales/zh/marks.ts';
@@ -57,6 +59,7 @@ export const names = {
   experiments: namesIn(enExperiments, zhExperiments),
   deploy: namesIn(enDeploy, zhDeploy),
   files: namesIn(enFiles, zhFiles),
+  holds: namesIn(enHolds, zhHolds),
   imageCard: namesIn(enImageCard, zhImageCard),
   learnerPlan: namesIn(enLearnerPlan, zhLearnerPlan),
   sharedFiles: namesIn(enSharedFiles, zhSharedFiles),

@@ -55,5 +55,6 @@ const faults: ReadonlySet<string> = new Set([
     'unit-stopped',
     'unit-started',
   ],
+  ...['component-held', 'component-stepped', 'component-released'],
   ...['process-killed', 'pause-killed', 'container-killed'],
 ]);

@@ -32,6 +32,8 @@ export const messages: CauseTexts<ClusterCauses> = {
   noNetworkPlugin: (_, at) =>
     `The node \`${at.name}\` is \`NotReady\`, because the cluster has no network plugin. That is normal after \`kubeadm init\`, until you install one, such as Flannel.`,
 
+  componentHeld: ({ component }, at) =>
+    `\`${at.name}\` waits in the work queue of \`${component}\`, which you hold. Choose “Take one” or “Release” in the bar above the timeline.`,
   componentManifestMissing: ({ component, machine, directory, elsewhere }) =>
     `\`${component}\` is not running on \`${machine}\`. ${directory ? `The kubelet starts static Pods from \`${directory}\`, and there is no manifest for it.${elsewhere && ` \`${elsewhere}\` is outside that directory.`}` : 'It is a static Pod, but the kubelet’s configuration has no `staticPodPath`.'}`,
   componentManifestInvalid: ({ machine, file, error }) =>

@@ -10,6 +10,9 @@ const faults: Readonly<Record<string, (part: string) => readonly [string, string
   'kill-container': (part) => [`Kill the container ${part && `${part} `}in `, ''],
   'stop-unit': (part) => [`Stop ${part} on `, ''],
   'start-unit': (part) => [`Start ${part} on `, ''],
+  hold: () => ['Hold ', ''],
+  step: () => ['Let ', ' take one item'],
+  release: () => ['Release ', ''],
 };
 
 export const messages = {

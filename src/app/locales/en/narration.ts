@@ -567,6 +567,19 @@ const sentences: NarrationSentences = {
     what: say`${who(activity)} killed the pause container of ${what(activity)}`,
     why: ['it held the Pod’s IP address'],
   }),
+  'component-held': (activity) => ({
+    what: say`${who(activity)} held ${code(activity.facts['component'])}`,
+    why: ['it still watches, but takes nothing from its work queue'],
+  }),
+  'component-stepped': (activity) => ({
+    what: say`${who(activity)} let ${code(activity.facts['component'])} take one item`,
+  }),
+  'component-released': (activity) => ({
+    what:
+      activity.facts['component'] === 'all'
+        ? say`${who(activity)} released all components`
+        : say`${who(activity)} released ${code(activity.facts['component'])}`,
+  }),
   'unit-stopped': (activity) => ({
     what: say`${who(activity)} stopped ${code(activity.facts['unit'])} on ${what(activity)}`,
   }),

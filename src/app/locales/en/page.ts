@@ -285,6 +285,12 @@ export const messages = {
   cordon: 'Cordon',
   uncordon: 'Uncordon',
   drain: 'Drain',
+  holdActions: {
+    hold: (component: string) => `Hold ${component}`,
+    step: (component: string) => `Let ${component} take one item`,
+    release: (component: string) => `Release ${component}`,
+  },
+  skipWait: 'Skip to the end of this wait',
   stopKubelet: 'Stop kubelet',
   startKubelet: 'Start kubelet',
   stopUnit: (name: string) => `Stop ${name}`,

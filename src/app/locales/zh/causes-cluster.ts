@@ -31,6 +31,8 @@ export const messages: CauseTexts<ClusterCauses> = {
   noNetworkPlugin: (_, at) =>
     `集群没有网络插件，所以节点 \`${at.name}\` 处于 \`NotReady\`。在 \`kubeadm init\` 之后、安装 Flannel 等插件之前，这是正常的。`,
 
+  componentHeld: ({ component }, at) =>
+    `\`${at.name}\` 正在 \`${component}\` 的工作队列中等待，而你挂起了这个组件。请在时间轴上方的栏中选择“处理一项”或“恢复”。`,
   componentManifestMissing: ({ component, machine, directory, elsewhere }) =>
     `\`${machine}\` 上没有运行 \`${component}\`。${directory ? `kubelet 从 \`${directory}\` 启动静态 Pod，而那里没有它的清单。${elsewhere && `\`${elsewhere}\` 不在这个目录里。`}` : '它是静态 Pod，但 kubelet 的配置中没有 `staticPodPath`。'}`,
   componentManifestInvalid: ({ machine, file, error }) =>

@@ -495,6 +495,19 @@ const sentences: NarrationSentences = {
     what: say`${who(activity)}终止了 ${what(activity)} 的 pause 容器`,
     why: ['Pod 的 IP 地址由它持有'],
   }),
+  'component-held': (activity) => ({
+    what: say`${who(activity)}挂起了 ${code(activity.facts['component'])}`,
+    why: ['它仍在监视，但不再从工作队列取出任何一项'],
+  }),
+  'component-stepped': (activity) => ({
+    what: say`${who(activity)}让 ${code(activity.facts['component'])} 处理一项`,
+  }),
+  'component-released': (activity) => ({
+    what:
+      activity.facts['component'] === 'all'
+        ? say`${who(activity)}恢复了所有组件`
+        : say`${who(activity)}恢复了 ${code(activity.facts['component'])}`,
+  }),
   'unit-stopped': (activity) => ({
     what: say`${who(activity)}停止了 ${what(activity)} 上的 ${code(activity.facts['unit'])}`,
   }),

@@ -294,6 +294,12 @@ export const messages: PageMessages = {
   cordon: '设为不可调度',
   uncordon: '恢复调度',
   drain: '腾空',
+  holdActions: {
+    hold: (component) => `挂起 ${component}`,
+    step: (component) => `让 ${component} 处理一项`,
+    release: (component) => `恢复 ${component}`,
+  },
+  skipWait: '跳到这段等待结束',
   stopKubelet: '停止 kubelet',
   startKubelet: '启动 kubelet',
   stopUnit: (name) => `停止 ${name}`,

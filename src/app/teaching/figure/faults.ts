@@ -1,4 +1,5 @@
 /** Reads the faults of a figure's buttons. */
+import { isHoldVerb, isValidHold } from '../../../lib/holds.ts';
 import type { SceneModel } from '../../../scene/model.ts';
 import { faultForms, parseFault } from '../../../worker/fault-syntax.ts';
 import type { Fault } from '../../../worker/protocol.ts';
@@ -13,7 +14,10 @@ export function faultIn(line: string, model: SceneModel): Fault | undefined {
   const form = faultForms.find((each) => each.startsWith(`${words[0]} `));
   if (form === undefined) return undefined;
   if (form.split(' ').length !== words.length) throw new ButtonError('faultForm', form);
+  if (isHoldVerb(words[0]) && !isValidHold({ do: words[0], component: words[1] }))
+    throw new ButtonError('faultForm', form);
   const fault = parseFault(line);
+  if ('component' in fault) return fault;
   if ('machine' in fault) {
     const { machine } = fault;
     const isZone = [...model.hollowNodes.values()].some(({ zone }) => zone === machine);

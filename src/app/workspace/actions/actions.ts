@@ -13,6 +13,7 @@ import type { SceneModel } from '../../../scene/model.ts';
 import type { RunOptions } from '../console/terminal.svelte.ts';
 import type { EditorRequest } from '../editor/request.ts';
 import type { PageMessages } from '../../locales/en/page.ts';
+import { holdActionsFor } from './hold-actions.ts';
 import { clusterOf, withContext } from './subject.ts';
 
 export interface Action {
@@ -36,9 +37,15 @@ export interface Action {
   readonly startsPresenting?: boolean;
 }
 
-export function actionsFor(key: string, model: SceneModel, words: PageMessages): Action[] {
+export function actionsFor(
+  key: string,
+  model: SceneModel,
+  words: PageMessages,
+  mayHold = false,
+): Action[] {
   const cluster = clusterOf(key, model);
-  return actionsOf(key, model, words).map((action) =>
+  const holds = mayHold ? holdActionsFor(key, model, words) : [];
+  return [...actionsOf(key, model, words), ...holds].map((action) =>
     action.command ? { ...action, command: withContext(action.command, cluster) } : action,
   );
 }

@@ -6,6 +6,7 @@
   import { nameOf } from '../actions/subject.ts';
   import { world } from '../../state/world.svelte.ts';
   import Menu from '../../ui/Menu.svelte';
+  import { mayHold } from '../holds/holds.ts';
   import { panes } from '../layout/panes.svelte.ts';
 
   interface Props {
@@ -24,7 +25,7 @@
     ...(panes.offersCloseUp(key)
       ? [{ text: i18n.current.views['close-up'], run: () => panes.openCloseUp(key) }]
       : []),
-    ...actionsFor(key, world.model, i18n.current)
+    ...actionsFor(key, world.model, i18n.current, mayHold())
       .map((each) => ({ text: each.text, isDangerous: !!each.isBreaking, run: () => onact(each) }))
       .toSorted((a, b) => Number(a.isDangerous) - Number(b.isDangerous)),
   ]);

@@ -99,7 +99,7 @@ function machineNode(
   const components = machine.components.map((component) => ({
     id: componentKey(machine.name, component.name),
     key: componentKey(machine.name, component.name),
-    text: `${component.name} ${component.isRunning ? 'running' : 'stopped'}`,
+    text: `${component.name} ${component.isRunning ? 'running' : 'stopped'}${component.isHeld ? ', held' : ''}`,
     children: [],
   }));
   return {

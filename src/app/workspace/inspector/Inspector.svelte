@@ -14,6 +14,7 @@
   import LoadingNote from '../../ui/LoadingNote.svelte';
   import Button from '../../ui/Button.svelte';
   import Tabs from '../../ui/Tabs.svelte';
+  import { mayHold } from '../holds/holds.ts';
   import { clusterOf, nameOf, subjectOf, termOf } from '../actions/subject.ts';
   import { meanings } from '../../locales/meanings.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -77,7 +78,7 @@
 
   const actions = $derived.by(() => {
     void world.version;
-    return actionsFor(key, world.model, i18n.current);
+    return actionsFor(key, world.model, i18n.current, mayHold());
   });
   const name = $derived.by(() => {
     void world.version;

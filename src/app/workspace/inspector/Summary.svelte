@@ -4,6 +4,7 @@
    */
   import { flagsOf } from '../../../scene/text.ts';
   import type { EventLine, Inspection } from '../../../worker/protocol.ts';
+  import PodTimers from '../holds/PodTimers.svelte';
   import { columnFacts, otherTables } from './columns.ts';
   import HollowNode from './HollowNode.svelte';
   import Setup from './Setup.svelte';
@@ -100,7 +101,10 @@
     const component = machine.components.find((each) => each.name === target.split('/')[2]);
     if (component !== undefined) {
       return [
-        ['STATUS', component.isRunning ? 'running' : 'stopped'],
+        [
+          'STATUS',
+          component.isRunning ? (component.isHeld ? 'running, held' : 'running') : 'stopped',
+        ],
         ['PID', String(component.pid ?? '')],
         ['MACHINE', machine.name],
       ];
@@ -124,6 +128,7 @@
     <dd data-look={look}>{value}</dd>
   {/each}
 </dl>
+<PodTimers {key} />
 <Setup {key} />
 {#if hollow}<HollowNode name={hollow.name} isPod={!key.startsWith('machine/')} />{/if}
 {#if warning}

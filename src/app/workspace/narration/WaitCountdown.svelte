@@ -3,6 +3,8 @@
   import type { Activity } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { maySkip } from '../holds/holds.ts';
   import { world } from '../../state/world.svelte.ts';
 
   let { activity, isStacked = false }: { activity: Activity; isStacked?: boolean } = $props();
@@ -14,15 +16,29 @@
   const share = $derived(Math.ceil((STEPS * left) / ((activity.dueAt ?? 0) - activity.at)) / STEPS);
 </script>
 
-{#if left > 0}
-  <p class:stacked={isStacked} aria-hidden="true">
-    <span class="bar"><span style:transform="scaleX({share})"></span></span>
-    <span class="number">{i18n.current.timeLeft(formatClock(left + 999))}</span>
-  </p>
+{#snippet countdown()}
+  <span class="bar"><span style:transform="scaleX({share})"></span></span>
+  <span class="number" aria-hidden="true">
+    {i18n.current.timeLeft(formatClock(left + 999))}{#if maySkip()}<Icon name="latest" />{/if}
+  </span>
+{/snippet}
+
+{#if left > 0 && maySkip()}
+  <button
+    class="countdown"
+    class:stacked={isStacked}
+    aria-label={i18n.current.skipWait}
+    title={i18n.current.skipWait}
+    onclick={() => world.skipTo(activity.dueAt ?? 0)}
+  >
+    {@render countdown()}
+  </button>
+{:else if left > 0}
+  <p class="countdown" class:stacked={isStacked} aria-hidden="true">{@render countdown()}</p>
 {/if}
 
 <style>
-  p {
+  .countdown {
     display: flex;
     align-items: center;
     gap: 10px;
@@ -35,6 +51,24 @@
     flex: none;
     gap: 3px;
     font-size: var(--type-small);
+  }
+  button {
+    min-height: 24px;
+    padding: 0;
+  }
+  button:not(.stacked) {
+    width: 100%;
+  }
+  button:hover {
+    color: var(--ink);
+  }
+  .number :global(svg) {
+    width: 12px;
+    height: 12px;
+    margin-left: 4px;
+    fill: none;
+    stroke: currentColor;
+    vertical-align: -1px;
   }
   .bar {
     flex: 1;

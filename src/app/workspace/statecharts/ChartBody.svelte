@@ -13,7 +13,9 @@
     toggleBreakpoint,
   } from './breakpoints.ts';
   import { chartChoices } from './choices.svelte.ts';
-  import { describeChart, describeStep } from './describe.ts';
+  import Timers from '../holds/Timers.svelte';
+  import ChartHold from './ChartHold.svelte';
+  import { describeChart, describeStep, describeTimers } from './describe.ts';
   import Instances from './Instances.svelte';
   import { messages } from './messages.ts';
   import StateDetails from './StateDetails.svelte';
@@ -125,6 +127,7 @@
         </select>
       </label>
     {/if}
+    {#if !isReadOnly}<ChartHold {data} />{/if}
     {#if scope.isOwnOnly !== undefined && !isReadOnly}
       <label>
         <input
@@ -159,6 +162,7 @@
 
 {#snippet details()}
   <div class="details">
+    {#if !isReadOnly}<Timers timers={describeTimers(data, words)} />{/if}
     {#if !isText}
       <p class="legend quiet">
         <span><span class="count" aria-hidden="true">n</span> {text.legend.count}</span>

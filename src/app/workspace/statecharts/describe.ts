@@ -56,3 +56,20 @@ export function describeChart(
   });
   return [...path, ...states];
 }
+
+/** Returns the running timers of all listed instances, each with the transition that it leads to. */
+export function describeTimers(
+  { shape, instances }: StatechartData,
+  words: ChartDictionary,
+): { subject: string; what: string; dueAt: number }[] {
+  return instances.flatMap(({ name, isRunning, steps, timers }) =>
+    Object.entries(isRunning ? timers : {}).flatMap(([type, dueAt]) => {
+      const arrow = shape.arrows.find(
+        (each) => each.type === type && each.from === steps.at(-1)?.to,
+      );
+      if (arrow === undefined) return [];
+      const what = `${words.event(arrow.event, arrow.to).name} → ${words.state(arrow.to).name}`;
+      return { subject: name, what, dueAt };
+    }),
+  );
+}

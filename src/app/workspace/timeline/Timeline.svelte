@@ -11,6 +11,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { guide } from '../guide.ts';
+  import { currentHolds } from '../holds/holds.ts';
   import { nameOfBranch } from './branch-lines.ts';
   import { listPaces } from './paces.ts';
   import { hasChart } from '../traffic/chart-state.svelte.ts';
@@ -34,6 +35,7 @@
   const isSmall = $derived(width < SMALL && !isPresenting);
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
+  const isAnyHeld = $derived(currentHolds().length > 0);
   const clock = $derived(formatClock(world.now, 1));
   const isBehind = $derived(world.playback.until - world.now > 50);
   const hasTime = $derived(shows('time') || lifecycle.isInPast || hasChart());
@@ -74,6 +76,7 @@
   {#if world.playback.branches.length > 1 || hasChart()}
     <Lazy load={() => import('../what-if/WhatIf.svelte')} />
   {/if}
+  {#if isAnyHeld}<Lazy load={() => import('../holds/HoldBar.svelte')} />{/if}
   <div class="playback">
     <div class="controls">
       {#if hasTime}

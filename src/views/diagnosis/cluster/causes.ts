@@ -34,6 +34,7 @@ export interface ClusterCauses {
   kubeletFlagsIgnored: { readonly file: string; readonly line: string };
   kubeletMissesPod: { readonly machine: string };
   noNetworkPlugin: object;
+  componentHeld: { readonly component: string };
 
   /** `elsewhere` is the path of a file with the manifest's name, or empty. */
   componentManifestMissing: Component & { readonly directory: string; readonly elsewhere: string };

@@ -1,7 +1,8 @@
 /** Finds the charts of a component, a controller or an object. */
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
-import { chartsByComponent, controllerByKind } from '../../../lesson/chart-subjects.ts';
+import { chartsByComponent } from '../../../lesson/chart-subjects.ts';
+import { controllerByKind } from '../../../lib/holds.ts';
 import type { Observer } from '../../observer/observer.ts';
 import { normalizeImage } from '../../observer/runtime.ts';
 import type { DiagramSubject } from '../builder.ts';

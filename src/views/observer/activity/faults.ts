@@ -18,6 +18,9 @@ const faultPatterns: readonly (readonly [RegExp, ActivityType])[] = [
   [/^systemctl start (?<unit>\S+) on (?<machine>\S+)$/, 'unit-started'],
   [/^kill the pause process of (?<pod>\S+)$/, 'pause-killed'],
   [/^kill container (?<container>\S+) of (?<pod>\S+)$/, 'container-killed'],
+  [/^hold (?<component>\S+)$/, 'component-held'],
+  [/^step (?<component>\S+)$/, 'component-stepped'],
+  [/^release (?<component>\S+)$/, 'component-released'],
 ];
 
 export function faultActivity(
@@ -29,6 +32,8 @@ export function faultActivity(
   for (const [form, did] of faultPatterns) {
     const found = form.exec(what)?.groups;
     if (found === undefined) continue;
+    if (found['component'] !== undefined)
+      return draft(at, learner, did, { facts: { ...found }, about: `${what} ${at}` });
     const { machine, pod: name, pid, ...facts } = found;
     if (machine === undefined) {
       const pod = [...cluster.of<Pod>('Pod').values()].find((each) => each.metadata.name === name);
