@@ -9,4 +9,5 @@ lessons:
   - how-a-controller-works
 demos:
   - control-plane-demo
+  - step-by-step-demo
 builtIn: true

@@ -11,6 +11,7 @@ import { overlay } from './forms/overlay.ts';
 import { permissions } from './forms/permissions.ts';
 import { placement } from './forms/placement.ts';
 import { pod } from './forms/pod.ts';
+import { queues } from './forms/queues.ts';
 import { replicas } from './forms/replicas.ts';
 import { service } from './forms/service.ts';
 import { trust } from './forms/trust.ts';
@@ -27,6 +28,7 @@ export const formKeys: Readonly<Record<FormName, FormKeys>> = {
   trust,
   permissions,
   compare,
+  queues,
   replicas,
   service,
   files,

@@ -13,6 +13,7 @@ export type FormName =
   | 'trust'
   | 'permissions'
   | 'compare'
+  | 'queues'
   | 'replicas'
   | 'service'
   | 'files'

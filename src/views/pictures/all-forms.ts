@@ -17,6 +17,7 @@ import { overlay } from './forms/overlay/index.ts';
 import { permissions } from './forms/permissions/index.ts';
 import { placement } from './forms/placement/index.ts';
 import { pod } from './forms/pod/index.ts';
+import { queues } from './forms/queues.ts';
 import { replicas } from './forms/replicas/index.ts';
 import { service } from './forms/service/index.ts';
 import { trust } from './forms/trust/index.ts';
@@ -25,6 +26,7 @@ import { trust } from './forms/trust/index.ts';
 export const forms: Readonly<Record<FormName, Form>> = {
   pod,
   replicas,
+  queues,
   service,
   files,
   dns,

@@ -11,6 +11,7 @@ import { messages as overlay } from './picture-overlay.ts';
 import { messages as permissions } from './picture-permissions.ts';
 import { messages as placement } from './picture-placement.ts';
 import { messages as pod } from './picture-pod.ts';
+import { messages as queues } from './picture-queues.ts';
 import { messages as replicas } from './picture-replicas.ts';
 import { messages as service } from './picture-service.ts';
 import { messages as time } from './picture-time.ts';
@@ -30,6 +31,7 @@ export const messages = {
   time,
   trust,
   permissions,
+  queues,
   replicas,
   service,
   files,
