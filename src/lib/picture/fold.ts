@@ -31,7 +31,11 @@ export function foldArrangement(
       if (numbersIn(item).every((moment) => kept.includes(moment))) return brief && foldItem(brief);
     }
     if (plain.type === 'space' && plain.link) return { ...plain, link: foldLink(plain.link) };
-    return plain.type === 'group' ? foldGroup(plain) : plain;
+    if (plain.type !== 'group') return plain;
+    const group = foldGroup(plain);
+    return group?.wrapsFrom && !isReached(fold, group.wrapsFrom)
+      ? { ...group, wraps: undefined }
+      : group;
   }
 
   function foldGroup({ links: own = [], ...group }: Group): Group | undefined {

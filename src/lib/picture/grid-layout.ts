@@ -1,5 +1,7 @@
 /** Measures and places a picture's nested grids. */
+import { brokenAt, lineWidths } from './break-lines.ts';
 import { layOutLanes, sizeOfLanes } from './lanes/lanes-layout.ts';
+import { linedUp } from './line-up.ts';
 import { type Dictionary, translatePhrase } from './phrase.ts';
 import {
   afterReplay,
@@ -136,12 +138,21 @@ export class GridLayout {
     }
     if (item.type === 'space')
       return sizeOfSpace(item, item.link?.label && this.sizeOf(item.link.label));
+    if (item.wraps === 'lines') return this.sizeOf(this.linesOf(item));
     if (item.isSequence) return layOutSequence(item, (each) => this.sizeOf(each)).size;
     const [[columns, rows], gap, padding] = [this.tracksOf(item), gapOf(item), paddingOf(item)];
     return {
       width: Math.max(item.minWidth ?? 0, lengthOf(columns.sizes, gap[0]) + 2 * padding[0]),
       height: Math.max(item.minHeight ?? 0, lengthOf(rows.sizes, gap[1]) + 2 * padding[1]),
     };
+  }
+
+  private linesOf(group: Group): Group {
+    return brokenAt(group, lineWidths[0], (item) => this.sizeOf(item));
+  }
+
+  private itemsOf(group: Group): readonly Item[] {
+    return linedUp(group, (item) => this.sizeOf(item));
   }
 
   private tracksOf(group: Group): [columns: Tracks, rows: Tracks] {
@@ -151,7 +162,7 @@ export class GridLayout {
       sizes: [],
       growing: new Set(group.items.length <= group.columns ? [0] : []),
     };
-    for (const [index, item] of group.items.entries()) {
+    for (const [index, item] of this.itemsOf(group).entries()) {
       const [x, y] = [index % group.columns, Math.floor(index / group.columns)];
       const { width, height } = this.sizeOf(item);
       columns.sizes[x] = Math.max(columns.sizes[x] ?? 0, width);
@@ -164,13 +175,14 @@ export class GridLayout {
   }
 
   private cellsOf(group: Group, area: Rectangle): (readonly [Item, Rectangle])[] {
+    if (group.wraps === 'lines') return this.cellsOf(this.linesOf(group), area);
     if (group.isSequence) return layOutSequence(group, (each) => this.sizeOf(each), area).cells;
     const [tracks, gap, [left, top]] = [this.tracksOf(group), gapOf(group), paddingOf(group)];
     const across = shares[group.align ?? 'centre'];
     const down = shares[group.verticalAlign ?? 'centre'];
     const columns = spread(tracks[0], area.x + left, area.width - 2 * left, gap[0], across);
     const rows = spread(tracks[1], area.y + top, area.height - 2 * top, gap[1], down);
-    return group.items.map((item, index) => {
+    return this.itemsOf(group).map((item, index) => {
       const [x = 0, width = 0] = columns[index % group.columns] ?? [];
       const [y = 0, height = 0] = rows[Math.floor(index / group.columns)] ?? [];
       const size = item.type === 'group' && !item.keepsSize ? { width, height } : this.sizeOf(item);

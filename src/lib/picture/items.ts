@@ -57,6 +57,22 @@ export const briefText = (style: TextStyle, full: Phrase, brief: Phrase, part?: 
     text(style, brief, { ...part, priority: undefined }),
   );
 
+const priorities: readonly Priority[] = ['low', 'medium', 'high'];
+
+/** Draws an item in up to four sizes, such as the lengths of a text. Each priority takes the next size. */
+export function shrinking<Size, T extends Item>(
+  sizes: readonly [Size, ...Size[]],
+  draw: (size: Size) => T,
+): T {
+  const versions = sizes.map((size) => draw(size));
+  return versions.reduceRight((brief, item, index) => {
+    const isSame =
+      sizes[index] === sizes[index + 1] ||
+      (item.type === 'text' && brief.type === 'text' && item.text === brief.text);
+    return isSame ? brief : foldable(priorities[index] ?? 'high', item, brief);
+  });
+}
+
 /** A link of a chain, from the item before it to the item after it. */
 export type Step = Omit<Link, 'from' | 'to' | 'axis' | 'below'>;
 

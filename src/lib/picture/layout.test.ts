@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { messages } from '../../app/locales/en/picture-words.ts';
 import { flawsOf } from './flaws.ts';
-import { box, briefText, chain, column, grid, row, text } from './items.ts';
+import { box, briefText, chain, column, grid, row, shrinking, text } from './items.ts';
 import { layOutPicture } from './layout.ts';
 import { list } from './list.ts';
 import { pictureRooms } from './rooms.ts';
@@ -105,4 +105,32 @@ describe('wrapping', () => {
       }
     },
   );
+});
+
+it.each([
+  [400, 40],
+  [280, 30],
+  [200, 20],
+  [100, 10],
+])('takes the largest size of an item that fits in %i pixels', (width, length) => {
+  const word = shrinking([40, 30, 20, 10], (size) => text('name', 'a'.repeat(size)));
+  expect(layOut(column([word]), { width, height: 100 }).texts).toEqual(['a'.repeat(length)]);
+});
+
+it('breaks a row of texts at its spaces', () => {
+  const label = row([text('name', 'GET'), text('name', names(3).join(' '))], { wraps: 'lines' });
+  const { texts, flaws } = layOut(column([label]), { width: 200, height: 100 });
+  expect(texts).toEqual(['GET', ...names(3)]);
+  expect(flaws).toEqual([]);
+});
+
+it.each([
+  ['y', { width: 600, height: 130 }],
+  ['x', { width: 150, height: 600 }],
+])('lines up the cells of cards at one %s', (axis, room) => {
+  const cards = ['a', 'b', 'c'].map((id, index) =>
+    box('card', [text(index ? 'name' : 'number', id), text('name', `${id}-the-value`, { id })]),
+  );
+  const { shape } = layOut(row(cards, { linesUp: true, wraps: 'whole' }), room);
+  expect(shape('a')[axis]).toBe(shape('c')[axis]);
 });

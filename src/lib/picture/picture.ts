@@ -92,8 +92,12 @@ export interface Group extends ItemPart {
   readonly items: readonly Item[];
   readonly columns: number;
   readonly frame?: Frame | undefined;
-  /** Whether the layout may change its columns: to any even number of rows, or only between one `whole` row and one column. */
-  readonly wraps?: 'rows' | 'whole' | undefined;
+  /** How the layout may reshape it: to any even number of `rows`, between one `whole` row and one column, or into `lines` of text. */
+  readonly wraps?: 'rows' | 'whole' | 'lines' | undefined;
+  /** Delays `wraps` until the parts of this priority have gone. */
+  readonly wrapsFrom?: Priority | undefined;
+  /** In a row of columns: whether their cells line up, as in a table. When it wraps, they become rows. */
+  readonly linesUp?: boolean | undefined;
   /** The links that are drawn while this group is. */
   readonly links?: readonly Link[] | undefined;
   /** The room between cells. `links` is enough for a link. Unlike pixels, a named size shrinks when room is short. */

@@ -1,4 +1,6 @@
 /** Finds the shapes that a group can take when its rows wrap. */
+import { brokenAt, lineWidths } from './break-lines.ts';
+import { transposed } from './line-up.ts';
 import type { Group, Item } from './picture.ts';
 import type { Size } from './text-size.ts';
 
@@ -8,12 +10,8 @@ type Measure = (item: Item) => Size;
 export function wrappingsOf<T extends Item>(item: T, measure: Measure): T[];
 export function wrappingsOf(item: Item, measure: Measure): Item[] {
   if (item.type !== 'group') return [item];
-  const choices = item.items.map((each) => wrappingsOf(each, measure));
-  if (!item.wraps && choices.every(({ length }) => length === 1))
-    return [{ ...item, items: choices.flat() }];
-  const shapes = columnCounts(item).flatMap((columns) =>
-    narrowings({ ...item, columns }, choices, measure),
-  );
+  const shapes = shapesOf(item, measure);
+  if (shapes.length === 1) return shapes;
   let lowest = Infinity;
   return shapes
     .toSorted(
@@ -22,6 +20,33 @@ export function wrappingsOf(item: Item, measure: Measure): Item[] {
     .filter((shape) => measure(shape).height < lowest && (lowest = measure(shape).height) >= 0)
     .reverse();
 }
+
+function shapesOf(group: Group, measure: Measure): Group[] {
+  if (group.wraps === 'lines') return lineWidths.map((width) => brokenAt(group, width, measure));
+  const choicesIn = ({ items }: Group): Item[][] => items.map((each) => wrappingsOf(each, measure));
+  if (group.linesUp)
+    return columnCounts(group)
+      .map((columns) => transposed(group, columns))
+      .flatMap((shape) => narrowings(shape, choicesIn(shape), measure));
+  const choices = choicesIn(group);
+  if (!group.wraps && choices.every(({ length }) => length === 1))
+    return [{ ...group, items: choices.flat() }];
+  if (group.isSequence) return sequenceNarrowings(group, choices, measure);
+  return columnCounts(group).flatMap((columns) =>
+    narrowings({ ...group, columns }, choices, measure),
+  );
+}
+
+/** A sequence has no cells. Its rows break at one width, which counts once for each gap between lifelines that they cross. */
+const sequenceNarrowings = (group: Group, choices: readonly Item[][], measure: Measure): Group[] =>
+  lineWidths.map((width) => ({
+    ...group,
+    items: choices.flatMap((shapes) => {
+      const [from, to] = (shapes[0]?.type === 'group' && shapes[0].between) || [0, 0];
+      const room = width * Math.max(1, Math.abs(to - from));
+      return shapes.find((shape) => measure(shape).width <= room) ?? shapes.slice(-1);
+    }),
+  }));
 
 function columnCounts({ wraps, columns, items: { length } }: Group): number[] {
   if (wraps === undefined || length < 2) return [columns];

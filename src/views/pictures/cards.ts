@@ -18,10 +18,18 @@ import { heading, idOf, partOf, podState, shorten } from './object-items.ts';
 export interface CardOptions extends GroupOptions {
   /** Items in the row of its name. */
   readonly beside?: Items | undefined;
+  /** Replaces its kind and name, such as `web ×3` for several Pods. */
+  readonly title?: Item | undefined;
 }
 
-function titled(title: Group, rows: Items, { beside = [], ...options }: CardOptions): Group {
-  const first = beside.some(Boolean) ? row([title, ...beside], { wraps: 'whole' }) : title;
+function titled(
+  name: Group,
+  rows: Items,
+  { beside = [], title = name, ...options }: CardOptions,
+): Group {
+  const { align } = options;
+  const start = align ? { ...title, keepsSize: true } : title;
+  const first = beside.some(Boolean) ? row([start, ...beside], { wraps: 'whole', align }) : start;
   return box('card', [first, ...rows], options);
 }
 
