@@ -41,13 +41,13 @@ test('a changed selector is compared with each Pod, condition by condition', asy
     'kubectl set selector service shop app=web,env=prod',
   );
   expect(await closeUp('Service/shop')).toMatchInlineSnapshot(`
-    "Service shop selects 1 of 3, selector (was app=shop) app=web and env=prod
+    "Service shop selector (was app=shop) app=web and env=prod, selects 1 of 3
     Pod a, app=web ✓, env=prod ✓, selected
     Pod b, app=web ✓, env=test ✗, not selected
     Pod c, no app label ✗, no env label ✗, ap=web, not selected
-    Service shop selects 1 of 3 → Pod a
-    Service shop selects 1 of 3 does not reach Pod b
-    Service shop selects 1 of 3 does not reach Pod c
+    Service shop selector (was app=shop) app=web and env=prod → Pod a
+    Service shop selector (was app=shop) app=web and env=prod does not reach Pod b
+    Service shop selector (was app=shop) app=web and env=prod does not reach Pod c
     1. The selector is now app=web,env=prod.
     2. The selector matches 1 of 3 Pods."
   `);
