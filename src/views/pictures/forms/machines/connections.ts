@@ -34,7 +34,7 @@ async function isBlocked(
 export function componentCard(machine: ShownMachine): Group {
   const { name } = machine;
   const end = (id: string, item: Item): Group =>
-    box('area', [item], { id: `${name}/${id}`, padding: [6, 6], grows: true });
+    box('area', [item], { id: `${name}/${id}`, padding: 'slim', grows: true });
   const caller = end('caller', text('caption', say('calls')));
   const port = end('port', text('value', say('port', isServer(machine) ? apiPort : kubeletPort)));
   const items = isServer(machine)
@@ -42,8 +42,6 @@ export function componentCard(machine: ShownMachine): Group {
     : [text('title', 'kubelet'), caller, port];
   return box('card', items, {
     names: [isServer(machine) ? 'api-server' : 'kubelet'],
-    gap: 6,
-    padding: [8, 6],
   });
 }
 
@@ -75,7 +73,10 @@ export async function connectionLinks(
       axis: 'x',
       tone,
       isBroken,
-      label: text('caption', say(port === apiPort ? 'reports' : 'logs'), { tone }),
+      label: text('caption', say(port === apiPort ? 'reports' : 'logs'), {
+        tone,
+        priority: 'medium',
+      }),
     };
   };
   return Promise.all(

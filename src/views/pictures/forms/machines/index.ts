@@ -1,12 +1,22 @@
 /** Machines side by side, each with its operating system, its background programs and its containers. */
-import { box, changedValue, column, grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/all-forms.ts';
+import {
+  box,
+  changedValue,
+  column,
+  type Items,
+  row,
+  space,
+  text,
+} from '../../../../lib/picture/items.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
+import type { Ms } from '../../../../kernel/index.ts';
+import type { Group, Item } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/machines.ts';
+import { nodeCard } from '../../cards.ts';
 import type { Form, FormContext } from '../../form.ts';
 import { componentCard, connectionLinks, firewallItem } from './connections.ts';
 import { readMachines, runs, type ShownMachine } from './facts.ts';
-import { dockerSection, podSection, type Size } from './workloads.ts';
+import { dockerSection, podSection } from './workloads.ts';
 
 function statusItem({ isReady, wasReady }: ShownMachine): Item | false {
   const wordOf = (value: boolean | undefined): string => (value ? 'Ready' : 'NotReady');
@@ -29,112 +39,64 @@ function daemonCard(machine: ShownMachine, name: string, { changes }: FormContex
   return box('card', [text('name', name), text('caption', state, { tone })], {
     names: [name],
     tone,
-    padding: [7, 3],
-    gap: 0,
+    padding: 'slim',
     grows: true,
   });
 }
 
-function machineBox(machine: ShownMachine, context: FormContext, size: Size): Group {
-  const { fields } = context;
-  const { name, observed, layers, poweredOffAt } = machine;
-  const hasPods = context.objects.some(({ kind }) => kind !== 'Node');
-  const sections = [
-    fields.has('docker') && dockerSection(machine, context, size),
-    hasPods && machine.pods.length > 0 && podSection(machine, context, size),
+function systemCards({ layers }: ShownMachine, { fields }: FormContext): Items {
+  if (!fields.has('system') || !layers) return [];
+  const distribution = text('title', layers.distribution.replace(/ LTS$/, ''));
+  const kernel = fields.has('kernel') && text('value', layers.kernel);
+  return [
+    box('card', [text('caption', say('system'), { priority: 'medium' }), distribution]),
+    box('card', [text('title', say('ownKernel')), kernel], {
+      tone: 'accent',
+      names: ['linux-kernel'],
+    }),
   ];
+}
+
+/** @param failedAt when a drawn machine lost its power. */
+function machineCard(machine: ShownMachine, context: FormContext, failedAt: Ms | undefined): Group {
+  const { fields, objects } = context;
+  const { name, observed, poweredOffAt, pods } = machine;
+  const hasPods = pods.length > 0 && objects.some(({ kind }) => kind !== 'Node');
   const power = observed.isOn
     ? poweredOffAt !== undefined && text('title', say('onAgain'), { tone: 'accent' })
     : text('title', say('off'), { tone: 'failed' });
-  const kernel = fields.has('kernel') && text('value', layers?.kernel ?? '');
-  return box(
-    'machine',
+  const daemons = ['kubelet', 'containerd'].map((each) => daemonCard(machine, each, context));
+  return nodeCard(
+    name,
     [
-      grid(size.isTight ? 1 : 3, [
-        row([fields.has('hypervisor') && text('caption', say('vm')), text('name', name)]),
-        power,
-        fields.has('status') && statusItem(machine),
-      ]),
       fields.has('provider') && text('title', say('yours'), { tone: 'accent' }),
       fields.has('ports') && componentCard(machine),
       fields.has('firewall') && firewallItem(machine),
-      ...sections,
-      fields.has('daemons') &&
-        grid(
-          size.isTight ? 1 : 2,
-          ['kubelet', 'containerd'].map((each) => daemonCard(machine, each, context)),
-          { gap: 6 },
-        ),
-      ...(fields.has('system') && layers
-        ? [
-            box(
-              'card',
-              [
-                text('caption', say('system')),
-                text('title', layers.distribution.replace(/ LTS$/, '')),
-              ],
-              { padding: [6, 4] },
-            ),
-            box('card', [text('title', say('ownKernel')), kernel], {
-              tone: 'accent',
-              names: ['linux-kernel'],
-              padding: [6, 4],
-            }),
-          ]
-        : []),
+      fields.has('docker') && dockerSection(machine, context, failedAt),
+      hasPods && podSection(machine, context, failedAt),
+      fields.has('daemons') && row(daemons, { wraps: 'whole' }),
+      ...systemCards(machine, context),
     ],
     {
-      id: `machine/${name}`,
-      key: `machine/${name}`,
-      names: [name],
+      role: fields.has('hypervisor') && say('vm'),
+      beside: [power, fields.has('status') && statusItem(machine)],
       tone: observed.isOn ? undefined : 'failed',
       verticalAlign: 'start',
       grows: true,
-      gap: 6,
-      padding: size.isTight ? [5, 5] : [10, 8],
-      minWidth: size.isTight ? 0 : 170,
     },
   );
 }
 
-function arrange(
-  machines: readonly ShownMachine[],
-  links: readonly Link[],
-  context: FormContext,
-  size: Size,
-): Arrangement {
-  const { fields } = context;
-  const hasLinks = fields.has('ports');
-  const hasLabels = !size.isTight || machines.length < 3;
-  const hypervisor =
-    fields.has('hypervisor') &&
-    box(
-      'area',
-      [
-        row([
-          text('caption', say('hypervisor')),
-          text('title', machines[0]?.layers?.hypervisor ?? ''),
-        ]),
-        text('caption', say('hardware')),
-        fields.has('provider') && text('title', say('providers'), { tone: 'ready' }),
-      ],
-      { id: 'hypervisor', padding: [8, 5], gap: 0 },
-    );
-  const boxes = machines.map((machine) => machineBox(machine, context, size));
-  const hidden = context.machines.length - machines.length;
-  const gap = hasLinks ? (hasLabels ? 116 : 22) : size.isTight ? 5 : 14;
-  return {
-    root: column(
-      [row(boxes, { gap }), hypervisor, hidden > 0 && text('caption', common('more', hidden))],
-      { gap: 8 },
-    ),
-    links: links
-      .filter(({ from, to }) =>
-        [from, to].every((end) => machines.some(({ name }) => end.startsWith(`${name}/`))),
-      )
-      .map((link) => (hasLabels ? link : { ...link, label: undefined })),
-  };
-}
+const hypervisorCard = ([first]: readonly ShownMachine[], { fields }: FormContext): Group =>
+  box(
+    'area',
+    [
+      row([text('caption', say('hypervisor')), text('title', first?.layers?.hypervisor ?? '')]),
+      text('caption', say('hardware')),
+      fields.has('provider') && text('title', say('providers'), { tone: 'ready' }),
+    ],
+    { id: 'hypervisor', padding: 'slim' },
+  );
 
 export const machines: Form = {
   title: say('title'),
@@ -144,16 +106,19 @@ export const machines: Form = {
     const shown = await readMachines(context);
     const links = await connectionLinks(shown, context);
     const failedAt = shown.find(({ poweredOffAt }) => poweredOffAt !== undefined)?.poweredOffAt;
-    return {
-      arrangements: [
-        ...[4, 3, 2, 1].flatMap((maxItems) =>
-          [false, true].map((isTight) =>
-            arrange(shown, links, context, { maxItems, isTight, failedAt }),
-          ),
-        ),
-        arrange(shown.slice(0, 2), links, context, { maxItems: 1, isTight: true, failedAt }),
-      ],
-      moments: [],
-    };
+    const gap = context.fields.has('ports') && space({ axis: 'x', link: links[0] });
+    const cards = shown.map((machine) => machineCard(machine, context, failedAt));
+    const root = column([
+      row(
+        cards.flatMap((card, index) => [index > 0 && gap, card]),
+        {
+          wraps: gap ? undefined : 'rows',
+          wrapsFrom: 'high',
+        },
+      ),
+      context.fields.has('hypervisor') && hypervisorCard(shown, context),
+      moreText(context.machines.length - shown.length),
+    ]);
+    return { arrangements: [{ root, links }], moments: [] };
   },
 };
