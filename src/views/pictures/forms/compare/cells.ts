@@ -1,12 +1,12 @@
 /** Draws one value, its holder's heading, and the sign between two values. */
 import { quantityMillis, quantityProblem } from '../../../../api/quantity.ts';
 import { compare } from '../../../../lesson/subject/forms/compare.ts';
-import { column, row, text } from '../../../../lib/picture/items.ts';
+import { foldable, type Items, row, shrinking, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
+import type { Group, Item, Text, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/compare.ts';
 import type { FormContext } from '../../form.ts';
-import { shorten, shortName } from '../../object-items.ts';
+import { heading, shorten } from '../../object-items.ts';
 import type { Holder } from './holders.ts';
 import type { Reading } from './readings.ts';
 
@@ -18,6 +18,9 @@ export interface Cell extends Reading {
   /** With `bars`: its part of the row's largest amount. */
   readonly share: number | undefined;
 }
+
+/** The characters in a value, from a laptop to a phone. */
+const lengths = [34, 24, 16, 12] as const;
 
 /** Returns a quantity in thousandths. It may be followed by `%` or ` ms`. */
 function amountOf(whole = ''): number | undefined {
@@ -52,14 +55,14 @@ export function signBetween(a: Cell, b: Cell, context: FormContext): Text | unde
     !isHidden && !isStopped && (shown !== undefined || holder.outline === undefined);
   if (!context.fields.has('signs') || context.hidesCauses || ![a, b].every(isKnown))
     return undefined;
+  const sign = (symbol = '', tone?: Tone): Text =>
+    foldable('medium', text('number', symbol, { tone }), text('focus', symbol, { tone }));
   if (context.fields.has('bars'))
     return a.share === undefined || b.share === undefined
       ? undefined
-      : text('number', ['<', '=', '>'][Math.sign(a.share - b.share) + 1] ?? '');
+      : sign(['<', '=', '>'][Math.sign(a.share - b.share) + 1]);
   if ((a.text ?? b.text) === undefined) return undefined;
-  return a.text === b.text
-    ? text('number', '=', { tone: 'ready' })
-    : text('number', '≠', { tone: 'warning' });
+  return a.text === b.text ? sign('=', 'ready') : sign('≠', 'warning');
 }
 
 export const drawnText = (
@@ -86,14 +89,16 @@ function captionsOf({ value }: Cell, length: number): Phrase[] {
   return [path, field ? shorten(fieldName(field), length) : ''].filter((each) => each !== '');
 }
 
-export const captionOf = (cell: Cell, length: number): Group =>
-  row(
-    captionsOf(cell, length).map((phrase) => text('caption', phrase)),
-    { gap: 5, keepsSize: true },
+export const captionOf = (cell: Cell): Group =>
+  shrinking(lengths, (length) =>
+    row(
+      captionsOf(cell, length).map((phrase) => text('caption', phrase)),
+      { keepsSize: true, wraps: 'whole' },
+    ),
   );
 
-/** The value. The one that it replaced is before it, or above it if they are long. */
-export function valueOf(cell: Cell, length: number): Item {
+/** The value, after the one that it replaced. */
+export function valueOf(cell: Cell): Item {
   const { moment, earlier, holder, value } = cell;
   if (cell.isHidden) return text('focus', '?');
   const part = {
@@ -103,40 +108,42 @@ export function valueOf(cell: Cell, length: number): Item {
   if (holder.outline && cell.text === undefined && !moment) return text('caption', '—');
   const absence = cell.isStopped && !holder.outline ? 'notRunning' : 'none';
   const now = cell.text
-    ? text('focus', drawnText(cell, length), part)
+    ? shrinking(lengths, (length) => text('focus', drawnText(cell, length), part))
     : text('caption', say(cell.text === '' ? 'empty' : absence), part);
   if (moment === undefined || earlier === undefined) return now;
-  const before = drawnText(earlier, length) || '""';
-  const old = text('value', before, { removedIn: moment });
-  return before.length + drawnText(cell, length).length + 3 > length
-    ? column([old, now], { gap: 0, keepsSize: true })
-    : row([old, text('value', '→', { tone: 'accent', addedIn: moment }), now], { keepsSize: true });
+  const old = shrinking(lengths, (length) =>
+    text('value', drawnText(earlier, length) || '""', { removedIn: moment }),
+  );
+  const arrow = text('value', '→', { tone: 'accent', addedIn: moment });
+  return row([old, row([arrow, now])], { keepsSize: true, wraps: 'whole' });
 }
 
-export const barOf = ({ share }: Cell, width: number): Item | undefined =>
-  share === undefined ? undefined : { type: 'meter', share, width };
+export const barOf = ({ share }: Cell): Item | undefined =>
+  share === undefined
+    ? undefined
+    : shrinking(lengths, (length) => ({ type: 'meter', share, width: length * 3.5 }));
 
 /** Returns the lines that name a holder. */
-export function headingOf(holder: Holder, length: number, isNarrow: boolean): Group[] {
+export function headingOf(holder: Holder): Items {
   const { object, machine, outline, container, cluster } = holder;
-  const name = object
-    ? shortName(object, Math.max(length, 18))
-    : shorten(machine ?? outline?.name ?? outline?.labels?.join(',') ?? '', length);
-  const line = (caption: Phrase, named: string): Group =>
-    row([text('caption', caption), named !== '' && text('name', named)]);
-  const kind = object?.kind ?? outline?.kind ?? say('machine');
-  const isSplit = isNarrow && typeof kind === 'string' && kind.length > 12 && name !== '';
-  const own =
-    machine === 'laptop'
-      ? [line(say('laptop'), '')]
-      : isSplit
-        ? [line(kind, ''), row([text('name', name)])]
-        : [line(kind, name)];
+  const name = machine ?? outline?.name ?? outline?.labels?.join(',');
+  const line = (caption: Phrase, named?: string): Group =>
+    row(
+      [
+        text('caption', caption),
+        !!named && shrinking(lengths, (length) => text('name', shorten(named, length))),
+      ],
+      { wraps: 'whole' },
+    );
+  const other =
+    machine === 'laptop' ? line(say('laptop')) : line(outline?.kind ?? say('machine'), name);
+  const isImplied = machine !== undefined && /^(git|registry|visitors)$/.test(holder.in ?? '');
+  const inner = !!container && line(say('container'), container);
   return [
-    ...(holder.in ? [row([text('title', say(holder.in))])] : []),
-    ...(cluster ? [row([text('title', say('ofCluster', cluster))])] : []),
-    ...(container && machine ? [line(say('container'), container)] : []),
-    ...(machine && holder.in && /^(git|registry|visitors)$/.test(holder.in) ? [] : own),
-    ...(container && !machine ? [line(say('container'), container)] : []),
+    holder.in && text('title', say(holder.in)),
+    !!cluster && text('title', say('ofCluster', cluster)),
+    machine !== undefined && inner,
+    !isImplied && (object ? heading(object, lengths[0]) : other),
+    machine === undefined && inner,
   ];
 }
