@@ -59,7 +59,7 @@ test("a controller's refused attempts are counted", async () => {
     Deployment controller → API server: create ReplicaSet api-…
     ReplicaSet controller → API server: create Pod api-… ×10
     admission → API server: ResourceQuota ✗ denied
-    API server → ReplicaSet controller: ✗ 403 Forbidden, exceeded quota: pods, requested: pods=1, used: pods=1, limited: pods=1"
+    API server → ReplicaSet controller: ✗ 403 Forbidden exceeded quota: pods, requested: pods=1, used: pods=1, limited: pods=1"
   `);
 });
 

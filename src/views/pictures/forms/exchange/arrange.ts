@@ -1,50 +1,24 @@
-/** Draws calls as a sequence diagram. Smaller arrangements wrap the labels, and leave out the oldest calls. */
+/** Draws calls as a sequence diagram. Where room is short, it leaves out the oldest calls. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Deployment, Pod } from '../../../../api/types.gen.ts';
-import { box, column, grid, row } from '../../../../lib/picture/items.ts';
+import { box, column, foldable, grid, row, shrinking } from '../../../../lib/picture/items.ts';
 import type { Arrangement, Group, Link, Text } from '../../../../lib/picture/picture.ts';
-import { textSize } from '../../../../lib/picture/text-size.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/exchange.ts';
+import { objectCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, isDeleted, partOf, podState } from '../../object-items.ts';
+import { isDeleted, podState } from '../../object-items.ts';
 import { type RequestMessage, caption, type Message, type Party } from './messages.ts';
 
-/** The heights in pixels that the rows may take, and the widths at which a label wraps. */
-const heights = [300, 265, 225, 185, 140];
-const widths = [520, 360, 270, 200, 150, 110];
+const maxMessages = 10;
 const maxObjects = 4;
-const maxBareLines = 4;
+const briefLength = 40;
 
-/** A word is translated later, so its width is a guess. */
-const widthOf = ({ style, text }: Text): number =>
-  typeof text === 'string' ? textSize(style, text).width : 70;
-
-/** Splits a long caption into its words, so that it can wrap. */
-const piecesOf = (part: Text, width: number): Text[] =>
-  typeof part.text === 'string' && widthOf(part) > width
-    ? part.text.split(' ').map((text) => ({ ...part, text }))
-    : [part];
-
-function linesOf({ label }: Message, width: number): Text[][] {
-  const lines: Text[][] = [];
-  let used = Infinity;
-  for (const part of label) {
-    if (!part) continue;
-    const pieces = piecesOf(part, width);
-    if (pieces.length > 1) used = Infinity;
-    for (const [index, piece] of pieces.entries()) {
-      used += widthOf(piece) + 6;
-      const line = lines.at(-1) ?? [];
-      if (used > width) {
-        lines.push([piece]);
-        used = widthOf(piece);
-      } else if (index === 0) line.push(piece);
-      else line.push({ ...piece, text: `${String(line.pop()?.text)} ${String(piece.text)}` });
-    }
-  }
-  return lines;
-}
+/** A long reason ends early where room is shortest. */
+const cutOff = (part: Text): Text =>
+  typeof part.text === 'string' && part.text.length > briefLength
+    ? foldable('high', part, { ...part, text: `${part.text.slice(0, briefLength - 1)}…` })
+    : part;
 
 /** The server is between its clients, unless it has helpers on its right. */
 function partiesOf(messages: readonly Message[], standing: readonly Party[]): Party[] {
@@ -85,69 +59,54 @@ function objectCards(parties: readonly Party[], context: FormContext): Group[] {
     .filter(({ metadata }) => !parties.some(({ key }) => key === metadata.uid))
     .slice(0, maxObjects)
     .map((object) =>
-      row([heading(object), stateOf(object, context)], {
-        ...partOf(object, context),
+      objectCard(object, context, [], {
+        beside: [stateOf(object, context)],
         frame: object.kind === 'Pod' ? 'pod' : 'card',
-        padding: [10, 3],
-        keepsSize: true,
+        padding: 'slim',
       }),
     );
 }
 
 /** Returns the index of the first call that is drawn. The last one always is. */
-function firstThatFits(calls: readonly RequestMessage[], width: number, height: number): number {
+function firstOf(calls: readonly RequestMessage[], count: number): number {
   let used = 0;
-  const first = calls.findLastIndex(({ messages }) => {
-    for (const message of messages) used += 19 * linesOf(message, width).length + 9;
-    return used > height;
-  });
+  const first = calls.findLastIndex(({ messages }) => (used += messages.length) > count);
   return Math.max(0, Math.min(first + 1, calls.length - 1));
 }
 
-interface Cut {
-  /** The index of the first call that is drawn. */
-  readonly first: number;
-  readonly width: number;
-  /** Whether the objects and the details are left out. */
-  readonly isBare?: boolean;
-}
-
-function arrange(
+function sequence(
   calls: readonly RequestMessage[],
+  first: number,
   standing: readonly Party[],
   context: FormContext,
-  { first, width, isBare }: Cut,
-): Arrangement {
+): Group {
   const messages = calls
     .slice(first)
     .flatMap(({ messages: own, key }, index) =>
-      own
-        .map((message, place) => ({ ...message, key, id: `message/${first + index}/${place}` }))
-        .filter(({ isDetail }) => !(isBare && isDetail)),
+      own.map((message, place) => ({ ...message, key, id: `message/${first + index}/${place}` })),
     );
   const parties = partiesOf(
     messages,
     // That the scheduler takes no part is worth seeing.
-    standing.filter(({ id }) => messages.length === 0 || (id === 'scheduler' && width >= 200)),
+    standing.filter(({ id }) => messages.length === 0 || id === 'scheduler'),
   );
   const indexOf = (party: Party): number => parties.findIndex(({ id }) => id === party.id);
   const heads = parties.map(({ id, key, lines, frame = 'card' }) =>
-    box(frame, lines, { id: `party/${id}`, key, padding: [10, 3], gap: 0 }),
+    box(frame, lines, { id: `party/${id}`, key, padding: 'slim', gap: 0 }),
   );
-  const rows = messages.map((message) =>
-    column(
-      linesOf(message, width)
-        .slice(0, isBare ? maxBareLines : undefined)
-        .map((line) => row(line)),
+  const rows = messages.map(({ id, key, label, from, to = from, isDetail }) =>
+    row(
+      label.map((part) => part && cutOff(part)),
       {
-        id: message.id,
-        key: message.key,
-        gap: 0,
-        between: [indexOf(message.from), indexOf(message.to ?? message.from)],
+        id,
+        key,
+        wraps: 'lines',
+        between: [indexOf(from), indexOf(to)],
+        priority: isDetail ? 'high' : undefined,
       },
     ),
   );
-  const links = messages.map(({ id, from, to = from, tone, isReply, isLost }): Link => ({
+  const links = messages.map(({ id, from, to = from, tone, isReply, isLost, isDetail }): Link => ({
     id: `${id}.arrow`,
     from: `party/${from.id}`,
     to: `party/${to.id}`,
@@ -155,27 +114,23 @@ function arrange(
     style: isReply ? 'dashed' : 'path',
     tone: isLost ? 'failed' : (tone ?? (isReply ? 'quiet' : 'plain')),
     isBroken: isLost,
+    priority: isDetail ? 'high' : undefined,
   }));
   const idle = column([caption(say('none'))], {
     between: [0, Math.min(1, parties.length - 1)],
-    minWidth: Math.min(width, 200),
     minHeight: 80,
   });
-  const cards = isBare ? [] : objectCards(parties, context);
-  const cardColumns = width >= 360 ? maxObjects : width >= 200 ? 2 : 1;
-  const root = column(
-    [
-      grid(heads.length, [...heads, ...(rows.length > 0 ? rows : [idle])], {
-        id: 'sequence',
-        isSequence: true,
-        keepsSize: true,
-      }),
-      first > 0 && caption(say('earlier', first), 'quiet'),
-      cards.length > 0 && grid(cardColumns, cards, { gap: [8, 4], keepsSize: true }),
-    ],
-    { gap: 6 },
-  );
-  return { root, links };
+  const cards = objectCards(parties, context);
+  return column([
+    grid(heads.length, [...heads, ...(rows.length > 0 ? rows : [idle])], {
+      id: 'sequence',
+      isSequence: true,
+      keepsSize: true,
+      links,
+    }),
+    first > 0 && caption(say('earlier', first), 'quiet'),
+    cards.length > 0 && row(cards, { wraps: 'rows', keepsSize: true, priority: 'high' }),
+  ]);
 }
 
 /** @param standing the parties that are drawn until there is a message. */
@@ -183,14 +138,10 @@ export function arrangeCalls(
   calls: readonly RequestMessage[],
   standing: readonly Party[],
   context: FormContext,
-): Arrangement[] {
-  const cuts = heights.flatMap((height) =>
-    widths.map((width) => ({ first: firstThatFits(calls, width, height), width })),
+): Arrangement {
+  const most = Math.min(maxMessages, calls.flatMap(({ messages }) => messages).length);
+  const root = shrinking([1, 0.75, 0.45, 0], (share) =>
+    sequence(calls, firstOf(calls, Math.ceil(most * share)), standing, context),
   );
-  const sorted = [
-    ...new Map(cuts.map((cut) => [`${cut.first} ${cut.width}`, cut])).values(),
-  ].toSorted((a, b) => a.first - b.first || b.width - a.width);
-  const last = Math.max(0, calls.length - 1);
-  const bare = [150, 100].map((width) => ({ first: last, width, isBare: true }));
-  return [...sorted, ...bare].map((cut) => arrange(calls, standing, context, cut));
+  return { root, links: [] };
 }

@@ -26,7 +26,7 @@ export interface Message {
   readonly tone?: Tone | undefined;
   readonly isReply?: boolean;
   readonly isLost?: boolean;
-  /** Whether the smallest arrangements leave it out. */
+  /** Whether it is left out where room is shortest. */
   readonly isDetail?: boolean;
 }
 
