@@ -1,5 +1,5 @@
 /** Draws kubeadm's latest run on a machine: its phases, and how it ended. */
-import { grid, text } from '../../../../lib/picture/items.ts';
+import { column, shrinking, text } from '../../../../lib/picture/items.ts';
 import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { card, line, type Sheet } from './sheet.ts';
@@ -39,36 +39,34 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
   const isPartial = outcome === 'done' && command === 'init' && !done.includes('show-join-command');
   const isNew = (phase: string): boolean =>
     events.some(({ record }) => record.event === 'done' && record.phase === phase);
-  const { isNarrow, isLeast, maxEntries } = sheet.density;
-  const isTrusted = !isLeast && events.some(({ record }) => record.event === 'trust');
+  const isTrusted = events.some(({ record }) => record.event === 'trust');
   return card(
     [
-      line(
-        [
-          text('name', `kubeadm ${command}`),
-          text('title', say(isPartial ? 'phasesDone' : (outcome ?? 'running')), {
-            ...sign,
-            tone: isPartial ? 'quiet' : outcome && tones[outcome],
-          }),
-        ],
-        { columns: isNarrow && outcome === 'interrupted' ? 1 : 2 },
-      ),
+      line([
+        text('name', `kubeadm ${command}`),
+        text('title', say(isPartial ? 'phasesDone' : (outcome ?? 'running')), {
+          ...sign,
+          tone: isPartial ? 'quiet' : outcome && tones[outcome],
+        }),
+      ]),
       phases.length > 0 &&
-        grid(
-          1,
-          phases
-            .slice(-Math.min(maxEntries, 9))
-            .map((phase) =>
-              text('value', `✓ ${phase}`, { tone: isNew(phase) ? 'accent' : 'quiet' }),
-            ),
-          { align: 'start', gap: 0 },
+        shrinking([9, 8, 5, 2], (count) =>
+          column(
+            phases
+              .slice(-count)
+              .map((phase) =>
+                text('value', `✓ ${phase}`, { tone: isNew(phase) ? 'accent' : 'quiet' }),
+              ),
+            { align: 'start', gap: 0 },
+          ),
         ),
       isTrusted &&
         text('caption', say(isUnverified ? 'unverified' : 'verified'), {
           tone: isUnverified ? 'failed' : 'ready',
+          priority: 'high',
         }),
       wait && text('caption', say(`wait-${wait}`), { tone: 'warning' }),
-      ...errorLines(
+      errorLines(
         sheet,
         events.length > 0 && outcome === 'failed' && problem ? firstErrorIn(problem) : undefined,
       ),

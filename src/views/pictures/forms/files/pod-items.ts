@@ -1,17 +1,17 @@
 /** Draws static Pods, and the objects that the API server has. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Node, Pod } from '../../../../api/types.gen.ts';
-import { box, type Items, text } from '../../../../lib/picture/items.ts';
-import type { Phrase } from '../../../../lib/picture/phrase.ts';
+import { briefText, type Items, text } from '../../../../lib/picture/items.ts';
 import type { Group, Item } from '../../../../lib/picture/picture.ts';
 import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
+import { objectCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, isDeleted, partOf, podState, shorten } from '../../object-items.ts';
+import { isDeleted, partOf, podState, shorten } from '../../object-items.ts';
 import { runtimeUidOf } from '../../pod-history.ts';
 import { type FileReading, filesIn } from '../../read-files.ts';
 import { shortPath } from './lines.ts';
-import { card, line, type Sheet } from './sheet.ts';
+import { card, fitted, line, type Sheet, value } from './sheet.ts';
 import { errorLines, type Machine, stateTones } from './system-items.ts';
 import type { StaticPodReading } from './system-reader.ts';
 
@@ -47,27 +47,22 @@ export function staticPodBox(sheet: Sheet, machine: Machine, pod: StaticPod): Gr
   const moment = isRemoved ? state === 'stopped' && 'stopped' : state === 'running' && 'started';
   const sign =
     isRecent && moment ? sheet.sign(moment, startedAt + 1, say(`${moment}Pod`, name)) : {};
-  const { isNarrow, isLeast } = sheet.density;
+  const part = { ...sign, tone: stateTones[state], priority: 'medium' } as const;
   return card(
     [
-      line(
-        [
-          !isNarrow && text('caption', say('staticPod')),
-          text('name', shorten(name, isLeast ? 14 : 24), { removedIn: isRemoved && sign.addedIn }),
-          text('caption', isLeast && state === 'running' ? '✓' : say(state), {
-            ...sign,
-            tone: stateTones[state],
-          }),
-        ],
-        { columns: isLeast && state !== 'running' ? 1 : 3, gap: [7, 0] },
-      ),
-      ...errorLines(sheet, error),
+      line([
+        text('caption', say('staticPod'), { priority: 'low' }),
+        fitted((length) =>
+          text('name', shorten(name, length - 2), { removedIn: isRemoved && sign.addedIn }),
+        ),
+        briefText('caption', say(state), state === 'running' ? '✓' : say(state), part),
+      ]),
+      errorLines(sheet, error),
     ],
     {
       id: staticPodId(machine, pod),
       names: [name, 'static-pod'],
       frame: 'pod',
-      padding: [12, 4],
       tone: state === 'stopped' ? 'quiet' : stateTones[state],
     },
   );
@@ -96,41 +91,34 @@ function nodeStatus(sheet: Sheet, node: Node): Item {
     .findLast(({ previous }) => !previous || statusOf(previous as Node) !== now)?.at;
   const sign =
     before === now ? {} : sheet.sign('node', at ?? 0, say('nodeIs', node.metadata.name, now));
-  return sheet.value(now, before === now ? undefined : before, {
+  return value(now, before === now ? undefined : before, {
     ...sign,
     names: [now],
     tone: now === 'Ready' ? 'ready' : 'failed',
   });
 }
 
-export function objectCard(sheet: Sheet, object: ApiObject): Group {
-  const { context, density } = sheet;
+export function storedCard(sheet: Sheet, object: ApiObject): Group {
+  const { context } = sheet;
   const isGone = isDeleted(object, context);
   const isNew = context.changes.hasCreated(object.metadata.uid);
   const state = object.kind === 'Pod' ? podState(object as Pod, context) : undefined;
-  const title = heading(object, Math.min(density.lineLength - 2, 38));
-  const items = density.isLeast ? title.items.slice(1) : title.items;
-  return card(
-    [
-      line(items, { removedIn: isGone ? 'removed' : undefined }),
-      line(
-        isGone
-          ? [text('caption', sayCommon('deleted'), { tone: 'accent' })]
-          : detailsOf(sheet, object),
-      ),
-      ...(object.kind === 'Node' && sheet.has('taints') ? taintLines(sheet, object as Node) : []),
-    ].filter(({ items: own }) => own.length > 0),
-    {
-      ...partOf(object, context),
-      ...(state && { frame: 'pod', padding: [12, 4] }),
-      columns: density.isNarrow || (object.kind === 'Node' && sheet.has('taints')) ? 1 : 2,
-      tone: isGone ? 'quiet' : (state?.tone ?? (isNew ? 'accent' : undefined)),
-    },
-  );
+  const taints =
+    object.kind === 'Node' && sheet.has('taints') ? taintLines(sheet, object as Node) : [];
+  return objectCard(object, context, taints, {
+    beside: isGone
+      ? [text('caption', sayCommon('deleted'), { tone: 'accent' })]
+      : detailsOf(sheet, object),
+    frame: state ? 'pod' : 'card',
+    padding: 'slim',
+    align: 'start',
+    removedIn: isGone ? 'removed' : undefined,
+    tone: isGone ? 'quiet' : (state?.tone ?? (isNew ? 'accent' : undefined)),
+  });
 }
 
 function detailsOf(sheet: Sheet, object: ApiObject): Items {
-  const { context, density } = sheet;
+  const { context } = sheet;
   if (object.kind === 'Node') return [nodeStatus(sheet, object as Node)];
   if (object.kind !== 'Pod')
     return [
@@ -141,58 +129,53 @@ function detailsOf(sheet: Sheet, object: ApiObject): Items {
   return [
     podState(object as Pod, context).word,
     sheet.has('address') &&
-      !density.isLeast &&
-      text('value', address ?? say('noAddress'), { tone: address ? 'network' : 'quiet' }),
+      text('value', address ?? say('noAddress'), {
+        tone: address ? 'network' : 'quiet',
+        priority: 'high',
+      }),
   ];
 }
 
-function taintLines({ context, density }: Sheet, node: Node): Group[] {
+function taintLines({ context }: Sheet, node: Node): Group[] {
   const [before, now] = [context.changes.before(node), node].map((version) =>
     (version?.spec?.taints ?? []).map(({ key, effect }) => `${key}:${effect}`),
   );
   return [...new Set([...(before ?? []), ...(now ?? [])])].map((taint) =>
     line([
       text('caption', say('taint'), { tone: 'warning' }),
-      text(
-        'value',
-        shortPath(taint, density.lineLength),
-        now?.includes(taint) ? { tone: 'warning' } : { removedIn: 'node' },
+      fitted((length) =>
+        text(
+          'value',
+          shortPath(taint, length),
+          now?.includes(taint) ? { tone: 'warning' } : { removedIn: 'node' },
+        ),
       ),
     ]),
   );
 }
 
-export const mirrorCard = ({ context, density }: Sheet, pod: Pod): Group =>
+export const mirrorCard = ({ context }: Sheet, pod: Pod): Group =>
   card(
     [
-      line([
-        text('caption', say('mirrorPod')),
-        text('name', shorten(pod.metadata.name, Math.min(density.lineLength - 2, 38))),
-      ]),
+      line(
+        [
+          text('caption', say('mirrorPod')),
+          fitted((length) => text('name', shorten(pod.metadata.name, length - 2))),
+        ],
+        { wrapsFrom: 'low' },
+      ),
     ],
-    {
-      ...partOf(pod, context),
-      frame: 'virtual',
-      padding: [12, 4],
-    },
+    { ...partOf(pod, context), frame: 'virtual', priority: 'medium' },
   );
 
 /** A machine's Node, or an outline if it has not joined. */
-export function nodeCard(sheet: Sheet, machine: Machine): Group {
+export function registrationCard(sheet: Sheet, machine: Machine): Group {
   const node = nodeOf(machine, sheet.context);
   const id = `${machine.id}/node`;
   return node
-    ? { ...objectCard(sheet, node), id }
+    ? { ...storedCard(sheet, node), id }
     : card([line([text('caption', 'Node'), text('caption', say('notRegistered'))])], {
         id,
         frame: 'outline',
       });
 }
-
-export const apiServerBox = (title: Phrase, cards: readonly Group[]): Group =>
-  box('area', [text('title', title), ...cards], {
-    id: 'api-server',
-    padding: [10, 6],
-    gap: 4,
-    keepsSize: true,
-  });

@@ -8,14 +8,14 @@ import { fileId, fileItem, hasChanged } from './file-items.ts';
 import { kubeadmCard } from './kubeadm-card.ts';
 import type { NamedFile, FileHost } from './places.ts';
 import {
-  nodeCard,
-  objectCard,
+  registrationCard,
+  storedCard,
   type StaticPod,
   staticPodBox,
   staticPodId,
   staticPodsOf,
 } from './pod-items.ts';
-import type { Sheet } from './sheet.ts';
+import { cardGap, entries, type Sheet } from './sheet.ts';
 import {
   imagesCard,
   type Machine,
@@ -29,6 +29,8 @@ import { isInside, providerCard } from './volume-items.ts';
 export interface Row {
   readonly files: readonly Group[];
   readonly reader: Group | undefined;
+  /** Where room is short, the lowest stay. */
+  readonly rank: number;
 }
 
 /** A row before it is drawn, since drawing adds links and moments. */
@@ -110,11 +112,7 @@ function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
   const pods = objects.filter(
     (object) => object.kind === 'Pod' && observer.machineOf(object as Pod) === machine.machine,
   );
-  const podColumn = (): Group =>
-    column(
-      pods.slice(0, sheet.density.maxEntries).map((pod) => objectCard(sheet, pod)),
-      { gap: 4 },
-    );
+  const podColumn = (): Group => entries(pods.map((pod) => storedCard(sheet, pod)));
   return [
     ...plan('packages', () => packagesCard(sheet, machine)),
     ...plan('kubeadm', () => kubeadmCard(sheet, machine)),
@@ -124,7 +122,7 @@ function machinePlans(sheet: Sheet, machine: Machine): Plan[] {
     ...service('firewalld'),
     ...(isBalancer ? service('haproxy') : []),
     ...settingNames.flatMap((name) => plan(name, () => settingCard(sheet, machine, name))),
-    ...(isBalancer ? [] : plan('node', () => nodeCard(sheet, machine))),
+    ...(isBalancer ? [] : plan('node', () => registrationCard(sheet, machine))),
     ...(pods.length > 0 ? [{ files: [], draw: podColumn }] : []),
   ];
 }
@@ -142,7 +140,7 @@ function withStaticPods(sheet: Sheet, machine: Machine, [kubelet]: readonly Plan
     const boxes = pods.map((pod) => staticPodBox(sheet, machine, pod));
     return kubelet
       ? serviceCard(sheet, machine, 'kubelet', boxes)
-      : column(boxes, { gap: 4, verticalAlign: 'end', padding: [0, 6] });
+      : column(boxes, { gap: cardGap, verticalAlign: 'end', padding: [0, 4] });
   };
   const linksOf = (file: NamedFile, reader: Group): Link[] =>
     kubelet?.files.includes(file)
@@ -167,21 +165,17 @@ function containerPlans(sheet: Sheet, place: FileHost): Plan[] {
   });
 }
 
-/** Returns the rows that fit the density, and the number of the others. */
-export function rowsOf(sheet: Sheet, place: FileHost): { rows: Row[]; more: number } {
+export function rowsOf(sheet: Sheet, place: FileHost): Row[] {
   const read = isMachine(place) ? machinePlans(sheet, place) : containerPlans(sheet, place);
   const unread = place.files.filter((file) => !read.some(({ files }) => files.includes(file)));
   const all: Plan[] = [...unread.map((file) => ({ files: [file] })), ...read];
-  const rankOf = ({ files, draw }: Plan): number =>
-    (files.some(({ reading }) => hasChanged(reading)) ? 0 : 2) + Number(!draw);
-  const kept = all.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, sheet.density.maxRows);
-  const rows = all
-    .filter((plan) => kept.includes(plan))
-    .map(({ files, draw, linksOf }) => {
-      const items = files.map((file) => fileItem(sheet, place, file, draw !== undefined));
-      const reader = draw?.();
-      if (reader && linksOf) sheet.links.push(...files.flatMap((file) => linksOf(file, reader)));
-      return { files: items, reader };
-    });
-  return { rows, more: all.length - rows.length };
+  return all.map(({ files, draw, linksOf }) => {
+    const moments = sheet.moments.length;
+    const items = files.map((file) => fileItem(sheet, place, file, draw !== undefined));
+    const reader = draw?.();
+    if (reader && linksOf) sheet.links.push(...files.flatMap((file) => linksOf(file, reader)));
+    const isChanged = files.some(({ reading }) => hasChanged(reading));
+    const rank = sheet.moments.length > moments ? 0 : (isChanged ? 1 : 3) + Number(!reader);
+    return { files: items, reader, rank };
+  });
 }

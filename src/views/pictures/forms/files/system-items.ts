@@ -1,11 +1,11 @@
 /** Draws a machine's services, settings, packages and images. */
-import { type Items, text } from '../../../../lib/picture/items.ts';
+import { column, foldable, type Items, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { causeOf, excerpt, wrap } from './lines.ts';
 import type { FileHost } from './places.ts';
-import { card, line, type Sheet } from './sheet.ts';
+import { card, cardGap, fitted, line, type Sheet, value } from './sheet.ts';
 import type { SettingName, StaticPodReading, SystemReading } from './system-reader.ts';
 
 export interface Machine extends FileHost {
@@ -20,11 +20,13 @@ export const stateTones: Readonly<Record<StaticPodReading['state'], Tone>> = {
   failed: 'failed',
 };
 
-export function errorLines(sheet: Sheet, error: string | undefined): Items {
-  if (!error || !sheet.has('errors') || sheet.context.hidesCauses) return [];
-  const { lineLength, maxLines } = sheet.density;
-  return wrap(causeOf(error), lineLength, Math.min(3, maxLines)).map((each) =>
-    text('caption', each, { tone: 'failed' }),
+export function errorLines(sheet: Sheet, error: string | undefined): Item | false {
+  if (!error || !sheet.has('errors') || sheet.context.hidesCauses) return false;
+  return fitted((length) =>
+    column(
+      wrap(causeOf(error), length, 3).map((each) => text('caption', each, { tone: 'failed' })),
+      { align: 'start', gap: 0 },
+    ),
   );
 }
 
@@ -37,16 +39,13 @@ export function serviceCard(
   const part = { id: `${id}/${name}`, names: [name] };
   const service = system.services.find((each) => each.name === name);
   const isInstalled = name in system.packages.now;
-  const { isNarrow } = sheet.density;
-  const role = text('caption', say(name === 'containerd' ? 'runtime' : 'service'));
+  const role = say(name === 'containerd' ? 'runtime' : 'service');
+  const title = line([text('caption', role, { priority: 'medium' }), text('name', name)]);
   if (!service && !isInstalled)
-    return card(
-      [line([!isNarrow && role, text('name', name), text('caption', say('notInstalled'))])],
-      {
-        ...part,
-        frame: 'outline',
-      },
-    );
+    return card([line([title, text('caption', say('notInstalled'))])], {
+      ...part,
+      frame: 'outline',
+    });
   const { state = 'stopped', before = state, changedAt = 0, isEnabled, error } = service ?? {};
   const isNew = isInstalled && !(name in system.packages.before);
   const sign =
@@ -54,18 +53,12 @@ export function serviceCard(
   const old = isNew ? say('notInstalled') : before === state ? undefined : say(before);
   return card(
     [
-      line(
-        [
-          line([!isNarrow && role, text('name', name)]),
-          sheet.value(say(state), isNarrow ? undefined : old, { ...sign, tone: stateTones[state] }),
-        ],
-        { gap: isNarrow ? 7 : 12 },
-      ),
+      line([title, value(say(state), old, { ...sign, tone: stateTones[state] })]),
       sheet.has('enabled') && text('caption', say(isEnabled ? 'enabled' : 'disabled')),
-      ...errorLines(sheet, error),
+      errorLines(sheet, error),
       ...inside,
     ],
-    { ...part, gap: [7, inside.length > 0 ? 4 : 1] },
+    inside.length > 0 ? { ...part, gap: cardGap } : part,
   );
 }
 
@@ -77,44 +70,39 @@ const required: Partial<Record<SettingName, 'on' | 'off'>> = {
 };
 
 export function settingCard(sheet: Sheet, { id, system }: Machine, name: SettingName): Group {
-  const { lineLength, isNarrow } = sheet.density;
   const [now, before, atBoot] = [
     system.settings.now,
     system.settings.before,
     system.settings.atBoot,
   ].map((settings) => settings[name]);
-  const wordOf = (value: string | undefined): Phrase => {
-    if (value === 'on' || value === 'off') return say(value);
-    return value ? excerpt(value, lineLength) : say(value === undefined ? 'noFirewall' : 'none');
+  const wordOf = (setting: string | undefined): Phrase => {
+    if (setting === 'on' || setting === 'off') return say(setting);
+    return setting ? excerpt(setting, 26) : say(setting === undefined ? 'noFirewall' : 'none');
   };
   const needed = sheet.has('required') && !sheet.context.hidesCauses ? required[name] : undefined;
-  const toneOf = (value = ''): Tone | undefined =>
-    needed && (value === needed ? 'ready' : 'failed');
-  const verdict = (value = ''): Item | undefined =>
-    needed && text('name', value === needed ? '✓' : '✗', { tone: toneOf(value) });
+  const toneOf = (setting = ''): Tone | undefined =>
+    needed && (setting === needed ? 'ready' : 'failed');
+  const verdict = (setting = ''): Item | undefined =>
+    needed && text('name', setting === needed ? '✓' : '✗', { tone: toneOf(setting) });
   const isChanged = now !== before;
   const sign = isChanged
     ? sheet.sign('setting', sheet.context.world.now, say('settingChanged'))
     : {};
   const showsBoot = sheet.has('at-boot') && atBoot !== undefined;
-  const minWidth = isNarrow ? 0 : 110;
+  const title = text('title', say(name));
+  const part = { ...sign, tone: toneOf(now) ?? (isChanged ? 'accent' : undefined) };
   return card(
     [
-      line([text('title', say(name))], { minWidth }),
-      line(
-        [
-          showsBoot && text('caption', say('now')),
-          sheet.value(wordOf(now), isChanged ? wordOf(before) : undefined, {
-            ...sign,
-            tone: toneOf(now) ?? (isChanged ? 'accent' : undefined),
-          }),
-          verdict(now),
-        ],
-        { minWidth: isNarrow ? 0 : minWidth + (showsBoot ? 30 : 0) },
-      ),
-      !showsBoot && !isNarrow && needed && text('caption', say(`needs-${needed}`)),
+      // The settings of a machine look like one table.
+      foldable('medium', line([title], { minWidth: 110 }), title),
+      row([
+        showsBoot && text('caption', say('now')),
+        value(wordOf(now), isChanged ? wordOf(before) : undefined, part),
+        verdict(now),
+      ]),
+      !showsBoot && needed && text('caption', say(`needs-${needed}`), { priority: 'medium' }),
       showsBoot &&
-        line([
+        row([
           text('caption', say('atBoot')),
           text('name', wordOf(atBoot), { tone: toneOf(atBoot) }),
           verdict(atBoot),
@@ -123,7 +111,9 @@ export function settingCard(sheet: Sheet, { id, system }: Machine, name: Setting
     {
       id: `${id}/${name}`,
       names: [name],
-      columns: isNarrow ? (showsBoot ? 1 : 2) : 3,
+      columns: 3,
+      wraps: 'whole',
+      wrapsFrom: 'medium',
       gap: [14, 1],
     },
   );
@@ -134,7 +124,7 @@ export function packagesCard(sheet: Sheet, { id, system: { packages } }: Machine
     const [now, before] = [packages.now[name], packages.before[name]];
     const isChanged = now?.version !== before?.version;
     const sign = isChanged ? sheet.sign('installed', 0, say('installed', name)) : {};
-    const value = sheet.value(
+    const version = value(
       now?.version ?? say('notInstalled'),
       isChanged ? before?.version : undefined,
       {
@@ -142,7 +132,11 @@ export function packagesCard(sheet: Sheet, { id, system: { packages } }: Machine
         tone: isChanged ? 'accent' : now ? undefined : 'quiet',
       },
     );
-    return line([text('value', name), value, now?.isHeld === true && text('caption', say('held'))]);
+    return line([
+      text('value', name),
+      version,
+      now?.isHeld === true && text('caption', say('held')),
+    ]);
   });
   return card([text('caption', say('packages')), ...rows], { id: `${id}/packages` });
 }
@@ -151,7 +145,7 @@ export function imagesCard(sheet: Sheet, { id, system: { images } }: Machine): G
   const sources = images.map((image) => image.slice(0, image.lastIndexOf('/')));
   const rows = [...new Set(sources)].flatMap((source) => [
     text('caption', say('imagesFrom', sources.filter((each) => each === source).length)),
-    text('name', excerpt(source, sheet.density.lineLength)),
+    fitted((length) => text('name', excerpt(source, length))),
   ]);
   return card(rows.length > 0 ? rows.slice(0, 4) : [text('caption', say('noImages'))], {
     id: `${id}/images`,

@@ -6,7 +6,7 @@ import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { shorten, shortImage } from '../../object-items.ts';
 import type { FileHost } from './places.ts';
-import { card, line, type Sheet } from './sheet.ts';
+import { card, fitted, line, type Sheet } from './sheet.ts';
 
 type Volume = NonNullable<Pod['spec']['volumes']>[number];
 
@@ -53,12 +53,7 @@ export function providerCard(sheet: Sheet, place: FileHost, path: string): Group
   const draw = (kind: string, name: string, isReadOnly: boolean, label: Phrase = kind): Group =>
     card(
       [
-        line(
-          [text('caption', label), text('name', shorten(name, sheet.density.isNarrow ? 18 : 28))],
-          {
-            columns: sheet.density.isNarrow ? 1 : 2,
-          },
-        ),
+        line([text('caption', label), fitted((length) => text('name', shorten(name, length)))]),
         text('caption', say(isReadOnly ? 'readOnly' : 'writable'), {
           tone: isReadOnly ? 'warning' : 'ready',
         }),
