@@ -19,8 +19,8 @@ test('a killed container is replaced, and the address stays', async () => {
       new container, image nginx, Running, restarts 0 → 1
       container, image nginx, ✕ exited
       pause container, holds the IP address, 10.244.1.2 ✓ same
-    new container → pause container
     kubelet → new container: restarts
+    new container → pause container
     1. The container web exited.
     2. The kubelet started a new container web in the same Pod.
     3. The Pod kept its address 10.244.1.2."
@@ -58,9 +58,9 @@ test('a killed pause container takes the address and all containers with it', as
       sidecar logs, image busybox, Running, restarts 0
       container web, image nginx, Running, restarts 0
       pause container, holds the IP address, 10.244.1.3
+    kubelet → Pod a-pod-with-a-ve…e-indeed: watches
     sidecar logs → pause container
-    container web → pause container
-    kubelet → Pod a-pod-with-a-ve…e-indeed: watches"
+    container web → pause container"
   `);
   cluster.run(
     `ssh $(kubectl get pod ${pod} -o jsonpath={.spec.nodeName}) sudo pkill -n pause`,
@@ -75,10 +75,10 @@ test('a killed pause container takes the address and all containers with it', as
       new container web, image nginx, Running, restarts 0 → 1
       container web, image nginx, stopped
       pause container killed, replaced, holds the IP address, (was 10.244.1.3) → 10.244.1.4
-    new sidecar logs → pause container killed
-    new container web → pause container killed
     kubelet → Pod a-pod-with-a-ve…e-indeed ✓ same Pod: restarts
     kubelet → pause container killed: replaces
+    new sidecar logs → pause container killed
+    new container web → pause container killed
     1. The pause container was killed.
     2. The kubelet started a new pause container, with the address 10.244.1.4.
     3. The kubelet started a new container logs in the same Pod."

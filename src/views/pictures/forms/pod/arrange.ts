@@ -1,7 +1,8 @@
 /** Places the kubelet, the API server's record, the events and the log around a Pod. */
-import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
+import { box, column, foldable, row, space, text } from '../../../../lib/picture/items.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import type { Group, Link } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
@@ -9,114 +10,84 @@ import { podCard } from '../../cards.ts';
 import { heading, isDeleted, partOf, shorten } from '../../object-items.ts';
 import { subjectPods } from '../../pod-history.ts';
 import type { PodFacts } from './facts.ts';
-import { Inside, type InsideOptions } from './inside.ts';
+import { Inside } from './inside.ts';
 import { type Source, sourceCard } from './sources.ts';
 
 /** Places several Pods side by side, without the kubelet, below those that they replaced. */
-export function arrangeSeveral(
-  pods: readonly PodFacts[],
-  hidden: number,
-  context: FormContext,
-  options: InsideOptions,
-): Arrangement {
-  const insides = pods.map(
-    (facts) => new Inside(facts, context, { ...options, hasKubelet: false, hasOldBoxes: false }),
+export function sideBySide(pods: readonly PodFacts[], count: number, context: FormContext): Group {
+  const shown = pods.slice(0, count);
+  const cards = shown.map(
+    (facts) => new Inside(facts, context, { hasKubelet: false, hasOldBoxes: false }).card,
   );
   const replaced = subjectPods(context)
     .filter((pod) => pod.metadata.deletionTimestamp ?? isDeleted(pod, context))
-    .slice(-pods.length)
-    .map((pod) => podCard(pod, context, [], { removedIn: 'deleted', padding: [8, 4] }));
-  const boxes = row(
-    insides.map((inside) => ({ ...inside.box, grows: true })),
-    { gap: options.isTight ? 6 : 14 },
+    .slice(-shown.length)
+    .map((pod) => podCard(pod, context, [], { removedIn: 'deleted', padding: 'slim' }));
+  return column(
+    [
+      replaced.length > 0 && row(replaced, { priority: 'medium' }),
+      row(cards, { wraps: 'whole', wrapsFrom: 'high' }),
+      moreText(pods.length - shown.length),
+    ],
+    { gap: 'wide' },
   );
-  return {
-    root: column(
-      [
-        replaced.length > 0 && !options.isBare && row(replaced),
-        boxes,
-        hidden > 0 && text('caption', common('more', hidden)),
-      ],
-      { gap: 12 },
-    ),
-    links: insides.flatMap(({ links }) => links),
-  };
 }
 
-export function arrange(
+export function surrounded(
   facts: PodFacts,
   sources: readonly Source[],
   context: FormContext,
-  options: InsideOptions,
-): Arrangement {
-  const { isTight, lineLength } = options;
-  const hasSavedState = context.fields.has('record');
+): Group {
+  const { fields, hidesCauses } = context;
+  const hasSavedState = fields.has('record');
   const hasNeighbours = hasSavedState || sources.length > 0;
-  const hasKubelet =
-    context.fields.has('kubelet') &&
-    facts.view.node !== undefined &&
-    (options.hasKubelet || hasNeighbours);
-  const inside = new Inside(facts, context, {
-    ...options,
-    hasKubelet,
-    hasOldBoxes: options.hasOldBoxes && !hasNeighbours && !context.fields.has('node'),
-  });
+  const hasKubelet = fields.has('kubelet') && facts.view.node !== undefined;
+  const hasOldBoxes = !hasNeighbours && !fields.has('node');
+  const inside = new Inside(facts, context, { hasKubelet, hasOldBoxes });
   const podId = partOf(facts.pod, context).id;
   const [only, second] = inside.containers;
   const target = only && !second && !hasSavedState ? only.id : podId;
   const kubelet = hasKubelet && kubeletCard(facts, context);
-  const links = [...inside.links, ...(kubelet ? kubeletLinks(facts, target, context) : [])];
+  const links = kubelet ? kubeletLinks(facts, target, context) : [];
+  const arrows = column([undefined, ...links].map((link) => space({ axis: 'x', link })));
   const isLost =
-    facts.isGone && !context.fields.has('volumes') && !facts.pod.metadata.ownerReferences?.length;
-  const pod = column(
-    [
-      { ...inside.box, grows: true },
-      isLost && text('title', say('notReplaced'), { tone: 'accent', addedIn: 'stopped' }),
-    ],
-    { gap: 6 },
-  );
-  if (!hasNeighbours) return { root: row([kubelet, pod], { gap: 100 }), links };
+    facts.isGone && !fields.has('volumes') && !facts.pod.metadata.ownerReferences?.length;
+  const lost = isLost && text('title', say('notReplaced'), { tone: 'accent', addedIn: 'stopped' });
+  const pod = column([inside.card, lost]);
+  if (!hasNeighbours) {
+    if (!kubelet) return pod;
+    const alone = new Inside(facts, context, { hasKubelet: false, hasOldBoxes }).card;
+    return foldable('low', row([kubelet, arrows, pod], { links }), column([alone, lost]));
+  }
 
-  const isApiDown = isApiServerDown(context) && !context.hidesCauses;
+  const isApiDown = isApiServerDown(context) && !hidesCauses;
   if (hasSavedState) {
     const to = kubelet ? 'kubelet' : podId;
     links.push({ from: 'api-server', to, style: 'dashed', isBroken: isApiDown });
   }
-  const actors = grid(
-    isTight ? 1 : 2,
-    [
-      hasSavedState && recordCard(facts, isApiDown),
-      kubelet && { ...kubelet, grows: true, minHeight: 90 },
-    ],
-    {
-      gap: [56, 28],
-    },
-  );
-  const top = row([actors.items.length > 0 && actors, pod], { gap: isTight ? 74 : 110 });
+  const actors = row([hasSavedState && recordCard(facts, isApiDown), kubelet], {
+    gap: 'links',
+    wraps: 'whole',
+  });
+  const top = row(actors.items.length > 0 ? [actors, arrows, pod] : [pod]);
   for (const { type, exists } of sources) {
     if (!exists || (type === 'events' && !kubelet)) continue;
     const [from, word] =
       type === 'log' ? ([target, 'prints'] as const) : (['kubelet', 'records'] as const);
     links.push({
-      from: from === target && inside.links.length > 0 ? podId : from,
+      from: from === target && inside.hasLinks ? podId : from,
       to: type,
       style: 'dashed',
       axis: 'y',
       label: text('caption', say(word)),
     });
   }
-  const below =
-    sources.length > 0 &&
-    row(
-      sources.map((source) => sourceCard(source, lineLength)),
-      { gap: 12 },
-    );
-  return { root: column([top, below], { gap: isTight ? 28 : 40 }), links };
+  return column([top, sources.length > 0 && row(sources.map(sourceCard))], { gap: 'links', links });
 }
 
 function kubeletCard(
   { view, containers, isKubeletDown }: PodFacts,
-  { world: { now }, fields, hidesCauses }: FormContext,
+  { world: { now }, hidesCauses }: FormContext,
 ): Group {
   const wait = containers.find((each) => each.look === 'backoff' && each.wait)?.wait;
   const left = wait ? Math.max(0, wait.until - now) : 0;
@@ -130,7 +101,6 @@ function kubeletCard(
         !isKubeletDown &&
         left > 0 &&
         column([
-          space({ height: 4 }),
           text('caption', say('backOff', Math.ceil(left / 1000)), { tone: 'warning' }),
           { type: 'meter', share: left / (wait.until - wait.since), width: 90, tone: 'warning' },
         ]),
@@ -138,8 +108,8 @@ function kubeletCard(
     {
       id: 'kubelet',
       names: ['kubelet'],
-      minWidth: fields.has('events') ? 116 : 110,
-      padding: [8, 8],
+      grows: true,
+      minHeight: 90,
     },
   );
 }

@@ -8,7 +8,7 @@ import { decisiveLine, errorWords } from '../../../diagnosis/workloads/crashes.t
 import type { FormContext } from '../../form.ts';
 import type { RunReading } from './contents-reader.ts';
 import type { ContainerFacts, PodFacts } from './facts.ts';
-import { clip, wrap } from './sources.ts';
+import { wrapped } from './sources.ts';
 
 interface LogRequest {
   readonly at: Ms;
@@ -36,12 +36,7 @@ export function logRequestsOf(
 }
 
 /** Returns its log, after the previous one if it was restarted. */
-export function logCards(
-  container: ContainerFacts,
-  facts: PodFacts,
-  context: FormContext,
-  length: number,
-): Group {
+export function logCards(container: ContainerFacts, facts: PodFacts, context: FormContext): Group {
   const requests = logRequestsOf(facts, context).filter(
     (each) => each.container === container.name,
   );
@@ -59,20 +54,18 @@ export function logCards(
       [
         text('title', say(isPrevious ? 'previousLog' : 'log')),
         text('caption', state, { tone: request && 'accent' }),
-        ...wrap(errorWords.test(line) ? line : '', length).map((part) =>
-          text('value', clip(part, length), { tone: 'failed' }),
-        ),
+        errorWords.test(line) && wrapped(line, { tone: 'failed' }),
       ],
       {
         id: `${container.id}/${isPrevious ? 'previous' : 'log'}`,
         names: isPrevious ? ['--previous'] : ['container-log'],
         tone: request && 'accent',
         badge: request && 'log-read',
-        padding: [8, 4],
+        padding: 'slim',
         gap: 0,
         grows: true,
       },
     );
   };
-  return row([card(container.previousRun, true), card(container.run, false)], { gap: 8 });
+  return row([card(container.previousRun, true), card(container.run, false)]);
 }

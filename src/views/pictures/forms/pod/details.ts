@@ -2,13 +2,13 @@
 import { quantityValue } from '../../../../api/quantity.ts';
 import type { Container, Pod } from '../../../../api/types.gen.ts';
 import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Item } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/all-forms.ts';
+import type { Item, ItemPart } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
 import { type ContainerFacts, containerIn, type PodFacts, statusIn } from './facts.ts';
-import { clip } from './sources.ts';
+import { clip, clipped, fitted } from './sources.ts';
 
 /** A label, and its value if it is set. An unknown value is not compared. */
 type Setting = readonly [label: Phrase, value: Phrase | undefined, isUnknown?: boolean];
@@ -47,24 +47,19 @@ export class Details {
   private readonly facts: PodFacts;
   private readonly container: ContainerFacts;
   private readonly context: FormContext;
-  /** The number of characters in a value. */
-  private readonly length: number;
 
-  constructor(facts: PodFacts, container: ContainerFacts, context: FormContext, length: number) {
+  constructor(facts: PodFacts, container: ContainerFacts, context: FormContext) {
     this.facts = facts;
     this.container = container;
     this.context = context;
-    this.length = length;
   }
 
   get items(): Items {
     const { fields } = this.context;
-    const { run } = this.container;
+    const distribution = this.container.run?.distribution?.replace(/ \(.*| LTS|GNU\/Linux /g, '');
     const cells = [...this.settings(), ...(fields.has('probes') ? this.probes() : [])];
     return [
-      fields.has('distribution') &&
-        !!run?.distribution &&
-        text('title', clip(run.distribution.replace(/ \(.*| LTS|GNU\/Linux /g, ''), this.length)),
+      fields.has('distribution') && !!distribution && text('title', clip(distribution, 24)),
       cells.length > 0 && grid(2, cells, { align: 'start', keepsSize: true, gap: [10, 1] }),
       ...this.files(),
       fields.has('memory') && this.memory(),
@@ -76,8 +71,10 @@ export class Details {
     const { pod, replaced } = this.facts;
     const { name, spec, run } = this.container;
     const old = replaced && containerIn(replaced, name);
-    const value = (phrase: Phrase | undefined): Phrase =>
-      typeof phrase === 'string' ? clip(phrase, this.length) : (phrase ?? say('none'));
+    const value = (phrase: Phrase | undefined, part?: ItemPart): Item =>
+      typeof phrase === 'string'
+        ? clipped(phrase, part)
+        : text('value', phrase ?? say('none'), part);
     const cells = Object.entries(settingsByField).flatMap(([field, read]) => {
       if (!this.context.fields.has(field)) return [];
       const before = old && read(old, replaced);
@@ -85,24 +82,22 @@ export class Details {
         const [, oldValue, wasUnknown] = before?.[index] ?? [];
         const was = before && !isUnknown && !wasUnknown ? oldValue : now;
         if (JSON.stringify(was) === JSON.stringify(now))
-          return now === undefined ? [] : [text('caption', label), text('value', value(now))];
+          return now === undefined ? [] : [text('caption', label), value(now)];
         const added = { tone: 'accent', addedIn: 'changed' } as const;
         return [
           text('caption', label),
-          row([
-            text('value', value(was), { removedIn: 'changed' }),
-            text('value', '→', added),
-            text('value', value(now), { ...added, badge: 'changed' }),
-          ]),
+          row(
+            [
+              value(was, { removedIn: 'changed' }),
+              row([text('value', '→', added), value(now, { ...added, badge: 'changed' })]),
+            ],
+            { wraps: 'whole' },
+          ),
         ];
       });
     });
     return this.context.fields.has('command') && run && !spec.command
-      ? [
-          ...cells,
-          text('caption', say(spec.args ? 'runs' : 'imageCommand')),
-          text('value', value(run.command)),
-        ]
+      ? [...cells, text('caption', say(spec.args ? 'runs' : 'imageCommand')), value(run.command)]
       : cells;
   }
 
@@ -129,14 +124,14 @@ export class Details {
     return (this.context.files ?? []).map(({ path }) => {
       const exists = run.paths.includes(path);
       const tone = exists ? 'ready' : 'failed';
-      const name = clip(path.slice(path.lastIndexOf('/') + 1), this.length);
+      const name = clip(path.slice(path.lastIndexOf('/') + 1), 24);
       return box(
         'area',
         [text('name', name), text('title', say(exists ? 'exists' : 'missing'), { tone })],
         {
           names: [path],
           tone,
-          padding: [8, 4],
+          padding: 'slim',
           gap: 0,
         },
       );
@@ -152,7 +147,8 @@ export class Details {
     const share = isFull ? 1 : bytes / (quantityValue(String(limit ?? 0)) || Infinity);
     const tone = isFull ? 'failed' : 'ready';
     return column([
-      limit !== undefined && { type: 'meter', share: Math.min(1, share), width: 180, tone },
+      limit !== undefined &&
+        fitted((length) => ({ type: 'meter', share: Math.min(1, share), width: length * 5, tone })),
       text('caption', isFull ? say('outOfMemory') : say('uses', Math.ceil(bytes / 2 ** 20)), {
         tone,
       }),
@@ -168,23 +164,25 @@ export class Details {
         ? other.run.processes.map((each) => ({ ...each, isOwn: other.run === run }))
         : [],
     );
-    const lines = seen.slice(0, maxProcesses).map(({ pid, command, isOwn }) =>
-      text('value', `PID ${pid}  ${clip(command, this.length)}`, {
-        tone: isOwn ? undefined : 'accent',
-      }),
-    );
-    const hidden = seen.length - lines.length;
+    const lines = seen
+      .slice(0, maxProcesses)
+      .map(({ pid, command, isOwn }) =>
+        processLine(pid, command, { tone: isOwn ? undefined : 'accent' }),
+      );
     return box(
       'area',
       [
         text('caption', say(seen.every(({ isOwn }) => isOwn) ? 'ownProcesses' : 'sharedProcesses')),
         ...lines,
-        hidden > 0 && text('caption', common('more', hidden)),
-        run.processes.length === 0 && text('value', clip(run.command, this.length)),
+        moreText(seen.length - lines.length),
+        run.processes.length === 0 && clipped(run.command),
       ],
-      { id: processesId(this.container), padding: [8, 4], gap: 0, names: ['linux-namespace'] },
+      { id: processesId(this.container), padding: 'slim', gap: 0, names: ['linux-namespace'] },
     );
   }
 }
+
+export const processLine = (pid: number, command: string, part?: ItemPart): Item =>
+  fitted((length) => text('value', `PID ${pid}  ${clip(command, length - 4)}`, part));
 
 export const processesId = ({ id }: ContainerFacts): string => `${id}/processes`;

@@ -1,35 +1,17 @@
 /** Inside a Pod: its containers, its address, and what the kubelet does when one of them ends. */
-import { column, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement } from '../../../../lib/picture/picture.ts';
+import { column, shrinking, text } from '../../../../lib/picture/items.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { Form } from '../../form.ts';
 import { outlineCard } from '../../cards.ts';
 import { subjectPods } from '../../pod-history.ts';
 import { momentAt, withShownMoments } from '../../shown-moments.ts';
-import { arrange, arrangeSeveral } from './arrange.ts';
+import { sideBySide, surrounded } from './arrange.ts';
 import { logRequestsOf } from './container-logs.ts';
-import { momentsOf, type PodFacts, readPods } from './facts.ts';
-import type { InsideOptions } from './inside.ts';
+import { momentsOf, readPods } from './facts.ts';
 import { onNode } from './node.ts';
 import { drawEvents } from './pod-events.ts';
 import { readSources } from './sources.ts';
 import { drawTermination } from './termination.ts';
-
-const sizes: readonly InsideOptions[] = [
-  { hasOldBoxes: true, hasKubelet: true, maxContainers: 4, isTight: false, lineLength: 38 },
-  { hasOldBoxes: true, hasKubelet: true, maxContainers: 4, isTight: true, lineLength: 29 },
-  { hasOldBoxes: true, hasKubelet: false, maxContainers: 4, isTight: true, lineLength: 22 },
-  ...[4, 3, 2, 1].flatMap((maxContainers) =>
-    [false, true].map((isBare) => ({
-      hasOldBoxes: false,
-      hasKubelet: false,
-      maxContainers,
-      isTight: true,
-      isBare,
-      lineLength: isBare ? 16 : 22,
-    })),
-  ),
-];
 
 export const pod: Form = {
   title: say('title'),
@@ -50,20 +32,15 @@ export const pod: Form = {
     }
     if (context.fields.has('termination')) return drawTermination(facts, context);
     const sources = pods.length > 1 ? [] : await readSources(facts, context);
-    const arranged = (shown: readonly PodFacts[], options: InsideOptions): Arrangement =>
-      onNode(
-        pods.length > 1
-          ? arrangeSeveral(shown, pods.length - shown.length, context, options)
-          : arrange(facts, sources, context, options),
-        shown,
-        context,
-        options.isTight,
-      );
+    const root =
+      pods.length > 1
+        ? shrinking([3, 3, 3, 2], (count) =>
+            onNode(sideBySide(pods, count, context), pods.slice(0, count), context),
+          )
+        : onNode(surrounded(facts, sources, context), pods, context);
     const logRequest = pods.flatMap((each) => logRequestsOf(each, context)).at(-1);
     return withShownMoments(
-      [pods, ...(pods.length > 2 ? [pods.slice(0, 2)] : [])].flatMap((shown) =>
-        sizes.map((options) => arranged(shown, options)),
-      ),
+      [{ root, links: [] }],
       [
         ...pods.flatMap((each) => momentsOf(each, context)),
         ...sources.flatMap(({ type, readAt }) =>

@@ -1,90 +1,89 @@
 /** Draws a Pod with its containers, above the pause container that they share. */
-import { box, changedValue, column, grid, row, text } from '../../../../lib/picture/items.ts';
+import {
+  box,
+  changedValue,
+  column,
+  foldable,
+  grid,
+  row,
+  shrinking,
+  space,
+  text,
+} from '../../../../lib/picture/items.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
 import type { Group, Item, Link } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
+import { podCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, partOf, podState, shorten, shortImage, tones } from '../../object-items.ts';
+import { podState, shorten, shortImage, tones } from '../../object-items.ts';
 import { logCards } from './container-logs.ts';
 import { Details } from './details.ts';
 import { type ContainerFacts, momentOfContainer, type PodFacts } from './facts.ts';
 import { mountLinks, mountPaths, volumeCard, volumesOf } from './volumes.ts';
 
-export interface InsideOptions {
-  /** Whether a container that was replaced has a box of its own, beside the new one. */
+interface InsideOptions {
+  /** Whether a container that was replaced has a box of its own, beside the new one, while there is room. */
   readonly hasOldBoxes: boolean;
-  /** Whether the kubelet has a box and arrows. If not, the containers name it. */
+  /** Whether the kubelet has a card and arrows. If not, the containers name it. */
   readonly hasKubelet: boolean;
-  readonly maxContainers: number;
-  readonly isTight: boolean;
-  /** The number of characters in a line of the events or the log. Other values are a little shorter. */
-  readonly lineLength: number;
-  /** Leaves out the images, and the state of a container that runs. */
-  readonly isBare?: boolean;
 }
 
+const maxContainers = 4;
 const oldWidth = 150;
 
+const rankOf = ({ restart, exit, look, role }: ContainerFacts): number =>
+  restart ? 4 : tones[look] === 'failed' ? 3 : exit ? 2 : Number(role !== 'initContainer');
+
+/** Keeps those that fail or have changed. Of the ephemeral containers, only the newest is drawn. */
+function chooseContainers(all: readonly ContainerFacts[], count: number): ContainerFacts[] {
+  const older = all.filter(({ role }) => role === 'ephemeralContainer').slice(0, -1);
+  const kept = all
+    .filter((each) => !older.includes(each))
+    .toSorted((a, b) => rankOf(b) - rankOf(a))
+    .slice(0, count);
+  return all.filter((each) => kept.includes(each));
+}
+
 export class Inside {
-  /** The containers that there is room for. Those that fail or have changed are kept. */
   readonly containers: readonly ContainerFacts[];
   private readonly facts: PodFacts;
   private readonly context: FormContext;
   private readonly options: InsideOptions;
-  private readonly padding: Group['padding'];
 
   constructor(facts: PodFacts, context: FormContext, options: InsideOptions) {
     this.facts = facts;
     this.context = context;
     this.options = options;
-    this.padding = options.isTight ? [9, 5] : undefined;
-    const rankOf = ({ restart, exit, look, role }: ContainerFacts): number =>
-      restart ? 4 : tones[look] === 'failed' ? 3 : exit ? 2 : Number(role !== 'initContainer');
-    const debuggers = facts.containers.filter(({ role }) => role === 'ephemeralContainer');
-    // Of the ephemeral containers, only the newest is drawn.
-    const kept = facts.containers
-      .filter((each) => !debuggers.slice(0, -1).includes(each))
-      .toSorted((a, b) => rankOf(b) - rankOf(a))
-      .slice(0, options.maxContainers);
-    this.containers = facts.containers.filter((each) => kept.includes(each));
+    this.containers = chooseContainers(facts.containers, maxContainers);
   }
 
-  get box(): Group {
-    const { facts, context, containers, padding } = this;
-    const hidden = facts.containers.length - containers.length;
-    const cards = containers.flatMap((each) => [this.container(each), this.oldContainer(each)]);
-    const title = [
-      heading(facts.pod),
-      this.note(),
-      hidden > 0 && text('caption', common('more', hidden)),
-    ];
+  get card(): Group {
+    const { facts, context } = this;
     const volumes = this.volumeCards(false);
-    const pod = box(
-      'pod',
-      [
-        grid(this.options.isBare && facts.prefix ? 1 : title.length, title, { gap: [12, 0] }),
-        column(
-          [
-            row(cards, this.targetLinks.length > 0 ? { gap: padding ? 24 : 84 } : {}),
-            volumes.length > 0 && row(volumes),
-            this.hasNetwork && row([this.network(), this.oldPause()]),
-          ],
-          { gap: padding ? 12 : 20 },
-        ),
-      ],
-      {
-        ...partOf(facts.pod, context),
-        tone: facts.isNodeOff ? 'quiet' : podState(facts.pod, context).tone,
-        removedIn: this.removedIn,
-        gap: padding ? 7 : 9,
-        padding: padding ? [10, 8] : [16, 12],
-      },
-    );
+    const layers = [
+      shrinking([maxContainers, maxContainers, maxContainers, 2], (count) => this.row(count)),
+      volumes.length > 0 && row(volumes),
+      this.hasNetwork && this.networkRow(),
+    ];
+    const pod = podCard(facts.pod, context, [column(layers, { gap: 16 })], {
+      beside: [this.note()],
+      state: false,
+      ...(facts.isNodeOff && { tone: 'quiet' }),
+      removedIn: this.removedIn,
+      links: this.links,
+      gap: 8,
+      grows: true,
+    });
     const onNode = this.volumeCards(true);
-    return onNode.length > 0 ? column([pod, row(onNode)], { gap: 16 }) : pod;
+    return onNode.length > 0 ? column([pod, row(onNode)], { gap: 16, grows: true }) : pod;
   }
 
-  get links(): Link[] {
+  get hasLinks(): boolean {
+    return this.links.length > 0;
+  }
+
+  private get links(): Link[] {
     const mounts = this.context.fields.has('volumes')
       ? this.containers.flatMap((each) => mountLinks(each, this.facts))
       : [];
@@ -92,17 +91,33 @@ export class Inside {
     return [...(mounts.length > 0 ? mounts : this.networkLinks), ...this.targetLinks];
   }
 
+  private row(count: number): Group {
+    const shown = chooseContainers(this.facts.containers, count);
+    const [link] = this.targetLinks;
+    const cards = shown.flatMap((each, index) => {
+      const gap = link && index > 0 && space({ link, width: 14 });
+      const [old, alone] = [this.oldContainer(each), this.container(each, false)];
+      if (!old) return [gap, alone];
+      const both = row([this.container(each, each.restart !== undefined), old], { grows: true });
+      return [gap, foldable('medium', both, alone)];
+    });
+    return column([
+      row(cards, { wraps: this.hasLinks ? undefined : 'whole', wrapsFrom: 'high' }),
+      moreText(this.facts.containers.length - shown.length),
+    ]);
+  }
+
   private volumeCards(isOnNode: boolean): Group[] {
     return (this.context.fields.has('volumes') ? volumesOf(this.facts) : [])
       .filter(({ hostPath }) => (hostPath !== undefined) === isOnNode)
-      .map((volume) => volumeCard(volume, this.facts, this.options.lineLength));
+      .map((volume) => volumeCard(volume, this.facts));
   }
 
   /** The arrow from an ephemeral container to the one whose processes it sees. */
   private get targetLinks(): Link[] {
     return this.containers.flatMap(({ id, spec }): Link[] => {
       const target = this.containers.find(({ name }) => name === spec.targetContainerName);
-      const label = this.padding ? undefined : text('value', '--target', { tone: 'accent' });
+      const label = text('value', '--target', { tone: 'accent', priority: 'low' });
       return target ? [{ from: id, to: target.id, style: 'path', axis: 'x', label }] : [];
     });
   }
@@ -168,7 +183,7 @@ export class Inside {
       text('caption', say(role)),
       text('name', shorten(name, 18), { field: { path: `${path}.name` } }),
     ];
-    return grid(this.containers.length > 1 && this.options.isTight ? 1 : 2, items);
+    return row(items, { wraps: 'whole' });
   }
 
   private oldContainer(container: ContainerFacts): Item | false {
@@ -182,7 +197,7 @@ export class Inside {
           earlier.problem !== undefined &&
             text('title', `✕ ${earlier.problem}`, { tone: 'failed' }),
         ],
-        { id: `old/${container.id}`, removedIn: 'new-image', padding: this.padding },
+        { id: `old/${container.id}`, removedIn: 'new-image' },
       );
     const removedIn = this.facts.killedPause ? 'restarted' : 'exited';
     return (
@@ -191,13 +206,12 @@ export class Inside {
         'card',
         [
           this.title(container),
-          grid(
-            this.options.isTight ? 1 : 2,
+          row(
             [
               text('caption', say('image')),
               text('name', shortImage(container.exit?.record.image ?? container.image)),
             ],
-            { gap: [7, 0] },
+            { wraps: 'whole' },
           ),
           text('title', say(this.facts.killedPause ? 'stopped' : 'exited'), {
             badge: this.exitBadge,
@@ -209,7 +223,6 @@ export class Inside {
           id: `old/${container.id}`,
           removedIn,
           minWidth: oldWidth,
-          padding: this.padding,
         },
       )
     );
@@ -220,19 +233,25 @@ export class Inside {
     return this.facts.killedPause ? undefined : 'exited';
   }
 
-  private container(container: ContainerFacts): Group {
+  /** @param isNew whether the container that it replaced is beside it. */
+  private container(container: ContainerFacts, isNew: boolean): Group {
     const { name, image, path, look, status, role, exitCode, restart, variables, earlier } =
       container;
     const { facts, context } = this;
     const { fields } = context;
-    const { isBare, lineLength } = this.options;
     const moment = momentOfContainer(container, facts);
     const { isNodeOff, stoppedAt } = this.facts;
-    const isNew = this.hasOldBox(container);
     const isAdded = isNew || (moment.id === 'debugged' && moment.at !== undefined);
     const isStopped = this.facts.isStopped || isNodeOff;
     const tone = isStopped ? 'quiet' : tones[look];
     const state = isStopped ? say('stopped') : look === 'running' ? common('notReady') : status;
+    const detail = this.containers.length > 2 ? 'medium' : 'high';
+    const word = text('title', state, {
+      tone,
+      addedIn: this.removedIn,
+      badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
+      priority: look === 'ready' && !isStopped ? detail : undefined,
+    });
     const counts = [
       !isStopped && exitCode !== undefined && text('caption', say('exitCode', exitCode), { tone }),
       fields.has('restarts') && this.restarts(container),
@@ -247,15 +266,17 @@ export class Inside {
       'card',
       [
         row([isAdded && text('title', common('added'), { tone: 'accent' }), this.title(container)]),
-        (!isBare || earlier !== undefined) &&
-          row([
+        row(
+          [
             text('caption', say('image')),
             text('pair', shortImage(image), {
               names: [image, 'image'],
               ...(earlier && { badge: 'new-image', addedIn: 'new-image' }),
               field: { path: `${path}.image` },
             }),
-          ]),
+          ],
+          { wraps: 'whole', priority: earlier ? undefined : detail },
+        ),
         fields.has('env') &&
           variables.length > 0 &&
           row(
@@ -271,30 +292,25 @@ export class Inside {
               field: { path: `${path}.env` },
             },
           ),
-        ...new Details(facts, container, context, lineLength - 4).items,
-        (!isBare || look !== 'ready' || isStopped) &&
-          text('title', state, {
-            tone,
-            addedIn: this.removedIn,
-            badge: stoppedAt && !this.options.hasKubelet ? 'stopped' : undefined,
-          }),
+        ...new Details(facts, container, context).items,
+        word,
         !isStopped && !isNew && (exitCode ?? restart) !== undefined && this.exitReason(container),
-        counts.some(Boolean) && grid(this.containers.length > 1 ? 1 : 2, counts, { gap: [12, 3] }),
+        counts.some(Boolean) &&
+          grid(this.containers.length > 1 ? 1 : 2, counts, { gap: [12, 3], wraps: 'whole' }),
         restart && this.actor('restarted'),
-        fields.has('container-logs') && logCards(container, facts, context, lineLength - 4),
-        ...(fields.has('volumes') ? mountPaths(container, facts, lineLength) : []),
+        fields.has('container-logs') && logCards(container, facts, context),
+        ...(fields.has('volumes') ? mountPaths(container, facts) : []),
       ],
       {
         id: container.id,
-        gap: this.options.isTight ? 0 : 3,
+        gap: 2,
         names: [name, 'container', ...term],
         tone: isAdded ? 'accent' : tone,
         addedIn: isNew ? 'restarted' : undefined,
         removedIn: this.removedIn,
         badge: moment.at === undefined || isNew || facts.killedPause ? undefined : moment.id,
         grows: true,
-        padding: this.padding,
-        minWidth: this.containers.length > 1 || facts.prefix ? 0 : this.options.isTight ? 180 : 210,
+        minWidth: this.containers.length > 1 || facts.prefix ? 0 : 210,
       },
     );
   }
@@ -318,40 +334,34 @@ export class Inside {
   /** Takes the place of the kubelet's arrow. */
   private actor(moment: string): Item | false {
     const word = this.context.fields.has('kubelet') ? 'byKubelet' : 'startedAgain';
-    return (
-      !this.options.hasKubelet &&
-      text('caption', say(word), { tone: 'accent', badge: moment, addedIn: moment })
-    );
+    const part = { tone: 'accent', badge: moment, addedIn: moment } as const;
+    return !this.options.hasKubelet && text('caption', say(word), part);
   }
 
-  private get hasOldPause(): boolean {
-    return (
+  private networkRow(): Group {
+    const { killedPause, newPauseAt } = this.facts;
+    const hasOldPause =
       this.options.hasOldBoxes &&
       this.context.fields.has('pause') &&
-      this.facts.newPauseAt !== undefined &&
-      this.containers.length === 1
-    );
-  }
-
-  private oldPause(): Item | false {
+      newPauseAt !== undefined &&
+      this.containers.length === 1;
+    if (!hasOldPause) return this.network(false);
     const removedIn = 'pause-killed';
-    return (
-      this.hasOldPause &&
-      box(
-        'card',
-        [
-          text('title', say('pause')),
-          text('value', this.facts.killedPause?.address ?? '', { tone: 'network', removedIn }),
-          text('title', say('killed'), { badge: removedIn, addedIn: removedIn }),
-        ],
-        { id: 'old-pause', removedIn, minWidth: oldWidth, padding: this.padding },
-      )
+    const old = box(
+      'card',
+      [
+        text('title', say('pause')),
+        text('value', killedPause?.address ?? '', { tone: 'network', removedIn }),
+        text('title', say('killed'), { badge: removedIn, addedIn: removedIn }),
+      ],
+      { id: 'old-pause', removedIn, minWidth: oldWidth },
     );
+    return foldable('medium', row([this.network(true), old]), this.network(false));
   }
 
-  private network(): Group {
+  /** @param hasOldPause whether the pause container that was killed is beside it. */
+  private network(hasOldPause: boolean): Group {
     const { killedPause, newPauseAt } = this.facts;
-    const { hasOldPause } = this;
     const hasPause = this.context.fields.has('pause');
     const isKilled = hasPause && killedPause !== undefined && !hasOldPause;
     const isAbsent = this.facts.address === '' && !this.facts.view.pausePid && !killedPause;
@@ -370,7 +380,7 @@ export class Inside {
                 addedIn: 'pause-killed',
               }),
           ]),
-        this.context.fields.has('address') && this.address(),
+        this.context.fields.has('address') && this.address(hasOldPause),
         this.context.fields.has('ports') && this.ports(),
         newPauseAt !== undefined && this.actor('new-address'),
       ],
@@ -379,10 +389,8 @@ export class Inside {
         names: hasPause ? ['pause', 'pause-container'] : ['IP'],
         tone: isAbsent ? 'quiet' : 'network',
         addedIn: hasOldPause ? 'new-address' : undefined,
-        removedIn: this.removedIn,
-
         grows: true,
-        padding: this.padding,
+        removedIn: this.removedIn,
       },
     );
   }
@@ -395,7 +403,7 @@ export class Inside {
     ]);
   }
 
-  private address(): Item {
+  private address(hasOldPause: boolean): Item {
     const { address, killedPause, keptAddressAt, view } = this.facts;
     if (address === '') return text('caption', say('noAddress'));
     const before = killedPause?.address ?? address;
@@ -405,7 +413,7 @@ export class Inside {
       field: { path: 'status.podIP' },
       removedIn: this.removedIn,
     });
-    const shown = this.hasOldPause ? value : changedValue(value, before, 'new-address');
+    const shown = hasOldPause ? value : changedValue(value, before, 'new-address');
     const label = view.hostNetwork
       ? say('nodeAddress')
       : say(this.context.fields.has('pause') ? 'holdsAddress' : 'address');
@@ -421,7 +429,7 @@ export class Inside {
               addedIn: 'address-kept',
             }),
         ],
-        { gap: 12 },
+        { gap: [12, 1], wraps: 'whole' },
       ),
     ]);
   }

@@ -1,20 +1,16 @@
 /** Draws the node around Pods: the kernel that they share, and the node's own list of their processes. */
-import { box, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import { box, column, row, space, text } from '../../../../lib/picture/items.ts';
+import type { Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
+import { nodeCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
 import { partOf } from '../../object-items.ts';
-import { processesId } from './details.ts';
+import { processesId, processLine } from './details.ts';
 import type { PodFacts } from './facts.ts';
 import { clip } from './sources.ts';
 
-/** Returns the arrangement unchanged, unless all its Pods are on one node. */
-export function onNode(
-  inner: Arrangement,
-  pods: readonly PodFacts[],
-  context: FormContext,
-  isTight: boolean,
-): Arrangement {
+/** Returns the picture unchanged, unless all its Pods are on one node. */
+export function onNode(inner: Group, pods: readonly PodFacts[], context: FormContext): Group {
   const { fields } = context;
   const [first] = pods;
   const node = first?.view.node;
@@ -23,12 +19,20 @@ export function onNode(
   const kernel =
     fields.has('kernel') &&
     !!first.contents?.kernel &&
-    box('card', [row([text('title', say('kernel')), text('focus', first.contents.kernel)])], {
-      id: 'kernel',
-      names: ['linux-kernel'],
-      tone: 'accent',
-    });
-  const list = fields.has('processes') && processList(first, isTight ? 12 : 20);
+    box(
+      'card',
+      [
+        row([text('title', say('kernel')), text('focus', first.contents.kernel)], {
+          wraps: 'whole',
+        }),
+      ],
+      {
+        id: 'kernel',
+        names: ['linux-kernel'],
+        tone: 'accent',
+      },
+    );
+  const list = fields.has('processes') && processList(first);
   const links: Link[] = [
     ...(kernel ? pods : []).map(({ pod }): Link => ({
       from: partOf(pod, context).id,
@@ -41,35 +45,26 @@ export function onNode(
       to: 'node-processes',
       style: 'relation',
       axis: 'x',
-      label: isTight ? undefined : text('caption', say('sameProcess')),
+      label: text('caption', say('sameProcess'), { priority: 'low' }),
     })),
   ];
-  const root = box(
-    'machine',
-    [
-      row([text('caption', 'Node'), text('name', node)]),
-      row([inner.root, list], { gap: isTight ? 16 : 170 }),
-      kernel && { type: 'space', height: 10 },
-      kernel,
-    ],
-    { id: 'node', key: `machine/${node}`, names: [node], gap: 6, padding: [10, 6] },
-  );
-  return { root, links: [...inner.links, ...links] };
+  const across = row([inner, list && space({ link: links.at(-1) }), list]);
+  return nodeCard(node, [column([across, kernel], { gap: 22 })], { id: 'node', links });
 }
 
-function processList({ containers }: PodFacts, length: number): Group {
+function processList({ containers }: PodFacts): Group {
   const lines = containers.flatMap(({ run, exit }) => {
     const [main] = run?.processes ?? [];
-    const line = (pid: number): string =>
-      `PID ${pid}  ${clip(main?.command ?? run?.command ?? '', length)}`;
+    const command = clip(main?.command ?? run?.command ?? '', 20);
     return [
-      exit && text('value', line(exit.record.pid), { removedIn: 'exited' }),
-      main && text('value', line(main.pidOnNode), exit && { tone: 'accent', addedIn: 'restarted' }),
+      exit && processLine(exit.record.pid, command, { removedIn: 'exited' }),
+      main &&
+        processLine(main.pidOnNode, command, exit && { tone: 'accent', addedIn: 'restarted' }),
     ];
   });
   return box('area', [text('caption', say('nodeProcesses')), ...lines], {
     id: 'node-processes',
     keepsSize: true,
-    padding: [8, 6],
+    padding: 'slim',
   });
 }

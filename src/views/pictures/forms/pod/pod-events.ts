@@ -1,12 +1,12 @@
 /** Draws Event objects beside the Pod that they report on, which may no longer exist. */
 import type { ApiObject } from '../../../../api/object.ts';
 import { box, column, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import type { Group, Link } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { Drawing, FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
-import { clip } from './sources.ts';
+import { clip, fitted } from './sources.ts';
 
 interface PodEvent extends ApiObject {
   readonly type?: string;
@@ -44,9 +44,9 @@ export function drawEvents({ objects, observer, fields }: FormContext): Drawing 
       isGone && text('title', common('deleted'), { tone: 'failed' }),
       isGone && text('caption', say('noLog')),
     ],
-    { id: 'pod', names: [about.name ?? ''], padding: [10, 12] },
+    { id: 'pod', names: [about.name ?? ''] },
   );
-  const card = (event: PodEvent, length: number): Group => {
+  const card = (event: PodEvent): Group => {
     const tone = event.type === 'Warning' ? 'warning' : undefined;
     const source = event.source?.component ?? event.reportingComponent ?? '';
     return box(
@@ -55,27 +55,20 @@ export function drawEvents({ objects, observer, fields }: FormContext): Drawing 
         row([
           text('caption', 'Event'),
           text('title', event.reason ?? '', { tone }),
-          text('caption', source.replace('default-', '')),
+          text('caption', source.replace('default-', ''), { priority: 'high' }),
         ]),
-        fields.has('events') && text('value', clip(event.message ?? '', length)),
+        fields.has('events') &&
+          fitted((length) => text('value', clip(event.message ?? '', length + 8))),
       ],
-      { id: event.metadata.uid, names: ['event-object'], tone, padding: [10, 5] },
+      { id: event.metadata.uid, names: ['event-object'], tone, padding: 'slim' },
     );
   };
-  const arrangement = (length: number, gap: number): Arrangement => ({
-    root: row(
-      [
-        pod,
-        column([text('caption', say('storedEvents')), ...events.map((each) => card(each, length))]),
-      ],
-      { gap },
-    ),
-    links: events.map(({ metadata }): Link => ({
-      from: metadata.uid,
-      to: 'pod',
-      style: 'dashed',
-      axis: 'x',
-    })),
-  });
-  return { arrangements: [arrangement(46, 80), arrangement(26, 30)], moments: [] };
+  const stored = column([text('caption', say('storedEvents')), ...events.map(card)]);
+  const links = events.map(({ metadata }): Link => ({
+    from: metadata.uid,
+    to: 'pod',
+    style: 'dashed',
+    axis: 'x',
+  }));
+  return { arrangements: [{ root: row([pod, stored], { gap: 'links' }), links }], moments: [] };
 }

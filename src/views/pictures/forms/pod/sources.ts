@@ -1,8 +1,8 @@
 /** A Pod's events and its log. Their content is drawn only once the learner has read it. */
 import type { ApiReport } from '../../../../k8s/apiserver/active-request.ts';
 import type { Ms } from '../../../../kernel/index.ts';
-import { box, column, row, text } from '../../../../lib/picture/items.ts';
-import type { Group } from '../../../../lib/picture/picture.ts';
+import { box, column, row, shrinking, text } from '../../../../lib/picture/items.ts';
+import type { Group, Item, ItemPart, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { CoreEvent } from '../../../diagnosis/examination.ts';
 import { decisiveLine } from '../../../diagnosis/workloads/crashes.ts';
@@ -83,49 +83,55 @@ async function logLines({ pod }: PodFacts, context: FormContext): Promise<string
   return status?.lastState?.terminated || failing ? [decisiveLine(lines)] : lines.slice(-1);
 }
 
+/** Draws something whose lines have so many characters. */
+export const fitted = <T extends Item>(draw: (length: number) => T): T =>
+  shrinking([38, 29, 22, 16], draw);
+
+/** A value that is cut off where room is short. */
+export const clipped = (line: string, part?: ItemPart): Text =>
+  fitted((length) => text('value', clip(line, length - 4), part));
+
 export const clip = (line: string, length: number): string =>
   line.length > length ? `${line.slice(0, length - 1)}…` : line;
 
-export function wrap(line: string, length: number): string[] {
+function wrap(line: string, length: number): string[] {
   const parts = line.match(new RegExp(`\\S.{0,${length - 1}}(?= |$)|\\S{${length}}`, 'g')) ?? [];
   return [...parts.slice(0, maxLines - 1), parts.slice(maxLines - 1).join(' ')].filter(Boolean);
 }
 
-/** @param length the number of characters in a line. */
-export function sourceCard({ type, exists, readAt, lines }: Source, length: number): Group {
-  const command = type === 'log' ? 'kubectl logs' : 'kubectl describe';
-  const moment = `${type}-read`;
-  const shown = type === 'log' ? wrap(lines.join(' '), length) : lines;
-  const content =
-    shown.length === 0
-      ? [
-          text(
-            'caption',
-            say(exists ? (readAt === undefined ? 'notRead' : 'empty') : 'neverStarted'),
-          ),
-        ]
-      : shown.map((line) =>
-          text('value', clip(line, length), {
-            addedIn: moment,
-            tone: type === 'log' ? 'accent' : undefined,
-          }),
-        );
-  return box(
-    'card',
-    [
-      row([text('title', say(type)), text('caption', command)]),
-      column(content, {
-        gap: 0,
-        minHeight: 19 * maxLines,
-        align: shown.length > 0 ? 'start' : undefined,
-      }),
-    ],
-    {
-      id: type,
-      names: [command, type === 'log' ? 'container-log' : 'event-object'],
-      badge: moment,
-      padding: [10, 5],
-      minWidth: length * 8.4 + 21,
-    },
+/** A log's line, broken to fit. */
+export const wrapped = (line: string, part: ItemPart): Group =>
+  fitted((length) =>
+    column(
+      wrap(line, length).map((each) => text('value', clip(each, length), part)),
+      { gap: 0, align: 'start' },
+    ),
   );
+
+export function sourceCard({ type, exists, readAt, lines }: Source): Group {
+  const command = type === 'log' ? 'kubectl logs' : 'kubectl describe';
+  const addedIn = `${type}-read`;
+  const absence = exists ? (readAt === undefined ? 'notRead' : 'empty') : 'neverStarted';
+  const shown =
+    type === 'log'
+      ? [wrapped(lines.join(' '), { addedIn, tone: 'accent' })]
+      : lines.map((line) => fitted((length) => text('value', clip(line, length), { addedIn })));
+  const isEmpty = lines.join('') === '';
+  // It keeps its size when it is read.
+  const content = fitted((length) =>
+    column(isEmpty ? [text('caption', say(absence))] : shown, {
+      gap: 0,
+      minWidth: length * 8.4,
+      minHeight: 19 * maxLines,
+      align: isEmpty ? undefined : 'start',
+    }),
+  );
+  const title = row([text('title', say(type)), text('caption', command)], { wraps: 'whole' });
+  return box('card', [title, content], {
+    id: type,
+    names: [command, type === 'log' ? 'container-log' : 'event-object'],
+    badge: addedIn,
+    padding: 'slim',
+    grows: true,
+  });
 }

@@ -1,8 +1,8 @@
 /** Draws the stages between a Pod's deletion and the exit of its container, each with its time. */
 import type { Ms } from '../../../../kernel/index.ts';
-import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { box, chain, column, type Items, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Arrangement, Group, Link, Moment, Tone } from '../../../../lib/picture/picture.ts';
+import type { Group, Moment, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { Drawing, FormContext } from '../../form.ts';
 import { podCard } from '../../cards.ts';
@@ -79,42 +79,28 @@ function stagesOf(facts: PodFacts, { changes, world }: FormContext): Stage[] {
   ];
 }
 
-function stageCard({ id, at, title, lines, tone }: Stage, start: Ms, isTight: boolean): Group {
-  const options = { id, grows: true, padding: [9, 6] } as const;
-  if (at === undefined) return box('outline', [text('title', title), ...lines], options);
+function stageCard({ id, at, title, lines, tone }: Stage, start: Ms): Group {
+  if (at === undefined) return box('outline', [text('title', title), ...lines], { id });
   const time = text('focus', say('seconds', Math.round((at - start) / 1000)));
-  const items = [time, text('title', title, { tone }), ...lines];
-  return box('card', [isTight ? row(items) : column(items)], {
-    ...options,
-    tone,
-    badge: id,
-    addedIn: id,
-  });
+  const content = column([time, text('title', title, { tone }), ...lines], { wraps: 'whole' });
+  return box('card', [content], { id, tone, badge: id, addedIn: id });
 }
 
 export function drawTermination(facts: PodFacts, context: FormContext): Drawing {
   const stages = stagesOf(facts, context);
   const image = shortImage(facts.pod.spec.containers[0]?.image ?? '');
-  const arrangement = (isTight: boolean, gap: number): Arrangement => ({
-    root: column(
-      [
-        podCard(facts.pod, context, [!isTight && text('pair', image)], { keepsSize: true }),
-        grid(
-          isTight ? 1 : stages.length,
-          stages.map((stage) => stageCard(stage, facts.deletedAt ?? 0, isTight)),
-          { gap },
-        ),
-      ],
-      { gap: isTight ? 8 : 20 },
-    ),
-    links: stages.slice(1).map(({ id, at }, index): Link => ({
-      from: stages[index]?.id ?? '',
-      to: id,
-      style: at === undefined ? 'possible' : 'path',
-    })),
+  const steps = chain(
+    stages.flatMap((stage, index) => [
+      index > 0 && ({ style: stage.at === undefined ? 'possible' : 'path' } as const),
+      stageCard(stage, facts.deletedAt ?? 0),
+    ]),
+  );
+  const pod = podCard(facts.pod, context, [text('pair', image, { priority: 'low' })], {
+    keepsSize: true,
+    wraps: 'whole',
   });
   return {
-    arrangements: [arrangement(false, 48), arrangement(false, 22), arrangement(true, 14)],
+    arrangements: [{ root: column([pod, steps], { gap: 'wide' }), links: [] }],
     moments: stages.flatMap(({ id, at, sentence }): Moment[] => momentAt(id, at, sentence)),
   };
 }

@@ -5,7 +5,7 @@ import type { Group, Item, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import { shorten } from '../../object-items.ts';
 import type { ContainerFacts, PodFacts } from './facts.ts';
-import { clip } from './sources.ts';
+import { clip, fitted } from './sources.ts';
 
 const maxVolumes = 3;
 
@@ -22,12 +22,15 @@ const mountsOf = ({ spec }: ContainerFacts, facts: PodFacts): VolumeMount[] =>
 
 const volumeId = ({ prefix }: PodFacts, name: string): string => `${prefix}volume/${name}`;
 
-export const mountPaths = (container: ContainerFacts, facts: PodFacts, length: number): Item[] =>
+export const mountPaths = (container: ContainerFacts, facts: PodFacts): Item[] =>
   mountsOf(container, facts).map(({ mountPath }) =>
-    row([
-      text('caption', say('mounts')),
-      text('value', shorten(mountPath, length), { names: [mountPath] }),
-    ]),
+    row(
+      [
+        text('caption', say('mounts')),
+        fitted((length) => text('value', shorten(mountPath, length), { names: [mountPath] })),
+      ],
+      { wraps: 'whole' },
+    ),
   );
 
 export const mountLinks = (container: ContainerFacts, facts: PodFacts): Link[] =>
@@ -39,7 +42,7 @@ export const mountLinks = (container: ContainerFacts, facts: PodFacts): Link[] =
   }));
 
 /** Lists the names of its files, never their content. */
-export function volumeCard(volume: Volume, facts: PodFacts, length: number): Group {
+export function volumeCard(volume: Volume, facts: PodFacts): Group {
   const { name, hostPath } = volume;
   const type = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
   const [files] = facts.containers.flatMap((container) =>
@@ -51,18 +54,20 @@ export function volumeCard(volume: Volume, facts: PodFacts, length: number): Gro
   const title = hostPath
     ? [
         text('title', say('filesOfNode', facts.view.node ?? '')),
-        text('name', shorten(hostPath.path, length)),
+        fitted((length) => text('name', shorten(hostPath.path, length))),
       ]
     : [text('caption', say('volume')), text('name', shorten(name, 16)), text('caption', type)];
   return box(
     hostPath ? 'machine' : 'card',
     [
-      row(title),
+      row(title, { wraps: 'whole' }),
       files !== undefined &&
         (files.length === 0
           ? text('caption', say('empty'))
-          : text('value', clip(files.join(' '), length + 10), { names: files })),
+          : fitted((length) =>
+              text('value', clip(files.join(' '), length + 10), { names: files }),
+            )),
     ],
-    { id: volumeId(facts, name), names: [name, type], tone: 'node', grows: true, padding: [10, 5] },
+    { id: volumeId(facts, name), names: [name, type], tone: 'node', grows: true, padding: 'slim' },
   );
 }
