@@ -14,7 +14,7 @@ import { runs, type ShownMachine } from './facts.ts';
 /** A Swarm task's container is named SERVICE.SLOT.ID. */
 const taskName = /^(.+\.\d+)\.\w{20,}$/;
 
-/** What started after a machine failed says how long that took. */
+/** A replacement says how long after the failure of a machine it started. */
 function startNote(at: Ms | undefined, failedAt: Ms | undefined): Item | false {
   if (at === undefined) return false;
   const part = { tone: 'accent' } as const;
@@ -23,7 +23,7 @@ function startNote(at: Ms | undefined, failedAt: Ms | undefined): Item | false {
   return briefText('caption', say('replacedAfter', seconds), say('after', seconds), part);
 }
 
-/** What has stopped comes first. */
+/** The stopped cards come first. */
 function section(title: Item, cards: readonly Group[], id: string): Group {
   const sorted = cards.toSorted((a, b) => Number(!a.removedIn) - Number(!b.removedIn));
   const items = list(sorted, (card) => card, {
