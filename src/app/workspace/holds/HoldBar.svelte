@@ -22,18 +22,9 @@
     {#each holds as hold (`${hold.cluster} ${hold.component}`)}
       {@const { cluster, machine, size, items } = hold}
       {@const name = cluster ? `${hold.component} (${cluster})` : hold.component}
-      <div class="hold" title={[words.queueOf(name), ...items].join('\n')}>
+      <div class="hold" class:brief={!isListed} title={[words.queueOf(name), ...items].join('\n')}>
         <code>{name}</code>
-        {#if isListed && size > 0}
-          <ol aria-label={words.queueOf(name)}>
-            {#each items.slice(0, MAX_ITEMS) as item, index (index)}
-              <li><code>{item.replace(/^default\//, '')}</code></li>
-            {/each}
-          </ol>
-          {#if size > MAX_ITEMS}<span>{words.more(size - MAX_ITEMS)}</span>{/if}
-        {:else if size > 0}<span class="count">{words.waiting(size)}</span>
-        {:else if machine === undefined}<span class="quiet">{words.notRunning}</span>
-        {:else if isListed}<span class="quiet">{words.empty}</span>{/if}
+        <!-- The buttons come first, so that they stay in place while the queue changes. -->
         {#if mayHold()}
           <Button
             size="tiny"
@@ -55,6 +46,16 @@
             {#if isListed}{words.release}{/if}
           </Button>
         {/if}
+        {#if isListed && size > 0}
+          <ol aria-label={words.queueOf(name)}>
+            {#each items.slice(0, MAX_ITEMS) as item, index (index)}
+              <li><code>{item.replace(/^default\//, '')}</code></li>
+            {/each}
+          </ol>
+          {#if size > MAX_ITEMS}<span>{words.more(size - MAX_ITEMS)}</span>{/if}
+        {:else if size > 0}<span class="count">{words.waiting(size)}</span>
+        {:else if machine === undefined}<span class="quiet">{words.notRunning}</span>
+        {:else if isListed}<span class="quiet">{words.empty}</span>{/if}
       </div>
     {/each}
   </div>
@@ -101,7 +102,7 @@
     flex-wrap: wrap;
     column-gap: var(--s3);
     min-width: 0;
-    max-height: 80px;
+    max-height: 116px;
     overflow: hidden auto;
   }
   .hold,
@@ -135,6 +136,12 @@
     position: relative;
     z-index: 20;
     flex: none;
+  }
+  .brief :global(.button) {
+    width: 24px;
+    min-width: 0;
+    padding: 0;
+    gap: 0;
   }
   section :global(.button[aria-disabled='true']) {
     opacity: 0.5;

@@ -121,6 +121,7 @@
   }
 </script>
 
+<PodTimers {key} />
 <dl>
   <!-- Names can repeat for a moment, while the tables are still those of the previous subject. -->
   {#each facts as [name, value, look], index (index)}
@@ -128,7 +129,6 @@
     <dd data-look={look}>{value}</dd>
   {/each}
 </dl>
-<PodTimers {key} />
 <Setup {key} />
 {#if hollow}<HollowNode name={hollow.name} isPod={!key.startsWith('machine/')} />{/if}
 {#if warning}
