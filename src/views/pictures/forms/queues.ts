@@ -152,7 +152,7 @@ function arrange(context: FormContext): Arrangement[] {
     label: text('caption', label),
     ...(style === 'path' && { tone: 'accent' }),
   });
-  const written = actors.flatMap((actor) =>
+  const written = [...actors, ...components].flatMap((actor) =>
     objects.flatMap((object) => {
       const deed = deedOf(actor, object, context);
       return deed ? linkOf(idOf(actor), partOf(object, context).id, deed, 'path') : [];
