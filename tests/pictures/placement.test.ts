@@ -22,9 +22,9 @@ test('only a command that reaches the cluster gets an arrow', async () => {
       kubectl, get no
       list of, nodes
     Cluster
-      node, control-plane, manages the cluster
-      node, worker-1, runs your programs
-      node, worker-2, runs your programs
+      node control-plane, manages the cluster
+      node worker-1, runs your programs
+      node worker-2, runs your programs
     kubectl → Cluster: command
     Cluster → list of: answer
     1. kubectl sent your command to the cluster.
@@ -45,8 +45,8 @@ test("a Pod's start, with and without the components", async () => {
     node worker-2
       kubelet
     scheduler → stores a record: chooses
-    API server → kubelet
     kubelet → Pod web-…k7fxd: pulls, starts
+    API server → kubelet
     1. The API server stored the Pod web-65d846d465-k7fxd.
     2. The Pod web-65d846d465-k7fxd was placed on worker-1.
     3. The container of web-65d846d465-k7fxd started."
@@ -101,9 +101,9 @@ test('a disconnected node is Ready at first, and its Pods are replaced after the
     node worker-2
       Pod web-…vngv8, Running
       Pod web-…wfrfr, new
+    Pod web-…k7fxd → Pod web-…wfrfr: replaced by
     node worker-1 cable cut does not reach What the control plane sees: no report for 376 s
     node worker-2 → What the control plane sees: reports every 10 s
-    Pod web-…k7fxd → Pod web-…wfrfr: replaced by
     1. worker-1 lost its network connection.
     2. The reports from worker-1 stopped.
     3. worker-1 was marked NotReady.
@@ -146,9 +146,8 @@ test('many Pods are folded, and those without a node are shown', async () => {
       Pod web-…bbfvj, evicted
       Pod web-…f4t6b, evicted
       Pod web-…gkxhj, evicted
-      Pod web-…gmmrp, evicted
       Pod web-…w5hhd, evicted
-      +4 more
+      +5 more
       no Pods
     node worker-2 Ready, cordoned: no new Pods
       Pod web-…vngv8, Running
@@ -156,9 +155,8 @@ test('many Pods are folded, and those without a node are shown', async () => {
       Pod web-…2tlbd, Running
       Pod web-…5xfql, Running
       Pod web-…77zc4, Running
-      Pod web-…c695q, Running
-      +4 more
-    web-…t6t5s Pending
+      +5 more
+    Pod web-…t6t5s Pending
     +9 more
     no node yet
     1. worker-1 was cordoned.

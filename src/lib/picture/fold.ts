@@ -7,7 +7,7 @@ import { gapOf, paddingOf } from './spacing.ts';
 export const folds = ['none', 'spacing', 'low', 'medium', 'high'] as const;
 export type Fold = (typeof folds)[number];
 
-const isReached = (fold: Fold, step: Priority | 'spacing' | undefined): boolean =>
+const isReached = (fold: Fold, step: Priority | undefined): boolean =>
   step !== undefined && folds.indexOf(fold) >= folds.indexOf(step);
 
 /**
@@ -46,7 +46,8 @@ export function foldArrangement(
     const items = group.items.flatMap((item) => foldItem(item) ?? (keepsCells ? space() : []));
     if (items.length === 0 && group.items.length > 0 && !group.frame) return undefined;
     if (!isReached(fold, 'spacing')) return { ...group, items };
-    return { ...group, items, gap: gapOf(group, true), padding: paddingOf(group, true) };
+    const spacing = { gap: gapOf(group, true), padding: paddingOf(group, true) };
+    return { ...group, items, ...spacing, minWidth: 0, minHeight: 0 };
   }
 
   function foldLink({ priority: _, ...link }: Link): Link {

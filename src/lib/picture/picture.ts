@@ -67,8 +67,8 @@ export interface Part {
   readonly priority?: Priority | undefined;
 }
 
-/** `low` goes first. */
-export type Priority = 'low' | 'medium' | 'high';
+/** `spacing` goes first, as soon as the gaps shrink: it is for a label that needs a wide gap. `low` is next. */
+export type Priority = 'spacing' | 'low' | 'medium' | 'high';
 
 /** The `addedIn` of a live state, which a replay hides until its last moment. */
 export const afterReplay = 'after-replay';
@@ -110,6 +110,7 @@ export interface Group extends ItemPart {
   readonly keepsSize?: boolean | undefined;
   /** Whether its column and its row take the spare room of the group around it. */
   readonly grows?: boolean | undefined;
+  /** Like the gaps, these give way when room is short. */
   readonly minWidth?: number | undefined;
   readonly minHeight?: number | undefined;
   /** Makes it a sequence diagram. Its first `columns` items each head a lifeline, and the others are rows below them. */

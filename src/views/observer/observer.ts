@@ -98,7 +98,7 @@ export class Observer {
   readonly poolCauses = new PoolCauses();
   /** The scheduler's last decision about each Pod, by `keyIn`. */
   private readonly decisions = new Map<string, DecisionFacts>();
-  /** What components have reported about each object, by uid. */
+  /** The verdicts that components have reported on each object, by uid. */
   readonly verdicts = new Map<string, Verdicts>();
   /** The machines that exist. The world's definition also has the spare ones. */
   readonly machines: MachineFactsByName;

@@ -62,7 +62,7 @@ export function heading(object: ApiObject, length?: number): Group {
         priority: 'medium',
       }),
     ],
-    { wraps: 'whole' },
+    { wraps: object.kind === 'Pod' ? undefined : 'whole' },
   );
 }
 

@@ -6,7 +6,6 @@ export const messages: Wording<PermissionsWords> = {
   wholeCluster: 'Whole cluster',
   noBinding: (kind) => `no ${kind}`,
   throughGroup: (group) => `for the group ${group}`,
-  more: (count) => (count === 1 ? '1 more binding' : `${count} more bindings`),
   token: 'token',
   noToken: 'no token',
   request: 'request',

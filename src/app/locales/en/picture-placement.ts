@@ -56,7 +56,6 @@ export const messages: Wording<PlacementWords> = {
   restartedByKubernetes: '✓ Kubernetes restarted it',
   evictedTerminating: 'evicted, Terminating',
   toleration: 'toleration',
-  podsTolerate: 'Pods tolerate',
   seconds: (seconds) => `${seconds} s`,
   secondsLeft: (seconds) => `${seconds} s more`,
   over: 'ended',

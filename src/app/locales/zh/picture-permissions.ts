@@ -6,7 +6,6 @@ export const messages: Wording<PermissionsWords> = {
   wholeCluster: '整个集群',
   noBinding: (kind) => `没有 ${kind}`,
   throughGroup: (group) => `授予用户组 ${group}`,
-  more: (count) => `另有 ${count} 个绑定`,
   token: '令牌',
   noToken: '没有令牌',
   request: '请求',

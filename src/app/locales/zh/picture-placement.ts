@@ -56,7 +56,6 @@ export const messages: Wording<PlacementWords> = {
   restartedByKubernetes: '✓ Kubernetes 已重启它',
   evictedTerminating: '被驱逐，Terminating',
   toleration: '容忍度',
-  podsTolerate: 'Pod 容忍',
   seconds: (seconds) => `${seconds} 秒`,
   secondsLeft: (seconds) => `还剩 ${seconds} 秒`,
   over: '已到期',

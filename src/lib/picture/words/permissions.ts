@@ -5,7 +5,6 @@ export interface PermissionsWords {
   wholeCluster: [];
   noBinding: [kind: string];
   throughGroup: [group: string];
-  more: [count: number];
   token: [];
   noToken: [];
   request: [];

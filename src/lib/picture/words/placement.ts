@@ -55,7 +55,6 @@ export interface PlacementWords {
   restartedByKubernetes: [];
   evictedTerminating: [];
   toleration: [];
-  podsTolerate: [];
   seconds: [seconds: number];
   secondsLeft: [seconds: number];
   over: [];

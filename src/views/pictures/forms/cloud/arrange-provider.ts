@@ -7,7 +7,7 @@ import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.t
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
 import { isDeleted, partOf, shorten, shortName } from '../../object-items.ts';
-import { moreText } from '../placement/folding.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
 import type { PlacedPod } from '../placement/pod-facts.ts';
 import { balancerCard, balancerId } from './cards.ts';
 import { type CloudFacts, isWorkload } from './facts.ts';

@@ -9,7 +9,7 @@ import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
 import { partOf, podState, shorten, shortName } from '../../object-items.ts';
 import { sampleOf } from '../../../../lib/picture/list.ts';
-import { moreText } from '../placement/folding.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
 import type { PlacedPod } from '../placement/pod-facts.ts';
 import { evictionsOf } from './moments.ts';
 import type { PoolNode } from './node-facts.ts';

@@ -1,8 +1,9 @@
 /** Places the accounts beside one area for each namespace, in which bindings lead to roles, and roles to requests. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
-import { box, column, grid, itemsIn, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
+import { box, chain, column, foldable, itemsIn, row, text } from '../../../../lib/picture/items.ts';
+import { list } from '../../../../lib/picture/list.ts';
+import type { Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/permissions.ts';
 import type { FormContext, Outline } from '../../form.ts';
 import { partOf, shorten } from '../../object-items.ts';
@@ -17,25 +18,12 @@ import {
   holderBox,
   missingBox,
   roleBox,
-  type Style,
   targetBox,
 } from './items.ts';
 
-export interface Options extends Pick<Style, 'length' | 'maxRules'> {
-  /**
-   * `wide` is one line from account to request, and `folded` has the requests below.
-   * `merged` draws each role inside its binding; `tall` also has the accounts above.
-   */
-  readonly shape: 'wide' | 'folded' | 'merged' | 'tall';
-  readonly maxGrants: number;
-  readonly maxAttempts: number;
-}
-
-type Layout = Options & Style;
-
-/** A binding and its role. */
-interface Pair {
-  readonly cells: readonly Group[];
+/** An item, and the arrows that lead to it from the accounts. */
+interface Reached {
+  readonly item: Group;
   readonly links: readonly Link[];
 }
 
@@ -51,9 +39,9 @@ const arrow = (from: string, to: string, more?: Partial<Link>): Link => ({
 const roleIdOf = ({ role, binding }: Grant): string =>
   `role-of/${binding?.metadata.uid ?? role?.metadata.uid}`;
 
-/** Returns the namespaces to draw, and then '' for the whole cluster. */
-function scopesOf(facts: Permissions, { context, isCompact }: Layout): string[] {
-  const { accounts, grants, attempts, targets } = facts;
+export function arrange(all: Permissions, context: FormContext): Group {
+  const facts = { ...all, attempts: all.attempts.slice(0, 3) };
+  const { accounts, holders, grants, attempts, targets } = facts;
   const busy = [
     ...[...grants, ...attempts].map(({ scope }) => scope),
     ...targets.map(({ metadata }) => metadata.namespace ?? ''),
@@ -62,186 +50,178 @@ function scopesOf(facts: Permissions, { context, isCompact }: Layout): string[] 
     ),
   ];
   const named = context.objects.flatMap(({ kind, metadata }) =>
-    kind === 'Namespace' && !(isCompact && busy.length > 0) ? metadata.name : [],
+    kind === 'Namespace' ? metadata.name : [],
   );
-  const scopes = [...new Set([...named, ...busy])];
-  if (scopes.length === 0) return [accounts[0]?.namespace ?? 'default'];
-  return scopes.toSorted((a, b) => Number(a === '') - Number(b === '') || (a < b ? -1 : 1));
-}
-
-export function arrange(all: Permissions, context: FormContext, options: Options): Arrangement {
-  const isTall = options.shape === 'tall';
-  const layout = { ...options, context, isCompact: isTall || options.shape === 'merged' };
-  const facts = {
-    ...all,
-    grants: all.grants.slice(0, options.maxGrants),
-    attempts: all.attempts.slice(0, options.maxAttempts),
-  };
-  const { accounts, holders } = facts;
-  const areas = scopesOf(facts, layout).map((scope) => {
-    const hidden = all.grants.slice(options.maxGrants).filter((each) => each.scope === scope);
-    return areaOf(scope, facts, hidden.length, layout);
-  });
-  const callers = accounts.slice(0, isTall ? 1 : undefined).map((account) => {
+  // '' stands for the whole cluster, and comes last.
+  const scopes = [...new Set([...named, ...busy])].toSorted(
+    (a, b) => Number(a === '') - Number(b === '') || (a < b ? -1 : 1),
+  );
+  if (scopes.length === 0) scopes.push(accounts[0]?.namespace ?? 'default');
+  const areas = scopes.map((scope) =>
+    areaOf(scope, facts, context, busy.length > 0 && !busy.includes(scope)),
+  );
+  const body = column(
+    areas.map(({ item }) => item),
+    { id: 'areas', gap: 6, keepsSize: true },
+  );
+  const [first] = accounts;
+  if (first === undefined) return body;
+  const callers = accounts.map((account) => {
     const holder = holders.find((each) => accountId(each.account) === accountId(account));
-    return (isTall ? row : column)(
-      [holder && holderBox(holder, layout), accountBox(account, layout)],
-      { gap: [56, 34], keepsSize: true },
+    const token = holder?.hasToken ? { label: text('caption', say('token')) } : { isBroken: true };
+    return chain(
+      [
+        holder && holderBox(holder, context),
+        holder && { style: 'path', tone: 'quiet', ...token },
+        accountBox(account, context),
+      ],
+      { columns: 1, keepsSize: true },
     );
   });
-  const root = grid(
-    isTall || callers.length === 0 ? 1 : 2,
-    [
-      callers.length > 0 && column(callers, { gap: 12, keepsSize: true }),
-      column(
-        areas.map((area) => area.root),
-        { id: 'areas', gap: 6, keepsSize: true },
-      ),
-    ],
-    { gap: [layout.shape === 'wide' ? 44 : 28, 16] },
+  const ids = new Set(itemsIn(body).map(({ id }) => id));
+  const links = areas.flatMap((area) => area.links).filter(({ to }) => ids.has(to));
+  // From above, an arrow to a binding would cross the others.
+  const down = arrow(accountId(first), 'areas', { axis: 'y' });
+  return foldable(
+    'high',
+    row([column(callers, { keepsSize: true }), body], { gap: 'links', links }),
+    column([row(callers, { keepsSize: true }), body], { gap: 16, links: [down] }),
   );
-  const accountIds = accounts.map(accountId);
-  const chains = areas.flatMap((area) => area.links);
-  const links = [
-    ...holders.map(({ pod, account, hasToken }) =>
-      arrow(partOf(pod, context).id, accountId(account), {
-        axis: isTall ? 'x' : 'y',
-        ...(hasToken ? { label: text('caption', say('token')) } : { isBroken: true }),
-      }),
-    ),
-    // From above, an arrow to a binding would cross the others.
-    ...(isTall ? [arrow(accountIds[0] ?? '', 'areas', { axis: 'y' })] : []),
-    ...chains.filter(({ from }) => !isTall || !accountIds.includes(from)),
-  ];
-  const ids = new Set(itemsIn(root).map(({ id }) => id));
-  return { root, links: links.filter(({ from, to }) => ids.has(from) && ids.has(to)) };
 }
 
-/** @param hidden the number of its bindings for which there is no room. */
-function areaOf(scope: string, facts: Permissions, hidden: number, layout: Layout): Arrangement {
-  const { context, shape, isCompact } = layout;
+function areaOf(scope: string, facts: Permissions, context: FormContext, isIdle: boolean): Reached {
   const attempts = facts.attempts.filter((each) => each.scope === scope);
   const targets = facts.targets.filter(({ metadata }) => (metadata.namespace ?? '') === scope);
   const grants = facts.grants.filter((each) => each.scope === scope);
-  const pairs = pairsOf(scope, facts, hidden, layout);
+  const pairs = pairsOf(scope, facts, context);
+  const bindings = list(pairs, ({ item }) => item, {
+    places: 4,
+    columns: 1,
+    wraps: undefined,
+    keepsSize: true,
+    gap: 6,
+    sortOf: (pair) => pairs.indexOf(pair),
+  });
+  const ids = new Set(itemsIn(bindings).map(({ id }) => id));
   const rankOf = ({ allowedBy }: Attempt): number =>
     allowedBy ? grants.indexOf(allowedBy) : grants.length;
-  const requests = attempts
-    .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .map((attempt) => attemptBox(attempt, facts.accounts.length > 1, layout));
-  const objects = targets.map((target) => targetBox(target, layout));
-  const cells = pairs.flatMap((pair) => pair.cells);
-  const chain = column(
-    [
-      grid(isCompact || cells.length < 2 ? 1 : 2, cells, { gap: [30, 6] }),
-      hidden > 0 && text('caption', say('more', hidden)),
-    ],
-    { keepsSize: true },
-  );
-  const list = (place: typeof row, items: readonly Item[], gap: number): Group | false =>
-    items.length > 0 && place(items, { gap, keepsSize: true });
-  const isFolded = shape === 'folded' && (cells.length > 1 || requests.length * objects.length > 0);
-  const hasObjectsBeside = shape !== 'tall';
-  const line = [
-    cells.length + hidden > 0 && chain,
-    list(column, requests, 6),
-    hasObjectsBeside && list(column, objects, 32),
-  ];
-  const body = isFolded
-    ? column(
-        [
-          chain,
-          row([list(column, objects, 32), list(column, requests, 6)], { gap: 30, keepsSize: true }),
-        ],
-        { gap: 18, align: cells.length > 1 ? 'end' : 'start' },
-      )
-    : row(line, { gap: isCompact ? 26 : 36, align: cells.length > 0 ? 'start' : undefined });
-  const links = attempts.flatMap((attempt) => {
-    const { id, allowedBy, verdict } = attempt;
-    const isBroken = verdict !== 'allowed';
-    const isNext = isFolded
-      ? allowedBy === grants.at(-1) && id === requests[0]?.id
-      : allowedBy?.scope === scope;
-    const axis = isFolded ? 'y' : 'x';
-    const tone = isBroken ? 'failed' : 'ready';
-    return [
-      ...(allowedBy && isNext ? [arrow(roleIdOf(allowedBy), id, { tone: 'ready', axis })] : []),
-      ...targets
-        .filter((target) => hasObjectsBeside && concerns(attempt, target))
-        .map((target) => arrow(id, partOf(target, context).id, { isBroken, tone })),
-    ];
+  function request(attempt: Attempt): Group {
+    const role = attempt.allowedBy && roleIdOf(attempt.allowedBy);
+    const links =
+      role && ids.has(role) ? [arrow(role, attempt.id, { tone: 'ready', axis: undefined })] : [];
+    const priority = attempt === facts.attempts[2] ? 'low' : undefined;
+    return { ...attemptBox(attempt, facts.accounts.length > 1, context), links, priority };
+  }
+  const requests = attempts.toSorted((a, b) => rankOf(a) - rankOf(b)).map(request);
+  const reached = attempts.flatMap((attempt) => {
+    const isBroken = attempt.verdict !== 'allowed';
+    return targets
+      .filter((target) => concerns(attempt, target))
+      .map((target) =>
+        arrow(attempt.id, partOf(target, context).id, {
+          isBroken,
+          tone: isBroken ? 'failed' : 'ready',
+        }),
+      );
   });
+  const main = [
+    pairs.length > 0 && bindings,
+    requests.length > 0 && column(requests, { gap: 6, keepsSize: true }),
+  ];
+  const objects = targets.map((target) => targetBox(target, context));
+  const links = [...reached, ...secretLinks(targets, context)];
+  const hasRoomBelow =
+    objects.length > 0 && facts.grants.length < 2 && attempts.length === facts.attempts.length;
+  const body = foldable(
+    'high',
+    row(
+      [...main, objects.length > 0 && column(objects, { gap: 'links', keepsSize: true, links })],
+      {
+        gap: 32,
+        align: pairs.length > 0 ? 'start' : undefined,
+      },
+    ),
+    column(
+      [
+        row(main, { gap: 16, wraps: 'whole' }),
+        hasRoomBelow && row(objects, { wraps: 'rows', keepsSize: true }),
+      ],
+      { gap: 4 },
+    ),
+  );
   const namespace = context.observer.cluster.find('Namespace', scope);
   const title =
     scope === ''
       ? text('title', say('wholeCluster'))
       : row([text('caption', 'Namespace'), text('name', shorten(scope))]);
-  const below = shape === 'tall' && layout.maxRules > 1 && list(row, objects, 10);
-  return {
-    root: box('area', [title, body, below], {
-      ...(namespace ? partOf(namespace, context) : { id: `scope/${scope}` }),
-      gap: 7,
-      padding: isCompact ? [10, 5] : [12, 8],
-    }),
-    links: [
-      ...pairs.flatMap((pair) => pair.links),
-      ...links,
-      ...(hasObjectsBeside ? secretLinks(targets, context) : []),
-    ],
-  };
+  const needed = new Set(
+    facts.attempts.slice(0, 2).flatMap((each) => [each.scope, each.allowedBy?.scope ?? each.scope]),
+  );
+  const isUnasked = needed.size > 0 && ![...needed].slice(0, 2).includes(scope);
+  const item = box('area', [title, body], {
+    ...(namespace ? partOf(namespace, context) : { id: `scope/${scope}` }),
+    gap: 6,
+    padding: 'slim',
+    priority: isIdle ? 'medium' : isUnasked ? 'high' : undefined,
+  });
+  return { item, links: pairs.flatMap((pair) => pair.links) };
 }
 
 /** Returns the bindings of one scope with their roles, and the places of those that are missing. */
-function pairsOf(scope: string, facts: Permissions, hidden: number, layout: Layout): Pair[] {
-  const { context, isCompact, length } = layout;
+function pairsOf(scope: string, facts: Permissions, context: FormContext): Reached[] {
   const grants = facts.grants.filter((each) => each.scope === scope);
   const outlines = context.outlines.filter(({ namespace = '' }) => namespace === scope);
   const bindingOutline = outlines.find(({ kind }) => kind.endsWith('RoleBinding'));
   const roleOutline = outlines.find(isRole);
   const account = facts.accounts.at(bindingOutline ? -1 : 0);
   const isCovered = scope !== '' && facts.grants.some((grant) => grant.scope === '');
-  const unbound = (role: Group | undefined, outline: Outline | undefined): Pair => {
+  const dashed = { style: 'dashed', tone: undefined } as const;
+  const unbound = (role: Group | undefined, outline: Outline | undefined): Reached => {
     const first = outline
-      ? missingBox(outline, length)
+      ? missingBox(outline)
       : gapBox(`gap/${role?.id ?? scope}`, scope, account);
-    const [id = '', roleId] = [first.id, role?.id];
-    const dashed = { style: 'dashed', tone: undefined } as const;
     const isLinked = account && (outline !== undefined || !isCovered);
-    const links = [
-      ...(isLinked ? [arrow(accountId(account), id, { ...dashed, isBroken: !outline })] : []),
-      ...(roleId && outline && !isCompact ? [arrow(id, roleId, dashed)] : []),
-    ];
-    return { cells: role ? [first, role] : [first], links };
+    return {
+      item: role && outline ? chain([first, dashed, role]) : row([first, role], { wraps: 'whole' }),
+      links: isLinked
+        ? [arrow(accountId(account), first.id ?? '', { ...dashed, isBroken: !outline })]
+        : [],
+    };
   };
   const firstUnbound = grants.find(({ binding }) => binding === undefined);
-  const pairs = grants.map((grant): Pair => {
+  const pairs = grants.map((grant): Reached => {
     const { binding, role } = grant;
-    const roleId = roleIdOf(grant);
     const { kind = '', name } = binding?.roleRef ?? {};
     const second = role
-      ? roleBox(role, roleId, facts.attempts, layout)
-      : missingBox({ kind, name }, length, roleId);
+      ? roleBox(role, roleIdOf(grant), facts, context)
+      : missingBox({ kind, name }, roleIdOf(grant));
     if (binding === undefined)
       return unbound(second, grant === firstUnbound ? bindingOutline : undefined);
-    const first = bindingBox(binding, grant, layout, isCompact ? second : undefined);
+    const first = bindingBox(binding, grant, context);
     const id = first.id ?? '';
-    const links = [
-      ...grant.accounts.map((each) => arrow(accountId(each), id)),
-      ...grant.formerAccounts.map((each) =>
-        arrow(accountId(each), id, { isBroken: true, tone: 'failed' }),
-      ),
-    ];
-    if (isCompact) return { cells: [first], links };
     const style = role && !first.removedIn ? 'path' : 'dashed';
-    return { cells: [first, second], links: [...links, arrow(id, roleId, { style })] };
+    return {
+      // With little room, the role is inside its binding.
+      item: foldable(
+        'medium',
+        chain([first, { style, tone: 'quiet' }, { ...second, grows: true }], { wraps: undefined }),
+        bindingBox(binding, grant, context, second),
+      ),
+      links: [
+        ...grant.accounts.map((each) => arrow(accountId(each), id)),
+        ...grant.formerAccounts.map((each) =>
+          arrow(accountId(each), id, { isBroken: true, tone: 'failed' }),
+        ),
+      ],
+    };
   });
   if (firstUnbound) return pairs;
-  const role = roleOutline && missingBox(roleOutline, length);
+  const role = roleOutline && missingBox(roleOutline);
   if (bindingOutline) return [...pairs, unbound(role, bindingOutline)];
-  if (role) return [...pairs, { cells: [role], links: [] }];
+  if (role) return [...pairs, { item: role, links: [] }];
   // Beside other objects, that there is no binding is only said once a request needed one.
   const isAsked = facts.attempts.some((each) => each.scope === scope) || facts.targets.length === 0;
-  return pairs.length + hidden === 0 && isAsked ? [unbound(undefined, undefined)] : pairs;
+  return pairs.length === 0 && isAsked ? [unbound(undefined, undefined)] : pairs;
 }
 
 /** Returns an arrow from each Pod to the Secrets that its environment or its volumes read. */

@@ -6,21 +6,8 @@ import type { Moment } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/permissions.ts';
 import type { Form, FormContext } from '../../form.ts';
 import { momentAt, withShownMoments } from '../../shown-moments.ts';
-import { arrange, type Options } from './arrange.ts';
+import { arrange } from './arrange.ts';
 import { isAboutPermissions, type Permissions, readPermissions } from './facts.ts';
-
-const choices: readonly Options[] = [
-  { shape: 'wide', length: 26, maxRules: 3, maxGrants: 4, maxAttempts: 3 },
-  { shape: 'wide', length: 20, maxRules: 2, maxGrants: 3, maxAttempts: 2 },
-  { shape: 'folded', length: 20, maxRules: 2, maxGrants: 3, maxAttempts: 2 },
-  { shape: 'merged', length: 20, maxRules: 2, maxGrants: 3, maxAttempts: 2 },
-  { shape: 'merged', length: 16, maxRules: 2, maxGrants: 3, maxAttempts: 2 },
-  { shape: 'tall', length: 20, maxRules: 2, maxGrants: 3, maxAttempts: 2 },
-  { shape: 'tall', length: 16, maxRules: 2, maxGrants: 2, maxAttempts: 2 },
-  { shape: 'tall', length: 14, maxRules: 1, maxGrants: 1, maxAttempts: 2 },
-  { shape: 'tall', length: 14, maxRules: 0, maxGrants: 1, maxAttempts: 2 },
-  { shape: 'tall', length: 12, maxRules: 0, maxGrants: 0, maxAttempts: 2 },
-];
 
 function momentsOf(facts: Permissions, { changes }: FormContext): Moment[] {
   const { accounts, holders, grants, attempts } = facts;
@@ -65,7 +52,7 @@ export const permissions: Form = {
   draw(context) {
     const facts = readPermissions(context);
     return withShownMoments(
-      choices.map((options) => arrange(facts, context, options)),
+      [{ root: arrange(facts, context), links: [] }],
       momentsOf(facts, context),
     );
   },

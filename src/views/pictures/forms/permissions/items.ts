@@ -1,25 +1,33 @@
 /** The boxes of a picture of permissions. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Pod, Role, RoleBinding } from '../../../../api/types.gen.ts';
-import { box, changedValue, grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Group, Item, Part, Text } from '../../../../lib/picture/picture.ts';
+import {
+  box,
+  briefText,
+  changedValue,
+  column,
+  grid,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
+import { list } from '../../../../lib/picture/list.ts';
+import type { Group, Item, Part, Text, TextStyle } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/permissions.ts';
 import { subjectIn } from '../../../diagrams/rbac-grants.ts';
 import { shortList, type Verdict } from '../../account-requests.ts';
 import type { FormContext, Outline } from '../../form.ts';
-import { podCard } from '../../cards.ts';
-import { heading, idOf, isDeleted, partOf, podState, shorten } from '../../object-items.ts';
+import { objectCard, podCard } from '../../cards.ts';
+import { idOf, isDeleted, partOf, podState, shorten } from '../../object-items.ts';
 import type { Account, Holder } from './accounts.ts';
-import type { Attempt, Grant } from './facts.ts';
+import type { Attempt, Grant, Permissions } from './facts.ts';
 
-export interface Style {
-  readonly context: FormContext;
-  /** The most characters of a name or a list. */
-  readonly length: number;
-  readonly maxRules: number;
-  /** Whether the boxes have as few lines as possible. */
-  readonly isCompact: boolean;
+/** A name, or a list of names, which is shortened when room is short. */
+function namesText(style: TextStyle, names: readonly string[], part?: Part, prefix = ''): Text {
+  const [full = '', brief = ''] = [26, 16].map(
+    (length) => prefix + shorten(shortList(names, length - prefix.length), length + 4),
+  );
+  return briefText(style, full, brief, part);
 }
 
 /** Returns what marks an object that the last action created, changed or deleted. */
@@ -31,68 +39,69 @@ function marksOf(object: ApiObject, moment: string, context: FormContext): Part 
 }
 
 /** An outline that is as narrow as the box that will take its place. */
-export const missingBox = (outline: Outline, length: number, id = idOf(outline)): Group =>
-  box(
+export function missingBox(outline: Outline, id = idOf(outline)): Group {
+  const names = outline.name === undefined ? [] : [outline.name];
+  return box(
     'outline',
-    [
-      text('caption', outline.kind),
-      outline.name !== undefined && text('name', shorten(outline.name, length)),
-    ],
-    { id, names: outline.name === undefined ? [] : [outline.name] },
+    [text('caption', outline.kind), names.length > 0 && namesText('name', names)],
+    { id, names },
   );
+}
 
 export const accountId = ({ kind, name, namespace }: Holder['account']): string =>
   idOf({ kind, name, namespace });
 
-export function accountBox(account: Account, { context, length, isCompact }: Style): Group {
+export function accountBox(account: Account, context: FormContext): Group {
   const { kind, name, namespace, object } = account;
   if (kind === 'ServiceAccount' && object === undefined)
-    return missingBox({ kind, name, namespace }, length);
-  return box('card', [text('caption', kind), text('focus', shorten(name, length))], {
+    return missingBox({ kind, name, namespace });
+  return box('card', [text('caption', kind), namesText('focus', [name])], {
     id: accountId(account),
     names: [name],
-    columns: isCompact && kind !== 'ServiceAccount' ? 2 : 1,
+    wraps: 'whole',
     keepsSize: true,
     ...(object && { key: object.metadata.uid, ...marksOf(object, 'account', context) }),
   });
 }
 
-export function holderBox({ pod, account, formerAccount, hasToken }: Holder, style: Style): Group {
-  const name = text('value', shorten(account.name, style.length));
-  return podCard(
-    pod,
-    style.context,
-    [
-      formerAccount && changedValue(name, shorten(formerAccount.name, style.length), 'switched'),
-      !hasToken && text('caption', say('noToken'), { tone: 'warning' }),
-    ],
-    { keepsSize: true },
-  );
+export function holderBox(
+  { pod, account, formerAccount, hasToken }: Holder,
+  context: FormContext,
+): Group {
+  const rows = [
+    formerAccount &&
+      changedValue(
+        text('value', shorten(account.name, 16)),
+        shorten(formerAccount.name, 16),
+        'switched',
+      ),
+    !hasToken && text('caption', say('noToken'), { tone: 'warning' }),
+  ];
+  return podCard(pod, context, rows, { keepsSize: true });
 }
 
 /** @param role its role's box, to draw inside it. */
-export function bindingBox(binding: RoleBinding, grant: Grant, style: Style, role?: Group): Group {
-  const { context, length } = style;
-  const groups = grant.accounts.flatMap((account) => {
+export function bindingBox(
+  binding: RoleBinding,
+  grant: Grant,
+  context: FormContext,
+  role?: Group,
+): Group {
+  const [group] = grant.accounts.flatMap((account) => {
     const subject = subjectIn(binding, account.user);
     return subject && subject.kind !== account.kind ? subject.name : [];
   });
   const isRevoked = grant.formerAccounts.length > 0 && !isDeleted(binding, context);
-  return box(
-    'card',
-    [
-      text('caption', binding.kind),
-      !role && text('name', shorten(binding.metadata.name, length)),
-      groups[0] !== undefined && text('caption', say('throughGroup', shorten(groups[0], 28))),
-      isDeleted(binding, context) && text('caption', common('deleted'), { tone: 'accent' }),
-      role,
-    ],
-    {
-      ...partOf(binding, context),
-      ...(role && { padding: [6, 5], gap: 3 }),
-      ...marksOf(binding, isRevoked ? 'revoked' : 'bound', context),
-    },
-  );
+  const items = [
+    text('caption', binding.kind),
+    role ?? namesText('name', [binding.metadata.name]),
+    group !== undefined && text('caption', say('throughGroup', shorten(group, 28))),
+    isDeleted(binding, context) && text('caption', common('deleted'), { tone: 'accent' }),
+  ];
+  return box('card', items, {
+    ...partOf(binding, context),
+    ...marksOf(binding, isRevoked ? 'revoked' : 'bound', context),
+  });
 }
 
 /** Returns the resources of each list of verbs. Those that were asked for come first. */
@@ -116,29 +125,34 @@ function rulesOf(role: Role, attempts: readonly Attempt[]): [string[], string[]]
 }
 
 /** @param id a ClusterRole is drawn beside each of its bindings. */
-export function roleBox(role: Role, id: string, attempts: readonly Attempt[], style: Style): Group {
-  const { context, length, maxRules } = style;
+export function roleBox(
+  role: Role,
+  id: string,
+  { attempts, grants }: Permissions,
+  context: FormContext,
+): Group {
   const rules = context.fields.has('rules') ? rulesOf(role, attempts) : [];
-  const lines = rules
-    .slice(0, maxRules)
-    .flatMap(([verbs, resources]) => [
-      text('value', shortList(verbs, Math.max(length, 17)), { tone: 'ready', names: verbs }),
-      text('value', shortList(resources, length), { names: resources.slice(0, 5) }),
-    ]);
-  const isOneLine = (rules.length > 1 || style.isCompact) && length >= 20;
-  return box(
-    'card',
-    [
-      heading(role, length),
-      lines.length > 0 && grid(isOneLine ? 2 : 1, lines, isOneLine ? { align: 'start' } : {}),
-      maxRules > 0 &&
-        rules.length > maxRules &&
-        text('caption', common('more', rules.length - maxRules)),
-    ],
+  const line = ([verbs, resources]: [string[], string[]]): Group =>
+    grid(
+      Math.min(2, rules.length),
+      [
+        namesText('value', verbs, { tone: 'ready', names: verbs }),
+        namesText('value', resources, { names: resources.slice(0, 5) }),
+      ],
+      { wraps: 'whole', align: rules.length > 1 ? 'start' : undefined },
+    );
+  const lines = list(rules, line, {
+    places: 3,
+    columns: 1,
+    wraps: undefined,
+    sortOf: (rule) => rules.indexOf(rule),
+  });
+  return objectCard(
+    role,
+    context,
+    [rules.length > 0 && column([lines], { priority: grants.length > 1 ? 'high' : undefined })],
     {
-      ...partOf(role, context),
       id,
-      ...(style.isCompact && { padding: [16, 3] }),
       ...marksOf(role, 'role', context),
     },
   );
@@ -152,7 +166,7 @@ export const gapBox = (id: string, scope: string, account: Account | undefined):
       text('caption', say('noBinding', scope === '' ? 'ClusterRoleBinding' : 'RoleBinding')),
       account && text('caption', say('forAccount', shorten(account.name, 14))),
     ],
-    { id, padding: [14, 5] },
+    { id, padding: 'slim' },
   );
 
 function verdictText(verdict: Verdict, part?: Part): Text {
@@ -164,7 +178,11 @@ function verdictText(verdict: Verdict, part?: Part): Text {
   });
 }
 
-export function attemptBox(attempt: Attempt, hasSender: boolean, style: Style): Group {
+export function attemptBox(
+  attempt: Attempt,
+  hasSender: boolean,
+  { hidesCauses }: FormContext,
+): Group {
   const { id, verdict, formerVerdict, attributes, resources, plugin, account } = attempt;
   const moment = verdict === 'allowed' ? 'allowed' : 'forbidden';
   const hasChanged = formerVerdict && (formerVerdict === 'forbidden') !== (verdict === 'forbidden');
@@ -177,46 +195,41 @@ export function attemptBox(attempt: Attempt, hasSender: boolean, style: Style): 
   return box(
     'card',
     [
-      !style.isCompact && text('caption', title),
-      text('name', `${attributes.verb} ${shortList(resources, style.length - 6)}`),
+      text('caption', title, { priority: 'medium' }),
+      namesText('name', resources, undefined, `${attributes.verb} `),
       hasChanged && verdictText(formerVerdict, { tone: 'quiet', removedIn: moment }),
       verdictText(verdict),
       verdict === 'forbidden' &&
         !hasChanged &&
-        !style.isCompact &&
-        !style.context.hidesCauses &&
-        text('caption', say('noRule')),
+        !hidesCauses &&
+        text('caption', say('noRule'), { priority: 'medium' }),
       plugin !== undefined &&
         text('caption', say('refusedBy', shorten(plugin, 18)), { tone: 'failed' }),
       violation !== undefined &&
-        !style.context.hidesCauses &&
-        text('value', shorten(violation, style.length + 4), { tone: 'failed' }),
+        !hidesCauses &&
+        namesText('value', [violation], { tone: 'failed' }),
     ],
     {
       id,
       tone: verdict === 'allowed' ? 'ready' : 'failed',
       badge: moment,
       addedIn: moment,
-      padding: [12, 5],
+      padding: 'slim',
     },
   );
 }
 
-export function targetBox(object: ApiObject, { context, length }: Style): Item {
-  if (object.kind === 'Pod') {
-    const { tone, word } = podState(object as Pod, context);
-    return podCard(object as Pod, context, [tone === 'ready' && word], { keepsSize: true });
-  }
+export function targetBox(object: ApiObject, context: FormContext): Item {
+  if (object.kind === 'Pod')
+    return podCard(object as Pod, context, [], {
+      state: podState(object as Pod, context).word,
+      keepsSize: true,
+    });
   const replicasOf = (version: ApiObject | undefined): string | undefined =>
     (version as { spec?: { replicas?: number } } | undefined)?.spec?.replicas?.toString();
   const [before, replicas] = [context.changes.before(object), object].map(replicasOf);
-  return box(
-    'card',
-    [
-      heading(object, length),
-      replicas !== undefined &&
-        row([text('caption', 'replicas'), changedValue(text('value', replicas), before, 'scaled')]),
-    ],
-    { ...partOf(object, context), keepsSize: true },
-  );
+  const count =
+    replicas !== undefined &&
+    row([text('caption', 'replicas'), changedValue(text('value', replicas), before, 'scaled')]);
+  return objectCard(object, context, [count], { keepsSize: true });
 }

@@ -2,13 +2,12 @@
 import type { PodDisruptionBudget } from '../../../../api/types.gen.ts';
 import type { ApiReport } from '../../../../k8s/apiserver/active-request.ts';
 import type { Ms } from '../../../../kernel/index.ts';
-import { box, grid, row, text } from '../../../../lib/picture/items.ts';
+import { row, text } from '../../../../lib/picture/items.ts';
 import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import type { FormContext } from '../../form.ts';
-import { outlineCard } from '../../cards.ts';
-import { heading, isDeleted, partOf } from '../../object-items.ts';
-import type { Density } from './folding.ts';
+import { objectCard, outlineCard } from '../../cards.ts';
+import { isDeleted } from '../../object-items.ts';
 
 const tooManyRequests = 429;
 
@@ -24,14 +23,13 @@ export function refusedEvictions({ observer, changes, fields }: FormContext): Ma
   );
 }
 
-export function budgetItem(context: FormContext, { detail }: Density): Group | undefined {
+export function budgetItem(context: FormContext): Group | undefined {
   const kind = 'PodDisruptionBudget';
   const budget = context.objects.findLast(
     (each) => each.kind === kind && !isDeleted(each, context),
   );
   const outline = context.outlines.find((each) => each.kind === kind);
-  if (budget === undefined)
-    return outline && outlineCard(outline, { columns: 2, padding: [14, 4] });
+  if (budget === undefined) return outline && outlineCard(outline, { columns: 2, padding: 'slim' });
   const { status } = budget as PodDisruptionBudget;
   const { currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = status ?? {};
   const counts = row(
@@ -43,12 +41,10 @@ export function budgetItem(context: FormContext, { detail }: Density): Group | u
     ],
     { gap: 12 },
   );
-  return box(
-    'card',
-    [grid(detail === 'full' ? 2 : 1, [heading(budget), counts], { gap: [20, 0] })],
-    {
-      ...partOf(budget, context),
-      padding: [12, detail === 'least' ? 2 : 5],
-    },
-  );
+  return objectCard(budget, context, [counts], {
+    columns: 2,
+    wraps: 'whole',
+    gap: [20, 0],
+    padding: 'slim',
+  });
 }

@@ -1,6 +1,6 @@
 /** Collects what the form draws: nodes, Pods, a Service's endpoints, and the laptop's last request. */
 import type { ApiObject } from '../../../../api/object.ts';
-import type { EndpointSlice, Pod } from '../../../../api/types.gen.ts';
+import type { EndpointSlice, Pod, Service } from '../../../../api/types.gen.ts';
 import type { ApiReport } from '../../../../k8s/apiserver/active-request.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import { hasChanged } from '../../../../trace/command-history.ts';
@@ -20,7 +20,7 @@ export interface CommandFacts {
 }
 
 export interface ServiceFacts {
-  readonly object: ApiObject;
+  readonly object: Service;
   /** The node of each ready endpoint. */
   readonly nodes: readonly string[];
   readonly countBefore: number;
@@ -107,7 +107,7 @@ function readCommand({ observer, changes }: FormContext): CommandFacts | undefin
 }
 
 function readService({ objects, observer, changes }: FormContext): ServiceFacts | undefined {
-  const object = objects.find(({ kind }) => kind === 'Service');
+  const object = objects.find((each): each is Service => each.kind === 'Service');
   if (object === undefined) return undefined;
   const slices = [...observer.cluster.of<EndpointSlice>('EndpointSlice').values()].filter(
     ({ metadata: { namespace, labels } }) =>

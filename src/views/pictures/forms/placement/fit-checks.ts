@@ -6,9 +6,16 @@ import {
   noAffinity,
   noAntiAffinity,
 } from '../../../../k8s/scheduler/plugins/inter-pod-affinity.ts';
-import { changedValue, column, type Items, row, text } from '../../../../lib/picture/items.ts';
+import {
+  briefText,
+  changedValue,
+  column,
+  type Items,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
+import type { Group, Item, Part, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import { labelPair, shorten, shortLabel } from '../../object-items.ts';
 import {
@@ -21,8 +28,9 @@ import {
   type Resource,
   roomOn,
 } from './fit-facts.ts';
-import { type Density, isNamed } from './folding.ts';
+import { isNamed } from './lists.ts';
 import type { NodeFacts } from './node-facts.ts';
+import { during } from './node-items.ts';
 import type { PlacedPod } from './pod-facts.ts';
 
 export interface Check {
@@ -36,10 +44,14 @@ const resourceFields = { cpu: 'requests', memory: 'memory' } as const;
 export const resourcesOf = ({ context }: FitFacts): Resource[] =>
   (['cpu', 'memory'] as const).filter((resource) => context.fields.has(resourceFields[resource]));
 
-const taintText = ({ key = '*', value, effect }: Partial<Taint>, { detail }: Density): string =>
-  shorten(key.replace(/^.*\//, ''), 16) +
-  (value ? `=${shorten(value, 12)}` : '') +
-  (effect && detail !== 'least' ? `:${effect}` : '');
+function taintText({ key = '*', value, effect }: Partial<Taint>, part?: Part): Text {
+  const name = shorten(key.replace(/^.*\//, ''), 16) + (value ? `=${shorten(value, 12)}` : '');
+  return briefText('value', effect ? `${name}:${effect}` : name, name, {
+    tone: 'warning',
+    priority: 'medium',
+    ...part,
+  });
+}
 
 const termText = ({ labelSelector }: PodAffinityTerm): string =>
   shortLabel(
@@ -51,7 +63,7 @@ const termText = ({ labelSelector }: PodAffinityTerm): string =>
   );
 
 /** Returns one line for each kind of rule that the Pod has. */
-export function ruleItems(pod: Pod, facts: FitFacts, density: Density): Group[] {
+export function ruleItems(pod: Pod, facts: FitFacts): Group[] {
   const { fields } = facts.context;
   const { nodeSelector = {}, affinity, tolerations = [], priority = 0 } = pod.spec;
   const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
@@ -80,7 +92,7 @@ export function ruleItems(pod: Pod, facts: FitFacts, density: Density): Group[] 
       // Every Pod gets those for a failed node.
       tolerations
         .filter(({ key }) => !key?.startsWith('node.kubernetes.io/'))
-        .map((each) => text('value', taintText(each, density), { tone: 'warning' })),
+        .map((each) => taintText(each)),
     ),
     ...line(
       'anti-affinity',
@@ -109,10 +121,10 @@ export function strategyItems({ owner }: PlacedPod, { context }: FitFacts): Grou
 }
 
 /** Returns a node's lines. A line about room or other Pods has no verdict on the Pod's own node. */
-export function checksOn(node: NodeFacts, facts: FitFacts, density: Density): Check[] {
+export function checksOn(node: NodeFacts, facts: FitFacts): Check[] {
   const { context } = facts;
   if (node.node === undefined) return [];
-  const drawing = new NodeChecks(node, node.node, facts, density);
+  const drawing = new NodeChecks(node, node.node, facts);
   const has = (field: string): boolean => context.fields.has(field);
   const checks = [
     ...drawing.cordon(),
@@ -145,18 +157,16 @@ class NodeChecks {
   private readonly pod: Pod | undefined;
   private readonly waiting: Pod | undefined;
   private readonly fit: FitFacts;
-  private readonly density: Density;
   /** The scheduler's reasons that a line has shown. */
   private readonly shown = new Set<string>();
 
-  constructor(facts: NodeFacts, node: Node, fit: FitFacts, density: Density) {
+  constructor(facts: NodeFacts, node: Node, fit: FitFacts) {
     this.facts = facts;
     this.node = node;
     this.report = fit.reportOn?.(node.metadata.name);
     this.pod = this.report && fit.focus?.pod;
     this.waiting = this.pod?.spec.nodeName ? undefined : this.pod;
     this.fit = fit;
-    this.density = density;
   }
 
   private reasonsOf(plugin: string): readonly string[] {
@@ -177,8 +187,7 @@ class NodeChecks {
       this.passes('TaintToleration', 'node.kubernetes.io/unschedulable'),
     ];
     const passes = this.waiting && verdicts.every(Boolean);
-    const moment = this.facts.cordonedAt ? 'cordoned' : undefined;
-    const part = { tone: 'warning', badge: moment, addedIn: moment } as const;
+    const part = { tone: 'warning', ...during('cordoned', this.facts.cordonedAt) } as const;
     const tolerated = passes && text('caption', say('tolerated'));
     return [check([text('title', say('cordoned'), part), tolerated], passes)];
   }
@@ -192,19 +201,16 @@ class NodeChecks {
     const passes = this.pod && keys.length > 0 ? this.passes('NodeAffinity') : undefined;
     const absent = keys.find((key) => labels.every((label) => label.key !== key));
     const items = labels.flatMap(({ pair, addedAt, removedAt }): Items => {
-      const moment = addedAt ? 'labelled' : undefined;
       return [
         text('pair', shortLabel(pair, 22), {
           names: [pair],
-          addedIn: moment,
-          badge: moment,
+          ...during('labelled', addedAt),
           removedIn: removedAt ? 'unlabelled' : undefined,
         }),
         removedAt !== undefined &&
           text('caption', say('removed'), {
             tone: 'accent',
-            addedIn: 'unlabelled',
-            badge: 'unlabelled',
+            ...during('unlabelled', true),
           }),
       ];
     });
@@ -217,7 +223,7 @@ class NodeChecks {
   }
 
   taints(): Check[] {
-    const { pod, density, facts, fit } = this;
+    const { pod, facts, fit } = this;
     const hasOtherTaints = fit.nodes.some(
       (each) => each.taints.length > 0 && (!each.isControlPlane || isNamed(each, fit)),
     );
@@ -229,10 +235,7 @@ class NodeChecks {
     const moment = facts.taintedAt ? 'tainted' : undefined;
     const part = { tone: 'warning', addedIn: moment } as const;
     const name = row(
-      [
-        text('title', say('taint'), part),
-        text('value', taintText(taint, density), { ...part, badge: moment }),
-      ],
+      [text('title', say('taint'), part), taintText(taint, { ...part, badge: moment })],
       { names: ['taint', 'Taints', taint.key, taint.effect], keepsSize: true },
     );
     if (pod === undefined) return [{ item: name }];
@@ -250,9 +253,11 @@ class NodeChecks {
     const isUnchecked = this.reasonsOf('InterPodAffinity')[0] === noAffinity.reasons[0];
     if (terms.length === 0 || isUnchecked) return [];
     const passes = this.passes('InterPodAffinity', noAntiAffinity.reasons[0]);
-    const caption = text('caption', say(passes ? 'hasNoPodWith' : 'hasPodWith'));
+    const caption = text('caption', say(passes ? 'hasNoPodWith' : 'hasPodWith'), {
+      priority: passes ? undefined : 'high',
+    });
     const pair = text('pair', terms.map(termText).join(' | '));
-    return [check([(this.density.detail !== 'least' || passes) && caption, pair], passes)];
+    return [check([caption, pair], passes)];
   }
 
   room(resource: Resource): Check[] {
@@ -293,10 +298,9 @@ class NodeChecks {
   }
 
   private bar(caption: Phrase, value: string, share: number, tone: 'node' | 'ready'): Check {
-    const width = { full: 240, tight: 200, least: 150 }[this.density.detail];
     const label = row([text('caption', caption), text('value', value)], { gap: 5 });
     return {
-      item: column([label, { type: 'meter', share: Math.min(1, share || 0), width, tone }], {
+      item: column([label, { type: 'meter', share: Math.min(1, share || 0), width: 150, tone }], {
         gap: 0,
       }),
     };

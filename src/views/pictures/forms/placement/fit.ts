@@ -1,13 +1,13 @@
 /** A Pod's rules above the nodes, each of which meets them or not. */
 import { untoleratedTaint } from '../../../../k8s/client/index.ts';
-import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Link, Moment, Text } from '../../../../lib/picture/picture.ts';
+import { column, foldable, grid, row, text } from '../../../../lib/picture/items.ts';
+import type { Group, Link, Moment, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
-import { outlineCard } from '../../cards.ts';
-import { partOf, podState, shorten, shortImage, shortName } from '../../object-items.ts';
+import { outlineCard, podCard } from '../../cards.ts';
+import { podState, shorten, shortImage, shortName } from '../../object-items.ts';
 import { momentAt } from '../../shown-moments.ts';
-import { type Check, checksOn, resourcesOf, ruleItems, strategyItems } from './fit-checks.ts';
+import { checksOn, resourcesOf, ruleItems, strategyItems } from './fit-checks.ts';
 import {
   type FitFacts,
   formatAmount,
@@ -16,23 +16,11 @@ import {
   requestOf,
   requiredKeysOf,
 } from './fit-facts.ts';
-import { type Density, isNamed, moreText, podsOn, shownNodes, shownPods } from './folding.ts';
+import { nodeList, podList, podsOn, workersOf } from './lists.ts';
 import type { NodeFacts } from './node-facts.ts';
-import { faultText, nodeBox, nodeId, nodeName, statusItem } from './node-items.ts';
+import { during, faultText, nodeId, nodeItem, statusItem } from './node-items.ts';
 import type { PlacedPod } from './pod-facts.ts';
-
-const densities: readonly Density[] = [
-  { maxNodes: 4, maxPods: 4, podColumns: 1, detail: 'full' },
-  { maxNodes: 4, maxPods: 6, podColumns: 2, detail: 'full' },
-  { maxNodes: 4, maxPods: 4, podColumns: 1, detail: 'tight' },
-  { maxNodes: 3, maxPods: 3, podColumns: 1, detail: 'least' },
-  { maxNodes: 2, maxPods: 2, podColumns: 1, detail: 'least' },
-  { maxNodes: 2, maxPods: 1, podColumns: 1, detail: 'least' },
-  { maxNodes: 1, maxPods: 1, podColumns: 1, detail: 'least' },
-];
-
-export const arrangeFit = (facts: FitFacts): Arrangement[] =>
-  densities.map((density) => arrange(facts, density));
+import { briefState } from './pod-items.ts';
 
 /** The moments that only this layout has, or that it gives to the checked Pod. */
 export function fitMoments({ nodes, focus, pods, context }: FitFacts): Moment[] {
@@ -58,148 +46,95 @@ export function fitMoments({ nodes, focus, pods, context }: FitFacts): Moment[] 
   ];
 }
 
-function arrange(facts: FitFacts, density: Density): Arrangement {
+export function arrangeFit(facts: FitFacts): Group {
   const { focus, context } = facts;
-  const all = facts.nodes.filter(
-    (node, _, nodes) =>
-      !node.isControlPlane ||
-      nodes.every(({ isControlPlane }) => isControlPlane) ||
-      isNamed(node, facts) ||
-      podsOn(node.name, facts).length > 0,
-  );
-  // The control plane is the first to give way, also if it is named.
-  const candidates =
-    all.length > density.maxNodes ? all.filter((each) => !each.isControlPlane) : all;
-  const nodes = shownNodes(candidates.length > 0 ? candidates : all, facts, density).map(
-    (node) => [node, checksOn(node, facts, density)] as const,
-  );
   const [outline] = context.outlines;
   const waiting = podsOn('', facts).filter((each) => !each.isGone && each !== focus);
-  const top = [
-    focus ? rulesCard(focus, facts, density) : outline && outlineCard(outline, { columns: 2 }),
-  ];
-  const rest = [
-    ...waiting.slice(0, 1).map((each) => podChip(each, facts, density, false)),
-    moreText(waiting.length - 1),
-    waiting.length > 0 && density.detail !== 'least' && text('caption', say('noNode')),
-    all.length > nodes.length && text('caption', say('moreNodes', all.length - nodes.length)),
-  ];
-  const layers = column(
-    [
-      ...top,
-      row(
-        nodes.map(([node, checks]) => nodeItem(node, checks, facts, density)),
-        { gap: density.detail === 'full' ? 18 : 8 },
-      ),
-    ],
-    { gap: density.detail === 'least' ? 24 : 32 },
-  );
-  return {
-    root: column([layers, rest.some(Boolean) && row(rest, { gap: 10 })], { gap: 10 }),
-    links: nodes.flatMap(([node, checks]) => linksTo(node, checks, facts)),
-  };
+  const top = focus ? rulesCard(focus, facts) : outline && outlineCard(outline, { columns: 2 });
+  const draw = (node: NodeFacts): Group => checkedNode(node, facts);
+  const after = [text('caption', say('noNode'), { priority: 'low' })];
+  return column([
+    column([top, nodeList(workersOf(facts), facts, draw, { wraps: undefined })], { gap: 'links' }),
+    podList(waiting, facts, (each) => podChip(each, facts, false), {
+      places: 2,
+      after,
+      wraps: undefined,
+    }),
+  ]);
 }
 
 /** A waiting Pod itself, or else the owner whose Pods have the rules. */
-function rulesCard(focus: PlacedPod, facts: FitFacts, density: Density): Group {
-  const { pod, machine, owner, createdAt } = focus;
+function rulesCard(focus: PlacedPod, facts: FitFacts): Group {
+  const { pod, machine, createdAt } = focus;
   const isWaiting = machine === '';
-  const [kind, name] =
-    owner && !isWaiting ? [owner.kind, shorten(owner.name)] : ['Pod', shortName(pod)];
+  const owner = isWaiting ? undefined : focus.owner;
   const title = row(
     [
-      text('caption', kind),
-      text('name', name),
+      text('caption', owner?.kind ?? 'Pod'),
+      text('name', owner ? shorten(owner.name) : shortName(pod)),
       facts.context.fields.has('images') && isWaiting && text('value', shortImage(focus.image)),
       isWaiting && text('title', 'Pending', { tone: 'waiting', names: ['Pending'] }),
     ],
     { keepsSize: true },
   );
-  const rules = [...ruleItems(pod, facts, density), ...strategyItems(focus, facts)];
-  const isFlat = density.detail === 'full' && rules.length < (isWaiting ? 2 : 3);
-  const moment = isWaiting && createdAt ? 'stored' : undefined;
-  const columns = density.detail === 'least' ? 1 : Math.min(2, rules.length);
-  return grid(
-    isFlat ? rules.length + 1 : 1,
-    isFlat
-      ? [title, ...rules]
-      : [title, rules.length > 0 && grid(columns, rules, { gap: [14, 0] })],
-    {
-      frame: isWaiting ? 'pod' : 'card',
-      id: 'rules',
-      key: isWaiting ? pod.metadata.uid : (owner?.uid ?? pod.metadata.uid),
-      names: [isWaiting ? pod.metadata.name : (owner?.name ?? pod.metadata.name)],
-      tone: isWaiting ? 'waiting' : undefined,
-      badge: moment,
-      addedIn: moment,
-      gap: [22, 0],
-      padding: [16, density.detail === 'least' ? 2 : 5],
-    },
-  );
+  const rules = [...ruleItems(pod, facts), ...strategyItems(focus, facts)];
+  return grid(rules.length > 2 ? 2 : 3, [title, ...rules], {
+    frame: isWaiting ? 'pod' : 'card',
+    id: 'rules',
+    key: owner?.uid ?? pod.metadata.uid,
+    names: [owner?.name ?? pod.metadata.name],
+    tone: isWaiting ? 'waiting' : undefined,
+    ...during('stored', isWaiting && createdAt),
+    wraps: 'rows',
+    gap: [20, 0],
+    padding: 'slim',
+  });
 }
 
-function linksTo(node: NodeFacts, checks: readonly Check[], facts: FitFacts): Link[] {
+function linksTo(node: NodeFacts, breaksRule: boolean, facts: FitFacts): Link[] {
   const { focus } = facts;
   if (focus === undefined) return [];
   const ends = { from: 'rules', to: nodeId(node), axis: 'y' } as const;
-  const placed = podsOn(node.name, facts).filter(
+  const hasPod = podsOn(node.name, facts).some(
     ({ pod, owner, isGone, deletedAt }) =>
       (pod === focus.pod || (owner && owner.uid === focus.owner?.uid)) && !isGone && !deletedAt,
   );
-  if (focus.machine !== '' && placed.length > 0) {
-    const moment = focus.scheduledAt && focus.machine === node.name ? 'scheduled' : undefined;
-    const label = text('caption', say('scheduled'));
-    return [{ ...ends, style: 'path', badge: moment, addedIn: moment, label }];
+  if (focus.machine !== '' && hasPod) {
+    const moment = during('scheduled', focus.scheduledAt && focus.machine === node.name);
+    return [{ ...ends, ...moment, style: 'path', label: text('caption', say('scheduled')) }];
   }
-  if (checks.some(({ passes }) => passes === false))
-    return [{ ...ends, style: 'dashed', tone: 'failed', isBroken: true }];
+  if (breaksRule) return [{ ...ends, style: 'dashed', tone: 'failed', isBroken: true }];
   return focus.machine === '' ? [{ ...ends, style: 'possible' }] : [];
 }
 
-function nodeItem(
-  node: NodeFacts,
-  checks: readonly Check[],
-  facts: FitFacts,
-  density: Density,
-): Group {
-  const pods = podsOn(node.name, facts);
-  const shown = shownPods(pods, facts, density.maxPods);
+function checkedNode(node: NodeFacts, facts: FitFacts): Group {
+  const [pods, checks] = [podsOn(node.name, facts), checksOn(node, facts)];
   const breaksRule = checks.some(({ passes }) => passes === false);
   const meetsNewTaint = ({ pod }: PlacedPod): boolean =>
     node.taintedAt !== undefined &&
     facts.context.fields.has('taints') &&
     untoleratedTaint(node.taints, pod.spec.tolerations, ['NoSchedule']) !== undefined;
-  const chips = shown.map((each) =>
-    podChip(each, facts, density, each === facts.focus ? breaksRule : meetsNewTaint(each)),
-  );
-  const fault = faultText(node) ?? (!node.isReady && statusItem(node));
-  return nodeBox(
-    node,
-    [
-      row([nodeName(node), moreText(density.detail === 'least' ? pods.length - shown.length : 0)]),
-      fault,
-      ...checks.map(({ item }) => item),
-      column(
-        [
-          chips.length > 0 && grid(density.podColumns, chips, { gap: [10, 4], keepsSize: true }),
-          density.detail !== 'least' && moreText(pods.length - shown.length),
-          pods.length === 0 && text('caption', say('noPods'), { tone: 'quiet' }),
-        ],
-        { grows: true },
-      ),
-    ],
-    density,
-    {
-      grows: true,
-      gap: density.detail === 'least' ? 2 : 4,
-      padding: density.detail === 'full' ? [14, 7] : [8, 4],
-      minWidth: { full: 270, tight: 220, least: 170 }[density.detail],
-    },
-  );
+  const draw = (each: PlacedPod): Group =>
+    podChip(each, facts, each === facts.focus ? breaksRule : meetsNewTaint(each));
+  const chips =
+    podList(pods, facts, draw, { columns: pods.length > 4 ? 2 : 1, gap: 5 }) ||
+    text('caption', say('noPods'), { tone: 'quiet' });
+  const rows = [
+    faultText(node) ?? (!node.isReady && statusItem(node)),
+    ...checks.map(({ item }) => item),
+    column([chips], { grows: true, padding: [0, 3] }),
+  ];
+  return nodeItem(node, rows, {
+    grows: true,
+    padding: 'slim',
+    gap: 3,
+    minWidth: 270,
+    links: linksTo(node, breaksRule, facts),
+  });
 }
 
 /** @param breaksRule whether its node would not accept it now. */
-function podChip(placed: PlacedPod, facts: FitFacts, density: Density, breaksRule: boolean): Group {
+function podChip(placed: PlacedPod, facts: FitFacts, breaksRule: boolean): Group {
   const { pod, isGone, deletedAt, image, isReplacement, machine } = placed;
   const { context } = facts;
   const { tone, word } = podState(pod, context);
@@ -207,36 +142,30 @@ function podChip(placed: PlacedPod, facts: FitFacts, density: Density, breaksRul
   const note = (): Text | false => {
     if (end === 'preempted') return text('caption', say('preempted'), { tone: 'failed' });
     if (isGone) return text('caption', common('deleted'), { tone: 'quiet' });
-    if (tone !== 'ready')
-      return word.text === 'ContainerCreating' ? { ...word, text: say('starting') } : word;
+    if (tone !== 'ready') return briefState(word);
     return (
       breaksRule && !context.hidesCauses && text('title', say('keptRunning'), { tone: 'accent' })
     );
   };
-  const details = [
-    ...resourcesOf(facts).map((each) => text('value', formatAmount(requestOf(pod, each), each))),
-    ...(context.fields.has('images') ? [text('value', shorten(shortImage(image), 16))] : []),
-    ...(context.fields.has('priority')
-      ? [text('caption', say('priorityOf', pod.spec.priority ?? 0))]
-      : []),
-  ];
   const state = note();
-  const name = text('name', shortName(pod, density.detail === 'least' && state ? 12 : 16));
+  const part = { priority: state ? 'medium' : undefined } as const;
+  const details = [
+    ...resourcesOf(facts).map((each) =>
+      text('value', formatAmount(requestOf(pod, each), each), part),
+    ),
+    context.fields.has('images') && text('value', shorten(shortImage(image), 16), part),
+    context.fields.has('priority') &&
+      text('caption', say('priorityOf', pod.spec.priority ?? 0), part),
+    state,
+  ];
   const moment = isReplacement && machine === '' ? 'replaced' : undefined;
-  const parts = [density.detail === 'full' && text('caption', 'Pod'), name];
-  const isLeast = density.detail === 'least';
-  const rest = isLeast && state ? [state] : [...details, state];
-  return box(
-    'pod',
-    isLeast && details.length > 1 && !state ? [name, row(rest)] : [row([...parts, ...rest])],
-    {
-      ...partOf(pod, context),
-      tone,
-      badge: deletedAt ? end : moment,
-      addedIn: placed.scheduledAt ? 'scheduled' : moment,
-      removedIn: isGone ? end : undefined,
-      gap: 0,
-      padding: [density.detail === 'least' ? 10 : 14, 2],
-    },
-  );
+  const chip = podCard(pod, context, details, {
+    columns: details.length + 1,
+    state: false,
+    padding: 'slim',
+    badge: deletedAt ? end : moment,
+    addedIn: placed.scheduledAt ? 'scheduled' : moment,
+    removedIn: isGone ? end : undefined,
+  });
+  return foldable('high', chip, { ...chip, wraps: 'rows' });
 }

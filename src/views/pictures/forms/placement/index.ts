@@ -1,6 +1,6 @@
 /** Pods on their nodes: how they get there, and what happens when a node fails. */
 import { placementLayout } from '../../../../lesson/subject/forms/placement.ts';
-import type { Arrangement } from '../../../../lib/picture/picture.ts';
+import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import type { Form } from '../../form.ts';
 import { subjectPods } from '../../pod-history.ts';
@@ -23,13 +23,17 @@ export const placement: Form = {
 
   async draw(context) {
     const facts = readFacts(context);
-    if (context.path !== 'fit') return withShownMoments(arrange(facts), momentsOf(facts));
+    if (context.path !== 'fit')
+      return withShownMoments([{ root: arrange(facts), links: [] }], momentsOf(facts));
     const fit = await readFit(facts);
-    return withShownMoments(arrangeFit(fit), [...fitMoments(fit), ...momentsOf(fit)]);
+    return withShownMoments(
+      [{ root: arrangeFit(fit), links: [] }],
+      [...fitMoments(fit), ...momentsOf(fit)],
+    );
   },
 };
 
-function arrange(facts: Facts): Arrangement[] {
+function arrange(facts: Facts): Group {
   const { path, fields } = facts.context;
   const layout = placementLayout(fields, path);
   if (layout === 'start') return arrangeStart(facts);

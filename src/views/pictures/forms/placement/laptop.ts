@@ -1,56 +1,51 @@
 /** Draws the laptop, with kubectl or the browser, and its arrows into the cluster. */
-import { box, type Items, text } from '../../../../lib/picture/items.ts';
-import type { Group, Link } from '../../../../lib/picture/picture.ts';
+import { box, foldable, type Items, row, space, text } from '../../../../lib/picture/items.ts';
+import type { Group, Item, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import { partOf, shorten } from '../../object-items.ts';
 import type { Facts } from './facts.ts';
-import { type Density, hasAnswered, paddingOf } from './folding.ts';
+import { hasAnswered } from './lists.ts';
+import { during } from './node-items.ts';
 
-export function laptopBox(facts: Facts, density: Density): Group {
-  const padding = paddingOf(density);
-  return box('machine', [text('title', say('laptop')), ...programCards(facts, padding)], {
+export const clusterArea = (items: Items): Group =>
+  box('area', items, { id: 'cluster', names: ['cluster'], tone: 'network', gap: 6 });
+
+/** Puts the laptop beside the cluster. */
+export function withLaptop(cluster: Item, facts: Facts, links = laptopLinks(facts)): Group {
+  const laptop = box('machine', [text('title', say('laptop')), ...programCards(facts)], {
     id: 'machine/laptop',
     key: 'machine/laptop',
     names: ['laptop'],
     keepsSize: true,
-    padding,
-    minWidth: density.detail === 'full' ? 136 : 0,
+    minWidth: 136,
   });
+  const between = foldable(
+    'spacing',
+    space({ width: links[0]?.label ? 100 : 44 }),
+    space({ axis: 'x' }),
+  );
+  return row([laptop, between, cluster], { gap: 0, links });
 }
 
-function programCards({ context, command, page }: Facts, padding: Group['padding']): Items {
+function programCards({ context, command, page }: Facts): Items {
   if (context.path === 'request') {
     const isLoaded = page?.status !== undefined && page.status < 400;
+    const tone = isLoaded ? 'ready' : 'failed';
     const result =
-      page &&
-      text('caption', say(isLoaded ? 'webPage' : 'noPage'), {
-        tone: isLoaded ? 'ready' : 'failed',
-        addedIn: 'requested',
-      });
-    return [
-      box('card', [text('title', say('browser')), result], {
-        id: 'browser',
-        names: page ? [page.url] : [],
-        padding,
-      }),
-    ];
+      page && text('caption', say(isLoaded ? 'webPage' : 'noPage'), { tone, addedIn: 'requested' });
+    const names = page ? [page.url] : [];
+    return [box('card', [text('title', say('browser')), result], { id: 'browser', names })];
   }
+  const words =
+    command && text('value', shortCommand(command.words), { tone: 'accent', addedIn: 'asked' });
+  const answer = context.path === 'command' && command?.list;
   return [
-    box(
-      'card',
-      [
-        text('name', 'kubectl'),
-        command && text('value', shortCommand(command.words), { tone: 'accent', addedIn: 'asked' }),
-      ],
-      { id: 'kubectl', names: ['kubectl'], padding },
-    ),
-    context.path === 'command' &&
-      command?.list &&
-      box(
-        'card',
-        [text('caption', say('list')), text('value', shorten(command.list.resource, 14))],
-        { id: 'answer', addedIn: 'answered', padding },
-      ),
+    box('card', [text('name', 'kubectl'), words], { id: 'kubectl', names: ['kubectl'] }),
+    answer &&
+      box('card', [text('caption', say('list')), text('value', shorten(answer.resource, 14))], {
+        id: 'answer',
+        addedIn: 'answered',
+      }),
   ];
 }
 
@@ -60,37 +55,22 @@ function shortCommand(words: readonly string[]): string {
   return whole.length <= 14 ? whole : `${shorten(words[0] ?? '', 12)} …`;
 }
 
-export function laptopLinks(facts: Facts, { detail }: Density): Link[] {
+function laptopLinks(facts: Facts): Link[] {
   const { context, command, page, pods } = facts;
   const arrow = (from: string, to: string, moment: string, word?: 'command' | 'answer'): Link => ({
-    from,
-    to,
-    axis: 'x',
-    style: 'path',
-    badge: moment,
-    addedIn: moment,
-    label: word && detail === 'full' ? text('caption', say(word), { tone: 'accent' }) : undefined,
+    ...{ from, to, axis: 'x', style: 'path' },
+    ...during(moment, true),
+    label: word && text('caption', say(word), { tone: 'accent', priority: 'spacing' }),
   });
   if (page) {
     const server = pods.find((each) => hasAnswered(each, facts));
-    return [
-      {
-        ...arrow('browser', server ? partOf(server.pod, context).id : 'cluster', 'requested'),
-        isBroken: page.status === undefined,
-      },
-    ];
+    const to = server ? partOf(server.pod, context).id : 'cluster';
+    return [{ ...arrow('browser', to, 'requested'), isBroken: page.status === undefined }];
   }
-  if (command === undefined)
-    return [
-      {
-        from: context.path === 'request' ? 'browser' : 'kubectl',
-        to: 'cluster',
-        axis: 'x',
-        style: 'possible',
-      },
-    ];
+  const from = context.path === 'request' ? 'browser' : 'kubectl';
+  if (command === undefined) return [{ from, to: 'cluster', axis: 'x', style: 'possible' }];
   return [
-    arrow('kubectl', 'cluster', 'asked', 'command'),
+    arrow(from, 'cluster', 'asked', 'command'),
     ...(command.list ? [arrow('cluster', 'answer', 'answered', 'answer')] : []),
   ];
 }

@@ -1,70 +1,67 @@
 /** Draws a Pod on its node. */
-import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { box, briefText, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
 import type { Group, Item, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
-import { outlineCard } from '../../cards.ts';
-import { heading, partOf, podState, shorten, shortImage, shortName } from '../../object-items.ts';
+import { outlineCard, podCard } from '../../cards.ts';
+import { podState, shorten, shortImage } from '../../object-items.ts';
 import { runtimeUidOf, runtimeViewOf } from '../../pod-history.ts';
 import type { Facts } from './facts.ts';
-import { type Density, moreText, paddingOf, podsOn, shownPods } from './folding.ts';
+import { podList, podsOn } from './lists.ts';
 import type { NodeFacts } from './node-facts.ts';
+import { during } from './node-items.ts';
 import type { PlacedPod } from './pod-facts.ts';
 import { podToleration } from './toleration.ts';
 
 export const containerId = ({ pod }: PlacedPod): string => `container/${pod.metadata.uid}`;
 
-export function podItem(
-  placed: PlacedPod,
-  node: NodeFacts | undefined,
-  facts: Facts,
-  density: Density,
-): Group {
-  const { pod, isGone, deletedAt, scheduledAt, isReplacement } = placed;
-  const { context } = facts;
-  const { fields } = context;
-  const isLeast = density.detail === 'least';
+/** A Pod's state, with a shorter word for the longest. */
+export const briefState = (word: Text): Text =>
+  word.text === 'ContainerCreating'
+    ? { ...word, priority: 'low', brief: { ...word, text: say('starting') } }
+    : word;
+
+export function podItem(placed: PlacedPod, node: NodeFacts | undefined, facts: Facts): Group {
+  const { pod, isGone, deletedAt, scheduledAt, isReplacement, owner } = placed;
+  const { fields } = facts.context;
   const hasContainer = fields.has('containers') && node !== undefined && !isGone;
-  const state = stateOf(placed, node, facts, isLeast);
-  const addedIn =
-    isReplacement && !fields.has('scheduler') ? 'replaced' : scheduledAt ? 'scheduled' : undefined;
-  const isFlat = isLeast && !hasContainer;
-  const name = isFlat ? text('name', shortName(pod, 15)) : heading(pod);
-  const isLong = typeof state.text === 'string' && state.text.length > 11;
-  const isUsual = state.text === 'Running' && (isLeast || hasContainer);
-  return box(
-    'pod',
-    [
-      grid(isFlat && !isLong ? 2 : 1, [name, !isUsual && state], { gap: [7, 1] }),
-      hasContainer ? containerCard(placed, facts, density) : undefined,
-      ...(hasContainer || isGone || node?.fault === 'poweredOff'
-        ? []
-        : restartItems(placed, facts, density)),
-      node && !isLeast && podToleration(placed, node, facts),
-      facts.refusals.has(pod.metadata.name) &&
-        text('caption', say(deletedAt ? 'evictionWaited' : 'evictionRefused'), {
-          tone: 'failed',
-          badge: 'refused',
-          addedIn: 'refused',
-        }),
-      fields.has('owners') && !isGone && ownerText(placed, density),
-    ],
-    {
-      ...partOf(pod, context),
-      tone: state.tone === 'accent' ? 'ready' : state.tone,
-      addedIn,
-      removedIn: isGone ? (deletedAt ? 'deleted' : 'removed') : undefined,
-      badge: deletedAt
-        ? 'deleted'
-        : isGone
-          ? 'removed'
-          : fields.has('scheduler')
-            ? undefined
-            : addedIn,
-      gap: hasContainer ? 4 : 1,
-      padding: hasContainer ? (isLeast ? [10, 6] : [14, 9]) : isLeast ? [14, 3] : [14, 6],
-    },
-  );
+  const state = stateOf(placed, node, facts);
+  const arrival = isReplacement && !fields.has('scheduler') ? 'replaced' : 'scheduled';
+  const addedIn = arrival === 'replaced' || scheduledAt ? arrival : undefined;
+  const end = deletedAt ? 'deleted' : isGone ? 'removed' : undefined;
+  const rows = [
+    node &&
+      (state.text === 'Running'
+        ? !hasContainer && { ...state, priority: 'medium' as const }
+        : state),
+    hasContainer && containerCard(placed, facts),
+    ...(hasContainer || isGone || node?.fault === 'poweredOff' ? [] : restartItems(placed, facts)),
+    node && podToleration(placed, node, facts),
+    facts.refusals.has(pod.metadata.name) &&
+      text('caption', say(deletedAt ? 'evictionWaited' : 'evictionRefused'), {
+        tone: 'failed',
+        ...during('refused', true),
+      }),
+    fields.has('owners') &&
+      !isGone &&
+      (owner
+        ? text('caption', owner.kind, {
+            key: owner.uid,
+            names: [owner.name, 'owner'],
+            priority: 'medium',
+          })
+        : text('caption', say('noOwner'), { tone: 'plain', names: ['owner'] })),
+  ];
+  return podCard(pod, facts.context, rows, {
+    state: false,
+    beside: [!node && state],
+    padding: hasContainer ? undefined : 'slim',
+    tone: state.tone === 'accent' ? 'ready' : state.tone,
+    addedIn,
+    removedIn: isGone ? end : undefined,
+    badge: end ?? (fields.has('scheduler') ? undefined : addedIn),
+  });
 }
 
 /** Says what really is the case, which on a failed node is not what the Pod's status says. */
@@ -72,7 +69,6 @@ function stateOf(
   placed: PlacedPod,
   node: NodeFacts | undefined,
   { context, nodes, pods }: Facts,
-  isShort: boolean,
 ): Text {
   const { pod, isGone, deletedAt, evictedBy, createdAt, exit } = placed;
   const { fields } = context;
@@ -84,10 +80,15 @@ function stateOf(
         })
       : text('caption', say('removed'), { tone: 'quiet', addedIn: 'removed' });
   if (pod.metadata.deletionTimestamp)
-    return text('caption', evictedBy && !isShort ? say('evictedTerminating') : 'Terminating', {
-      tone: 'warning',
-      addedIn: deletedAt ? 'deleted' : undefined,
-    });
+    return briefText(
+      'caption',
+      evictedBy ? say('evictedTerminating') : 'Terminating',
+      'Terminating',
+      {
+        tone: 'warning',
+        addedIn: deletedAt ? 'deleted' : undefined,
+      },
+    );
   if (node?.fault === 'poweredOff')
     return text('caption', say('notRunning'), { tone: 'failed', addedIn: 'failed' });
   const runs = runtimeViewOf(pod, context).containers.some(({ status }) => status === 'Running');
@@ -96,8 +97,7 @@ function stateOf(
       ? text('caption', say('stillRunning'), { tone: 'ready' })
       : text('caption', say('unreachable'), { tone: 'warning', addedIn: 'failed' });
   const { tone, word } = podState(pod, context);
-  if (isShort && word.text === 'ContainerCreating') return { ...word, text: say('starting') };
-  if (tone !== 'ready') return word;
+  if (tone !== 'ready') return briefState(word);
   if (!runs) return text('caption', say('notRunning'), { tone: 'failed' });
   if (createdAt)
     return placed.isReplacement || !fields.has('containers')
@@ -116,102 +116,70 @@ function stateOf(
     : word;
 }
 
-function containerCard(placed: PlacedPod, facts: Facts, density: Density): Group {
+function containerCard(placed: PlacedPod, facts: Facts): Group {
   const { pod, image, containerIndex, startedAt } = placed;
+  const { observer, fields } = facts.context;
   const { name = '' } = pod.spec.containers[containerIndex] ?? {};
-  const runs =
-    facts.context.observer.runtime.get(runtimeUidOf(pod))?.containers.get(name)?.state ===
-    'running';
-  const moment = startedAt ? 'started' : undefined;
+  const runs = observer.runtime.get(runtimeUidOf(pod))?.containers.get(name)?.state === 'running';
+  const title = row(
+    [
+      text('caption', say('container')),
+      text('name', shorten(shortImage(image), 18), {
+        names: [image],
+        field: { path: `spec.containers.${containerIndex}.image` },
+      }),
+    ],
+    { wraps: 'whole' },
+  );
   return box(
     runs ? 'card' : 'outline',
-    [
-      row([
-        text('caption', say('container')),
-        text('name', shorten(shortImage(image), 18), {
-          names: [image],
-          field: { path: `spec.containers.${containerIndex}.image` },
-        }),
-      ]),
-      ...restartItems(placed, facts, density),
-      moreText(pod.spec.containers.length - 1),
-    ],
+    [title, ...restartItems(placed, facts), moreText(pod.spec.containers.length - 1)],
     {
       id: containerId(placed),
       names: ['container'],
       tone: runs ? 'ready' : 'quiet',
-      addedIn: moment,
-      // With enough room, the number is on the arrow from its image.
-      badge: density.detail === 'full' && facts.context.fields.has('images') ? undefined : moment,
-      padding: density.detail === 'full' ? [14, 8] : [14, 4],
+      ...during('started', startedAt),
+      // The number is then on the arrow from its image.
+      ...(fields.has('images') && { badge: undefined }),
     },
   );
 }
 
-function restartItems(
-  { pod, exit, restart }: PlacedPod,
-  { context }: Facts,
-  { detail }: Density,
-): Items {
+function restartItems({ pod, exit, restart }: PlacedPod, { context: { fields } }: Facts): Items {
   const count = Math.max(
     restart?.record.attempt ?? 0,
     ...(pod.status?.containerStatuses ?? []).map(({ restartCount }) => restartCount),
   );
   const hasCrashed = exit?.record.exitCode !== 0;
+  const restarted = say(fields.has('containers') ? 'restartedByKubernetes' : 'restarted');
   return [
     exit &&
       text('title', say(hasCrashed ? 'crashed' : 'exited'), {
         tone: hasCrashed ? 'failed' : 'quiet',
-        badge: 'exited',
-        addedIn: 'exited',
+        ...during('exited', true),
       }),
     restart &&
-      text(
-        'title',
-        say(
-          detail === 'least' || !context.fields.has('containers')
-            ? 'restarted'
-            : 'restartedByKubernetes',
-        ),
-        { tone: 'ready', badge: 'restarted', addedIn: 'restarted' },
-      ),
-    context.fields.has('restarts') &&
-      detail !== 'least' &&
+      briefText('title', restarted, say('restarted'), {
+        tone: 'ready',
+        ...during('restarted', true),
+      }),
+    fields.has('restarts') &&
       text('caption', say('restartCount', restart ? `${count - 1} → ${count}` : count), {
         names: ['RESTARTS'],
         addedIn: restart && 'restarted',
+        priority: 'medium',
       }),
   ];
 }
 
-function ownerText({ owner }: PlacedPod, { detail }: Density): Text | false {
-  if (owner === undefined)
-    return text('caption', say('noOwner'), { tone: 'plain', names: ['owner'] });
-  return (
-    detail !== 'least' &&
-    text('caption', owner.kind, { key: owner.uid, names: [owner.name, 'owner'] })
-  );
-}
-
-/** Returns the Pods that have no node, and the outlines of those that do not exist yet. */
-export function unplacedItem(facts: Facts, density: Density): Item | false {
+/** Returns the Pods that have no node, or else the outline of one that does not exist yet. */
+export function unplacedItem(facts: Facts): Item | false {
   const pods = podsOn('', facts).filter(({ isGone }) => !isGone);
-  const shown = shownPods(pods, facts, 1);
   const outline = facts.context.outlines.find(({ kind }) => kind === 'Pod');
-  if (pods.length === 0)
-    return (
-      outline !== undefined &&
-      column([
-        outlineCard(outline, {
-          columns: 2,
-          padding: paddingOf(density) ?? [14, 5],
-          keepsSize: true,
-        }),
-      ])
-    );
-  return row([
-    ...shown.map((each) => podItem(each, undefined, facts, { ...density, detail: 'least' })),
-    moreText(pods.length - shown.length),
-    density.detail !== 'least' && text('caption', say('noNode')),
-  ]);
+  const after = [text('caption', say('noNode'), { priority: 'low' })];
+  return (
+    podList(pods, facts, (each) => podItem(each, undefined, facts), { places: 2, after }) ||
+    (outline !== undefined &&
+      outlineCard(outline, { columns: 2, padding: 'slim', keepsSize: true }))
+  );
 }

@@ -3,10 +3,9 @@ import type { Pod } from '../../../../api/types.gen.ts';
 import { toleratedSeconds } from '../../../../k8s/controllers/node-lifecycle/taint-eviction.ts';
 import { column, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Item } from '../../../../lib/picture/picture.ts';
+import type { Item, Part } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import type { Facts } from './facts.ts';
-import { type Density, podsOn } from './folding.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { PlacedPod } from './pod-facts.ts';
 
@@ -30,13 +29,14 @@ export function podToleration(
   placed: PlacedPod,
   node: NodeFacts,
   { context, nodes }: Facts,
-  label = say('toleration'),
 ): Item | false {
   if (!context.fields.has('tolerations') || !applies(placed)) return false;
   if (!isAffected(node) && nodes.some(isAffected)) return false;
+  const label = say('toleration');
   const { pod, predecessor = pod } = placed;
   const [seconds, before] = [secondsOf(pod, node), secondsOf(predecessor, node)];
-  const part = {
+  const part: Part = {
+    priority: isAffected(node) ? undefined : 'high',
     names: ['toleration', 'tolerations', 'tolerationSeconds'],
     field: { path: 'spec.tolerations', uid: pod.metadata.uid },
   };
@@ -53,40 +53,17 @@ export function podToleration(
         }),
         hasExpired(placed) && text('caption', say('over'), ended),
       ],
-      { ...part, gap: 4 },
+      { ...part, wraps: 'rows' },
     );
   const left = Math.max(0, Math.ceil((evictsAt - context.world.now) / 1000));
   return column(
     [
       row(
         [text('caption', label), text('caption', say('secondsLeft', left), { tone: 'warning' })],
-        { gap: 4 },
+        { wraps: 'whole' },
       ),
       { type: 'meter', share: Math.min(1, left / seconds), width: 110, tone: 'warning' },
     ],
     part,
-  );
-}
-
-/** Each node's Pod with the shortest toleration, which several arrangements need. */
-const leastTolerant = new WeakMap<NodeFacts, PlacedPod | undefined>();
-
-/** Where a node's Pods have no room for theirs, shows the shortest toleration below them. */
-export function sharedToleration(node: NodeFacts, facts: Facts, { detail }: Density): Item | false {
-  if (detail !== 'least' || !facts.context.fields.has('tolerations')) return false;
-  if (!leastTolerant.has(node)) {
-    const pods = podsOn(node.name, facts).filter(applies);
-    const times = pods.map(({ pod }) => secondsOf(pod, node));
-    leastTolerant.set(node, pods[times.indexOf(Math.min(...times))]);
-  }
-  const first = leastTolerant.get(node);
-  return (
-    first !== undefined &&
-    podToleration(
-      { ...first, predecessor: undefined },
-      node,
-      facts,
-      say(hasExpired(first) ? 'toleration' : 'podsTolerate'),
-    )
   );
 }

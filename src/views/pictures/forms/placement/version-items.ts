@@ -46,6 +46,7 @@ export const versionItems = (node: NodeFacts, context: FormContext): Items =>
   versionsOn(node, context).map(({ name, moment, now, before }) =>
     row([text('caption', name), changedValue(text('name', now), before, moment)], {
       names: [name],
+      wraps: 'whole',
     }),
   );
 

@@ -1,12 +1,12 @@
 /** The nodes and Pods of each zone, as counts. */
 import { zoneLabel } from '../../../../host/fleet/fleet.ts';
-import { box, grid, row, space, text } from '../../../../lib/picture/items.ts';
+import { box, foldable, grid, row, text } from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Arrangement, Group, Item, Tone } from '../../../../lib/picture/picture.ts';
+import type { Group, Item, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/placement.ts';
 import { shorten } from '../../object-items.ts';
 import type { Facts } from './facts.ts';
-import { podsOn } from './folding.ts';
+import { podsOn } from './lists.ts';
 import type { NodeFacts } from './node-facts.ts';
 
 interface Count {
@@ -18,7 +18,7 @@ interface Count {
 
 const maxZones = 3;
 
-export function arrangeZones(facts: Facts): Arrangement[] {
+export function arrangeZones(facts: Facts): Group {
   const zones = new Map<string, NodeFacts[]>();
   for (const node of facts.nodes) {
     const zone = node.node?.metadata.labels?.[zoneLabel];
@@ -37,33 +37,24 @@ export function arrangeZones(facts: Facts): Arrangement[] {
         counts.flatMap(({ count, isOfPods }) => (isOfPods === ofPods ? count : [])),
       ),
     );
-  const zoneBox = (name: string, counts: readonly Count[], width: number): Group =>
-    box(
-      'area',
-      [
-        row([text('caption', say('zone')), text('name', shorten(name, 18))]),
-        grid(
-          width > 0 ? 3 : 2,
-          counts.flatMap(({ caption, count, tone, isOfPods }): Item[] => [
-            text('focus', String(count), { tone }),
-            text('caption', caption),
-            ...(width > 0
-              ? [{ type: 'meter', share: count / largest(isOfPods), width, tone } as const]
-              : []),
-          ]),
-          { align: 'start', gap: [8, width > 0 ? 6 : 2] },
-        ),
-        { ...row([space()]), grows: true },
-      ],
-      { id: `zone/${name}`, names: [name, 'zone'], padding: width > 0 ? [14, 12] : [7, 6] },
-    );
-  return [140, 50, 0].map((width) => ({
-    root: row(
-      counted.map(([name, counts]) => zoneBox(name, counts, width)),
-      { gap: width > 0 ? 16 : 6 },
-    ),
-    links: [],
-  }));
+  function zoneBox([name, counts]: (typeof counted)[number]): Group {
+    const cells = counts.flatMap(({ caption, count, tone, isOfPods }): Item[] => {
+      const meter = { type: 'meter', share: count / largest(isOfPods), tone } as const;
+      const bar = foldable(
+        'spacing',
+        { ...meter, width: 140 },
+        foldable('low', { ...meter, width: 50 }),
+      );
+      return [text('focus', String(count), { tone }), text('caption', caption), bar];
+    });
+    const title = row([text('caption', say('zone')), text('name', shorten(name, 18))]);
+    const part = { id: `zone/${name}`, names: [name, 'zone'] };
+    return box('area', [title, grid(3, cells, { align: 'start' })], {
+      ...part,
+      verticalAlign: 'start',
+    });
+  }
+  return row(counted.map(zoneBox), { wraps: 'rows' });
 }
 
 /** Leaves out the counts of zero, except those of ready nodes and Pods. */

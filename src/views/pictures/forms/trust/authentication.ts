@@ -1,7 +1,17 @@
 /** How the API server judges a request that presents a client certificate. */
 import type { ApiObject } from '../../../../api/object.ts';
-import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Moment } from '../../../../lib/picture/picture.ts';
+import {
+  box,
+  briefText,
+  chain,
+  column,
+  foldable,
+  grid,
+  row,
+  space,
+  text,
+} from '../../../../lib/picture/items.ts';
+import type { Group, Item, Link, Moment } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/trust.ts';
 import type { Certificate } from '../../../../lib/x509/certificate.ts';
@@ -28,11 +38,9 @@ import {
   authorityBox,
   contextTitle,
   documentBox,
-  missingContext,
+  nameText,
   newIn,
   placeBox,
-  type Style,
-  table,
 } from './items.ts';
 
 export interface Authentication {
@@ -96,7 +104,7 @@ export function authenticationMoments(
   ];
 }
 
-function identityBox(request: JudgedRequest | undefined, { context, width }: Style): Group {
+function identityBox(request: JudgedRequest | undefined, { hidesCauses }: FormContext): Group {
   const title = text('caption', say('authentication'), { names: ['authentication'] });
   if (request === undefined)
     return box('outline', [title, text('caption', say('noRequest'))], { id: 'identity' });
@@ -108,24 +116,22 @@ function identityBox(request: JudgedRequest | undefined, { context, width }: Sty
     });
   const { name, groups } = request.user;
   const own = groups.filter((group) => group !== 'system:authenticated');
-  const hasOrigins = !context.hidesCauses && width === 'wide';
-  const length = { wide: 24, medium: 18, narrow: 13 }[width];
-  return box(
-    'card',
-    [
-      row([text('caption', '✓', { tone: 'ready' }), title]),
-      table([
-        [say(hasOrigins ? 'userFromName' : 'user'), text('name', shorten(name, length))],
-        [
-          say(hasOrigins ? 'groupFromName' : 'group'),
-          own.length > 0 &&
-            width !== 'narrow' &&
-            text('value', shorten(shortList(own, length), length)),
-        ],
-      ]),
-    ],
-    { id: 'identity', ...newIn('authenticated', request.at), tone: 'ready' },
+  const caption = (word: 'user' | 'group'): Item =>
+    briefText('caption', say(hidesCauses ? word : `${word}FromName`), say(word));
+  const named = [caption('user'), nameText(name)];
+  const grouped =
+    own.length > 0 ? [caption('group'), text('value', shorten(shortList(own, 24)))] : [];
+  const options = { align: 'start', keepsSize: true } as const;
+  const lines = foldable(
+    'medium',
+    grid(2, [...named, ...grouped], options),
+    grid(2, named, options),
   );
+  return box('card', [row([text('caption', '✓', { tone: 'ready' }), title]), lines], {
+    id: 'identity',
+    ...newIn('authenticated', request.at),
+    tone: 'ready',
+  });
 }
 
 function permissionBox(request: JudgedRequest | undefined): Group {
@@ -148,7 +154,7 @@ function permissionBox(request: JudgedRequest | undefined): Group {
 }
 
 /** The API server does not read a CSR, so no arrow leads to it. */
-function csrBox(csr: ApiObject, { context }: Style): Group {
+function csrBox(csr: ApiObject, context: FormContext): Group {
   const isGone = isDeleted(csr, context);
   return box(
     'card',
@@ -162,79 +168,53 @@ function csrBox(csr: ApiObject, { context }: Style): Group {
   );
 }
 
-export function arrangeAuthentication(facts: Authentication, style: Style): Arrangement {
+export function arrangeAuthentication(facts: Authentication, context: FormContext): Group {
   const { login, key, certificate, authority, isSigned, csr, request } = facts;
-  const { context, width } = style;
-  const isWide = width === 'wide';
-  const cardStyle: Style = isWide ? { context, width: 'medium' } : style;
-  const files = column(
-    [width === 'narrow' ? undefined : key, certificate].map(
-      (document) => document && documentBox(document, cardStyle),
-    ),
-    { gap: 8 },
-  );
+  const files = column([
+    key && foldable('high', documentBox(key, context)),
+    certificate && documentBox(certificate, context),
+  ]);
   const isUsed = login?.exists === true && login.certificate === certificate;
   const laptop = isUsed
-    ? box('area', [contextTitle(login.name, style), files], {
+    ? box('area', [contextTitle(login.name), files], {
         id: 'context',
-        gap: 6,
-        padding: [8, 6],
+        padding: 'slim',
         ...newIn('context', login.changedAt),
       })
-    : column([login && !login.exists && missingContext(login.name, style), files], { gap: 8 });
-  const hasPermission = context.fields.has('authorization');
-  const checks = [identityBox(request, style), hasPermission && permissionBox(request)];
-  const server = box(
-    'machine',
-    [
-      width !== 'narrow' && text('title', say('apiServer')),
-      grid(isWide && hasPermission ? 2 : 1, checks, { gap: [30, 16] }),
-    ],
-    { id: 'server', gap: 6, padding: [10, 6] },
-  );
-  const others = row([authority && authorityBox(authority, style), csr && csrBox(csr, style)], {
-    gap: 12,
+    : column([
+        login && !login.exists && box('outline', [contextTitle(login.name)], { id: 'context' }),
+        files,
+      ]);
+  const style = request && request.verdict !== 'unauthorized' ? 'path' : 'dashed';
+  const permission = context.fields.has('authorization')
+    ? ([{ style }, permissionBox(request)] as const)
+    : [];
+  const checks = chain([identityBox(request, context), ...permission]);
+  const server = box('machine', [text('title', say('apiServer'), { priority: 'high' }), checks], {
+    id: 'server',
+    gap: 6,
+    padding: 'slim',
+  });
+  const others = row([authority && authorityBox(authority), csr && csrBox(csr, context)], {
     align: 'start',
   });
   const place = certificate?.place ?? 'laptop';
-  const content = certificate?.content;
-  const isRefused = request?.verdict === 'unauthorized';
-  const from = certificate?.id ?? `place/${place}`;
-  const presents = arrow(`place/${place}`, 'identity', isWide ? say('presents') : undefined, {
+  const presents = arrow(`place/${place}`, 'identity', say('presents'), {
     style: request ? 'path' : 'dashed',
   });
-  return {
-    root: row(
-      [
-        placeBox(place, laptop, style),
-        space({ width: { wide: 90, medium: 70, narrow: 10 }[width] }),
-        column([server, others], { gap: width === 'narrow' ? 22 : 32 }),
-      ],
-      { gap: 4 },
-    ),
-    links: [
-      presents,
-      ...(authority
-        ? [arrow('server', 'authority', say('trusts'), { axis: 'y', tone: 'quiet' })]
-        : []),
-      ...(authority && content && (isSigned || !context.hidesCauses)
-        ? [
-            arrow('authority', from, width === 'narrow' ? undefined : signing(isSigned), {
-              tone: isSigned ? 'ready' : 'failed',
-              isBroken: !isSigned,
-            }),
-          ]
-        : []),
-      ...(hasPermission
-        ? [
-            arrow('identity', 'permission', undefined, {
-              axis: isWide ? 'x' : 'y',
-              style: request && !isRefused ? 'path' : 'dashed',
-            }),
-          ]
-        : []),
-    ],
-  };
+  const links: Link[] = [presents];
+  if (authority)
+    links.push(arrow('server', 'authority', say('trusts'), { axis: 'y', tone: 'quiet' }));
+  if (authority && certificate?.content && (isSigned || !context.hidesCauses))
+    links.push(
+      arrow('authority', certificate.id, say(isSigned ? 'signed' : 'notSigned'), {
+        tone: isSigned ? 'ready' : 'failed',
+        isBroken: !isSigned,
+      }),
+    );
+  const between = foldable('low', space({ width: 96 }), space({ axis: 'x' }));
+  return row([placeBox(place, laptop), between, column([server, others], { gap: [0, 28] })], {
+    gap: 0,
+    links,
+  });
 }
-
-const signing = (isSigned: boolean) => say(isSigned ? 'signed' : 'notSigned');

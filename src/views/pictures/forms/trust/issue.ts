@@ -3,14 +3,23 @@ import type { CertificateSigningRequest } from '../../../../api/types.gen.ts';
 import { subjectOfRequest } from '../../../../k8s/client/certificate-request.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import { decodeBase64 } from '../../../../lib/formats/base64.ts';
-import { box, column, grid, row, space, text } from '../../../../lib/picture/items.ts';
+import {
+  box,
+  briefText,
+  column,
+  foldable,
+  grid,
+  row,
+  space,
+  text,
+} from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
-import type { Arrangement, Group, Link, Moment } from '../../../../lib/picture/picture.ts';
+import type { Group, Link, Moment } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/trust.ts';
 import { type Certificate, publicKeyOf } from '../../../../lib/x509/certificate.ts';
 import type { FormContext } from '../../form.ts';
-import { idOf, isDeleted, partOf, shorten } from '../../object-items.ts';
+import { idOf, isDeleted, partOf } from '../../object-items.ts';
 import { momentAt } from '../../shown-moments.ts';
 import {
   clusterAuthority,
@@ -28,9 +37,9 @@ import {
   contextTitle,
   documentBox,
   durationOf,
+  nameText,
   newIn,
   placeBox,
-  type Style,
   table,
 } from './items.ts';
 
@@ -92,51 +101,39 @@ export const issueMoments = ({ csr, times }: Issue): Moment[] => [
   ...momentAt('signed', times.signed, say('wasSigned')),
 ];
 
-function csrBox({ csr, request, issued, saved, times }: Issue, style: Style): Group {
-  const { context, width } = style;
+function csrBox({ csr, request, issued, saved, times }: Issue, context: FormContext): Group {
   const kind = 'CertificateSigningRequest';
   const name = csr?.metadata.name ?? context.outlines.find((each) => each.kind === kind)?.name;
-  const title = grid(width === 'wide' ? 1 : 2, [
-    text('caption', width === 'wide' ? kind : 'CSR'),
-    name !== undefined && text('name', shorten(name, 16)),
-  ]);
+  const title = column([briefText('caption', kind, 'CSR'), name !== undefined && nameText(name)], {
+    wraps: 'whole',
+  });
   if (csr === undefined)
     return box('outline', [title, text('caption', common('notCreated'))], {
       id: idOf({ kind, name }),
     });
   const decision = decisionOf(csr);
   const tone = { Pending: 'waiting', Approved: 'ready' } as const;
-  const seconds = width === 'narrow' ? undefined : csr.spec.expirationSeconds;
-  const state = text('name', decision, {
-    ...newIn('approved', times.approved),
-    tone: tone[decision as keyof typeof tone] ?? 'failed',
-  });
-  const asked = column(
-    [
-      title,
-      table([
-        ...(request ? contentLines(request, false, style) : []),
-        [
-          say('lifetime'),
-          !!seconds && context.fields.has('expiry') && text('caption', durationOf(seconds * 1000)),
-        ],
-      ]),
-    ],
-    { id: 'asked' },
-  );
+  const seconds = context.fields.has('expiry') && csr.spec.expirationSeconds;
+  const lines = table([
+    ...(request ? contentLines(request, false, context) : []),
+    [say('lifetime'), !!seconds && text('caption', durationOf(seconds * 1000)), 'medium'],
+  ]);
+  const state = row([
+    times.approved !== undefined &&
+      text('value', 'Pending', { removedIn: 'approved', priority: 'medium' }),
+    text('name', decision, {
+      ...newIn('approved', times.approved),
+      tone: tone[decision as keyof typeof tone] ?? 'failed',
+    }),
+  ]);
   const result = box(
     issued ? 'card' : 'outline',
     [text('caption', say(issued ? 'issued' : 'notIssued'), { tone: issued && 'ready' })],
-    { id: 'issued', padding: [14, 6], ...newIn('signed', times.signed) },
+    { id: 'issued', padding: 'slim', ...newIn('signed', times.signed) },
   );
-  const before = times.approved !== undefined && width !== 'narrow';
   return box(
     'card',
-    [
-      asked,
-      row([before && text('value', 'Pending', { removedIn: 'approved' }), state]),
-      (issued ?? saved) && result,
-    ],
+    [column([title, lines], { id: 'asked' }), state, (issued ?? saved) && result],
     {
       ...partOf(csr, context),
       gap: 6,
@@ -146,33 +143,19 @@ function csrBox({ csr, request, issued, saved, times }: Issue, style: Style): Gr
   );
 }
 
-export function arrangeIssue(issue: Issue, style: Style): Arrangement {
+export function arrangeIssue(issue: Issue, context: FormContext): Group {
   const { key, requestFile, csr, request, issued, saved, login, authority } = issue;
-  const { context, width } = style;
-  const isWide = width === 'wide';
   const [keyBox, requestBox, savedBox] = [key, requestFile, saved].map(
-    (document) => document && documentBox(document, style),
+    (document) => document && documentBox(document, context),
   );
   const loginBox =
     login &&
-    box(login.exists ? 'card' : 'outline', [contextTitle(login.name, style)], {
+    box(login.exists ? 'card' : 'outline', [contextTitle(login.name)], {
       id: 'context',
       keepsSize: true,
-      padding: [12, 4],
+      padding: 'slim',
       ...newIn('context', login.changedAt),
     });
-  const files = isWide
-    ? grid(2, [keyBox ?? space(), requestBox, savedBox && (loginBox || space()), savedBox], {
-        gap: [84, 18],
-      })
-    : column([keyBox, requestBox, column([savedBox, loginBox], { gap: 4 })], { gap: 16 });
-  const signing = csrBox(issue, style);
-  const signer = authority && (issued ?? saved) && authorityBox(authority, style);
-  const cluster = grid(isWide && signer ? 2 : 1, [signing, signer], {
-    gap: [56, 30],
-    verticalAlign: 'end',
-  });
-  const place = (key ?? requestFile ?? saved)?.place;
   /** A way that was not taken is dashed. Two documents that do not belong together are only marked if causes are shown. */
   const step = (ends: [string, string], isDone: boolean, fits: boolean, label?: Phrase): Link =>
     arrow(...ends, label, {
@@ -180,35 +163,57 @@ export function arrangeIssue(issue: Issue, style: Style): Arrangement {
       tone: isDone && fits ? 'quiet' : undefined,
       isBroken: isDone && !fits && !context.hidesCauses,
     });
+  const turning = (link: Link): Link => ({ ...link, axis: undefined });
+  const derived =
+    key && requestFile
+      ? [
+          turning(
+            step(
+              [key.id, requestFile.id],
+              !!requestFile.content,
+              key.publicKey === requestFile.publicKey,
+              say('publicKey'),
+            ),
+          ),
+        ]
+      : [];
+  const logins =
+    login && key && saved
+      ? [
+          turning(step([key.id, 'context'], login.exists, login.key === key)),
+          step([saved.id, 'context'], login.exists, login.certificate === saved),
+        ]
+      : [];
+  const files = foldable(
+    'low',
+    grid(2, [keyBox ?? space(), requestBox, savedBox && (loginBox || space()), savedBox], {
+      gap: [84, 18],
+      links: [...derived, ...logins],
+    }),
+    column([keyBox, requestBox, column([savedBox, loginBox])], { gap: 16, links: derived }),
+  );
+  const signing = csrBox(issue, context);
+  const [asked, result] = csr ? ['asked', 'issued'] : [signing.id ?? '', signing.id ?? ''];
+  const signer = authority && (issued ?? saved) && authorityBox(authority);
   const links: Link[] = [];
-  if (key && requestFile) {
-    const fits = key.publicKey === requestFile.publicKey;
-    const label = isWide ? say('publicKey') : undefined;
-    const link = step([key.id, requestFile.id], !!requestFile.content, fits, label);
-    links.push({ ...link, axis: isWide ? 'x' : 'y' });
-  }
-  if (requestFile) {
-    const fits = !!request && publicKeyOf(request) === requestFile.publicKey;
-    links.push(step([requestFile.id, csr ? 'asked' : (signing.id ?? '')], !!csr, fits));
-  }
-  const result = csr ? 'issued' : (signing.id ?? '');
+  if (requestFile)
+    links.push(
+      step(
+        [requestFile.id, asked],
+        !!csr,
+        !!request && publicKeyOf(request) === requestFile.publicKey,
+      ),
+    );
   if (signer) {
     const fits = !!issued?.content && hasSigned(authority, issued.content);
-    const link = step(['authority', result], !!issued, fits, say('signs'));
-    links.push({ ...link, axis: isWide ? 'x' : 'y' });
+    links.push(turning(step(['authority', result], !!issued, fits, say('signs'))));
   }
   if (saved)
     links.push(step([result, saved.id], !!saved.content, !!issued && isCopyOf(saved, issued)));
-  if (isWide && loginBox && key && saved)
-    links.push(
-      { ...step([key.id, 'context'], login.exists, login.key === key), axis: 'y' },
-      step([saved.id, 'context'], login.exists, login.certificate === saved),
-    );
-  return {
-    root: row(
-      [place !== undefined && placeBox(place, files, style), placeBox(undefined, cluster, style)],
-      { gap: 34 },
-    ),
+  const cluster = row([signing, signer], { gap: 'links', wraps: 'whole', verticalAlign: 'end' });
+  const place = (key ?? requestFile ?? saved)?.place;
+  return row([place !== undefined && placeBox(place, files), placeBox(undefined, cluster)], {
+    gap: 34,
     links,
-  };
+  });
 }

@@ -1,6 +1,14 @@
 /** The boxes that all pictures of trust share. */
 import type { Ms } from '../../../../kernel/index.ts';
-import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
+import {
+  box,
+  briefText,
+  column,
+  foldable,
+  grid,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item, Link, Part, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/trust.ts';
@@ -10,12 +18,6 @@ import { shortList } from '../../account-requests.ts';
 import type { FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
 import type { Document, DocumentType } from './documents.ts';
-
-export interface Style {
-  readonly context: FormContext;
-  /** `medium` is for the room beside the editor. `narrow` leaves out details. */
-  readonly width: 'wide' | 'medium' | 'narrow';
-}
 
 /** The moment in which each type of file is written. */
 export const writingMoments: Readonly<Record<DocumentType, string>> = {
@@ -32,11 +34,13 @@ export const arrow = (from: string, to: string, label?: Phrase, more?: Partial<L
   to,
   style: 'path',
   axis: 'x',
-  ...(label !== undefined && { label: text('caption', label) }),
+  ...(label !== undefined && { label: text('caption', label, { priority: 'low' }) }),
   ...more,
 });
 
-const lengthOf = ({ width }: Style): number => (width === 'narrow' ? 16 : 24);
+/** A name that is shortened when room is short. */
+export const nameText = (name: string, part?: Part): Text =>
+  briefText('name', shorten(name, 28), shorten(name, 13), { priority: 'medium', ...part });
 
 export function durationOf(ms: number): Phrase {
   const hours = Math.round(ms / 3_600_000);
@@ -52,102 +56,90 @@ function expiryText(notAfter: number, { world }: FormContext): Text {
     : text('caption', say('expired'), { tone: 'failed' });
 }
 
-type Line = readonly [name: Phrase, value: Item | false | undefined];
+/** A line with a priority goes when room is short. */
+type Line = readonly [name: Phrase, value: Item | false | undefined, priority?: 'medium'];
 
 /** Names beside their values. A line without a value is left out. */
-export const table = (lines: readonly Line[]): Group =>
-  grid(
-    2,
-    lines.flatMap(([name, value]) => (value ? [text('caption', name), value] : [])),
-    { align: 'start', keepsSize: true },
-  );
+export function table(lines: readonly Line[]): Group {
+  const gridOf = (some: readonly Line[]): Group =>
+    grid(
+      2,
+      some.flatMap(([name, value]) => (value ? [text('caption', name), value] : [])),
+      { align: 'start', keepsSize: true },
+    );
+  return foldable('medium', gridOf(lines), gridOf(lines.filter(([, , priority]) => !priority)));
+}
 
 /** Returns the subject of a request or a certificate; of a certificate, also the chosen fields. */
-export function contentLines(content: Certificate, isSigned: boolean, style: Style): Line[] {
-  const { context, width } = style;
+export function contentLines(
+  content: Certificate,
+  isSigned: boolean,
+  context: FormContext,
+): Line[] {
   const { commonName, organizations, names = [] } = content;
   const has = (field: string): boolean => isSigned && context.fields.has(field);
-  const listOf = (values: readonly string[]): Text | false =>
-    values.length > 0 &&
-    text('value', shorten(shortList(values, lengthOf(style)), lengthOf(style) + 4), {
-      names: values,
-    });
+  function listOf(values: readonly string[]): Text | false {
+    const [full = '', brief = ''] = [24, 16].map((length) =>
+      shorten(shortList(values, length), length + 4),
+    );
+    return values.length > 0 && briefText('value', full, brief, { names: values });
+  }
   const { epoch, now } = context.world;
   const { notAfter } = validityOf(content, { clock: epoch + Math.floor(now), now });
   const issuer = isSelfSigned(content)
     ? text('caption', say('itself'), { tone: 'warning' })
     : listOf([issuerOf(content)]);
   return [
-    [
-      'CN',
-      text('name', shorten(commonName, lengthOf(style) + (width === 'narrow' ? -3 : 4)), {
-        names: [commonName, 'CN'],
-      }),
-    ],
-    ['O', width !== 'narrow' && listOf(organizations)],
+    ['CN', nameText(commonName, { names: [commonName, 'CN'] })],
+    ['O', listOf(organizations), 'medium'],
     [say('names'), context.fields.has('names') && listOf(names)],
     [say('signedBy'), has('issuer') && issuer],
-    [say('validFor'), has('expiry') && width !== 'narrow' && expiryText(notAfter, context)],
+    [say('validFor'), has('expiry') && expiryText(notAfter, context), 'medium'],
   ];
 }
 
-export function documentBox(document: Document, style: Style, more: readonly Line[] = []): Group {
+export function documentBox(
+  document: Document,
+  context: FormContext,
+  more: readonly Line[] = [],
+): Group {
   const { id, type, name, object, state, content, changedAt } = document;
-  const isStacked = type === 'key' && style.width === 'wide';
-  const title = grid(isStacked ? 1 : 2, [
-    text('caption', object?.kind.replace('CertificateSigningRequest', 'CSR') ?? say(type)),
-    name !== '' && text('name', shorten(name, lengthOf(style) + 6)),
-  ]);
+  const kind = object?.kind.replace('CertificateSigningRequest', 'CSR') ?? say(type);
+  const isStacked = type === 'key' && context.path === 'issue';
+  const title = grid(isStacked ? 1 : 2, [text('caption', kind), name !== '' && nameText(name)], {
+    wraps: 'whole',
+  });
   const part = { id, names: [name], key: object?.metadata.uid };
   if (state === 'missing') return box('outline', [title], part);
-  return box(
-    'card',
-    [
-      title,
-      state === 'unreadable' && text('caption', say('unreadable'), { tone: 'failed' }),
-      content && table([...contentLines(content, type === 'certificate', style), ...more]),
-      isStacked && text('caption', say('neverSent'), { tone: 'quiet' }),
-    ],
-    { ...part, ...newIn(writingMoments[type], changedAt) },
-  );
+  const items = [
+    title,
+    state === 'unreadable' && text('caption', say('unreadable'), { tone: 'failed' }),
+    content && table([...contentLines(content, type === 'certificate', context), ...more]),
+    isStacked && text('caption', say('neverSent'), { tone: 'quiet', priority: 'low' }),
+  ];
+  return box('card', items, { ...part, ...newIn(writingMoments[type], changedAt) });
 }
 
-export function authorityBox(
-  authority: Certificate,
-  style: Style,
-  file?: string,
-  id = 'authority',
-): Group {
-  return box(
-    'card',
-    [
-      text('caption', say(style.width === 'wide' ? 'authority' : 'ca'), {
-        names: ['certificate-authority', 'CA'],
-      }),
-      text('name', shorten(authority.commonName, lengthOf(style))),
-      file !== undefined && text('value', shorten(file)),
-    ],
-    { id, tone: 'node', keepsSize: true, padding: [12, 5] },
-  );
+export function authorityBox(authority: Certificate, file?: string, id = 'authority'): Group {
+  const items = [
+    briefText('caption', say('authority'), say('ca'), { names: ['certificate-authority', 'CA'] }),
+    nameText(authority.commonName),
+    file !== undefined && text('value', shorten(file), { priority: 'medium' }),
+  ];
+  return box('card', items, { id, tone: 'node', keepsSize: true, padding: 'slim' });
 }
 
-export const contextTitle = (name: string, { width }: Style): Group =>
-  row([text('caption', say('context')), text('name', shorten(name, width === 'wide' ? 28 : 14))]);
+export const contextTitle = (name: string): Group =>
+  row([text('caption', say('context')), nameText(name)]);
 
-export const missingContext = (name: string, style: Style): Group =>
-  box('outline', [contextTitle(name, style)], { id: 'context' });
-
-/** A machine, a Pod or the cluster, around what it holds. */
-export function placeBox(place: string | undefined, body: Item, { width }: Style): Group {
-  const title = text(
-    'title',
-    place === undefined ? say('cluster') : place === 'laptop' ? say('laptop') : shorten(place),
-  );
-  return column([title, body], {
+/** A machine, a Pod or the cluster, around what it holds. Its frame goes when room is short. */
+export function placeBox(place: string | undefined, body: Item): Group {
+  const title =
+    place === undefined ? say('cluster') : place === 'laptop' ? say('laptop') : shorten(place);
+  const plain = column([text('title', title), body], {
     id: `place/${place ?? 'cluster'}`,
-    gap: 8,
+    gap: 7,
     verticalAlign: 'start',
-    ...(width !== 'narrow' && { frame: place === undefined ? 'area' : 'machine' }),
-    ...(width === 'medium' && { padding: [8, 6] }),
   });
+  return foldable('medium', { ...plain, frame: place === undefined ? 'area' : 'machine' }, plain);
 }

@@ -1,16 +1,24 @@
 /** Which CA signed which certificates, and which Ingresses present them. */
-import type { ApiObject } from '../../../../api/object.ts';
 import type { Ingress } from '../../../../api/types.gen.ts';
-import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/all-forms.ts';
+import {
+  briefText,
+  column,
+  grid,
+  itemsIn,
+  row,
+  space,
+  text,
+} from '../../../../lib/picture/items.ts';
+import { list } from '../../../../lib/picture/list.ts';
+import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/trust.ts';
 import type { Certificate } from '../../../../lib/x509/certificate.ts';
 import { isSelfSigned } from '../../../../lib/x509/verify.ts';
+import { objectCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
 import { isDeleted, partOf, shorten } from '../../object-items.ts';
 import { clusterAuthority, type Document, type Documents, hasSigned } from './documents.ts';
-import { arrow, authorityBox, documentBox, newIn, placeBox, type Style, table } from './items.ts';
+import { arrow, authorityBox, documentBox, newIn, placeBox, table } from './items.ts';
 
 /** The certificates of one CA. Without one, those that signed themselves, or whose CA is not known. */
 interface Family {
@@ -44,116 +52,92 @@ export function readSigners({ all }: Documents, context: FormContext): Signers {
   };
 }
 
-/** Returns the box of an Ingress, and its arrows to the certificates that it presents. */
-function userOf(object: ApiObject, shown: readonly Document[], { context }: Style) {
-  const { kind, metadata } = object;
-  if (kind !== 'Ingress') return undefined;
-  const part = partOf(object, context);
-  const entries = (object as Ingress).spec?.tls ?? [];
+/** Returns the box of an Ingress, with its arrows to the certificates that it presents. */
+function ingressBox(ingress: Ingress, shown: readonly Document[], context: FormContext): Group {
+  const entries = ingress.spec?.tls ?? [];
   const host = entries[0]?.hosts?.[0];
   const links = shown
     .filter(
-      (each) =>
-        each.object?.kind === 'Secret' &&
-        each.object.metadata.namespace === metadata.namespace &&
-        entries.some(({ secretName }) => secretName === each.name),
+      ({ object, name }) =>
+        object?.kind === 'Secret' &&
+        object.metadata.namespace === ingress.metadata.namespace &&
+        entries.some(({ secretName }) => secretName === name),
     )
-    .map((each) => arrow(part.id, each.id, say('presents')));
-  const line = table([['tls', text('value', host ? shorten(host) : say('empty'))]]);
-  const card = box('card', [text('caption', kind), text('name', shorten(metadata.name)), line], {
-    ...part,
-    keepsSize: true,
-    ...(isDeleted(object, context) && { tone: 'quiet', removedIn: 'deleted' }),
-  });
-  return { box: card, links };
+    .map((each) =>
+      arrow(partOf(ingress, context).id, each.id, say('presents'), { axis: undefined }),
+    );
+  return objectCard(
+    ingress,
+    context,
+    [table([['tls', text('value', host ? shorten(host) : say('empty'))]])],
+    {
+      links,
+      keepsSize: true,
+      ...(isDeleted(ingress, context) && { tone: 'quiet', removedIn: 'deleted' }),
+    },
+  );
 }
 
 /** A certificate on one line, for a CA with many. */
-const lineOf = ({ id, name, content, object, changedAt, state }: Document, style: Style): Group =>
-  box(
-    state === 'missing' ? 'outline' : 'card',
+const lineOf = ({ id, name, content, object, changedAt, state }: Document): Group =>
+  row(
     [
-      text('name', shorten(name, style.width === 'narrow' ? 24 : 30)),
-      content && style.width === 'wide' && text('value', `CN=${shorten(content.commonName, 30)}`),
+      briefText('name', shorten(name, 30), shorten(name), { priority: 'medium' }),
+      content && text('value', `CN=${shorten(content.commonName, 30)}`, { priority: 'low' }),
     ],
     {
+      frame: state === 'missing' ? 'outline' : 'card',
       id,
       key: object?.metadata.uid,
       names: [name],
-      columns: 2,
-      padding: [8, 2],
+      padding: 'slim',
       align: 'start',
       ...newIn('saved', changedAt),
     },
   );
 
-export function arrangeSigners(
-  { families, keys }: Signers,
-  style: Style,
-  maxMembers: number,
-): Arrangement {
-  const { context, width } = style;
-  const count = families.flatMap(({ members }) => members).length;
-  const places = new Set(families.flatMap(({ members }) => members.map(({ place }) => place)));
-  const drawn = families.map(({ members }) =>
-    members.toSorted((a, b) => Number(!a.changedAt) - Number(!b.changedAt)).slice(0, maxMembers),
-  );
-  const memberBox = (member: Document): Group => {
-    if (count > 3) return lineOf(member, style);
+export function arrangeSigners({ families, keys }: Signers, context: FormContext): Group {
+  const all = families.flatMap(({ members }) => members);
+  const places = new Set(all.map(({ place }) => place));
+  function memberBox(member: Document): Group {
+    if (all.length > 3) return lineOf(member);
     const key = keys.find((each) => each.publicKey && each.publicKey === member.publicKey);
-    return documentBox(member, style, [
+    return documentBox(member, context, [
       [say('key'), key && key.name !== member.name && text('value', shorten(key.name))],
       [
         say('storedOn'),
         places.size > 1 && member.place !== undefined && text('value', shorten(member.place)),
       ],
     ]);
-  };
+  }
   const hasAuthority = families.some(({ authority }) => authority);
-  const cells = families.flatMap(({ authority, file, members }, index) => {
-    const rest = members.length - maxMembers;
-    const list = column(
-      [...(drawn[index] ?? []).map(memberBox), rest > 0 && text('caption', common('more', rest))],
-      { gap: count > 3 ? 4 : 8 },
-    );
-    return hasAuthority
-      ? [
-          authority
-            ? authorityBox(
-                authority,
-                style,
-                count > 3 && width !== 'wide' ? undefined : file?.name,
-                file?.id,
-              )
-            : row([]),
-          list,
-        ]
-      : list;
+  const cells = families.flatMap(({ authority, file, members }) => {
+    const signer = authority ? authorityBox(authority, file?.name, file?.id) : space();
+    function draw(member: Document): Group {
+      const label = member === members[0] ? say('signed') : undefined;
+      return { ...memberBox(member), links: signer.id ? [arrow(signer.id, member.id, label)] : [] };
+    }
+    const signed =
+      members.length > 0
+        ? list(members, draw, { places: 7, columns: 1, wraps: undefined, gap: 4 })
+        : space();
+    return hasAuthority ? [signer, signed] : signed;
   });
-  const tree = grid(hasAuthority ? 2 : 1, cells, { gap: [width === 'narrow' ? 24 : 64, 10] });
-  const users = context.objects.flatMap((object) => userOf(object, drawn.flat(), style) ?? []);
+  const tree = grid(hasAuthority ? 2 : 1, cells, { gap: [56, 10] });
   const [place] = places;
-  const isAbove = width !== 'wide';
-  const root = grid(
-    isAbove || users.length === 0 ? 1 : 2,
-    [
-      places.size === 1 && place !== undefined ? placeBox(place, tree, style) : tree,
-      users.length > 0 &&
-        (isAbove ? row : column)(
-          users.map((user) => user.box),
-          { gap: 10 },
-        ),
-    ],
-    { gap: [110, 36] },
-  );
-  const signatures = families.flatMap(({ authority, file }, index) =>
-    (authority ? (drawn[index] ?? []) : []).map(({ id }, position) =>
-      arrow(file?.id ?? 'authority', id, position === 0 && !isAbove ? say('signed') : undefined),
-    ),
-  );
-  const uses = users.flatMap(({ links }) => links);
-  return {
-    root,
-    links: [...signatures, ...uses.map((link): Link => ({ ...link, axis: isAbove ? 'y' : 'x' }))],
-  };
+  const body = places.size === 1 && place !== undefined ? placeBox(place, tree) : tree;
+  const ids = new Set(itemsIn(body).map(({ id }) => id));
+  const users = context.objects
+    .filter((object): object is Ingress => object.kind === 'Ingress')
+    .map((ingress) =>
+      ingressBox(
+        ingress,
+        all.filter(({ id }) => ids.has(id)),
+        context,
+      ),
+    );
+  return row([body, users.length > 0 && column(users, { wraps: 'whole' })], {
+    gap: [110, 36],
+    wraps: 'whole',
+  });
 }
