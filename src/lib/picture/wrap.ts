@@ -27,7 +27,12 @@ function shapesOf(group: Group, measure: Measure): Group[] {
   if (group.linesUp)
     return columnCounts(group)
       .map((columns) => transposed(group, columns))
-      .flatMap((shape) => narrowings(shape, choicesIn(shape), measure));
+      .flatMap((shape) => {
+        const choices = choicesIn(shape);
+        // A table is wider than its widest row, so it gains from narrowing the others too.
+        const narrowest = { ...shape, items: choices.flatMap((each) => each.slice(-1)) };
+        return [...narrowings(shape, choices, measure), narrowest];
+      });
   const choices = choicesIn(group);
   if (!group.wraps && choices.every(({ length }) => length === 1))
     return [{ ...group, items: choices.flat() }];

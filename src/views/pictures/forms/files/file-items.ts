@@ -65,7 +65,7 @@ function fileCard(sheet: Sheet, place: FileHost, file: NamedFile, isNamed: boole
     !!word && text('caption', word, { tone: 'accent', addedIn: change, priority: 'medium' }),
   ];
   const excerpts = shrinking([8, 6, 4, 2], (count) => lineItems(lines, count, keys));
-  return card([line([title, ...details]), lines.length > 0 && excerpts], {
+  return card([line([title, ...details], { wrapsFrom: 'low' }), lines.length > 0 && excerpts], {
     ...part,
     tone: change && (now ? 'accent' : 'quiet'),
     badge: sign.badge,

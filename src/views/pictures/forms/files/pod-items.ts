@@ -7,7 +7,7 @@ import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { objectCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
-import { isDeleted, partOf, podState, shorten } from '../../object-items.ts';
+import { heading, isDeleted, partOf, podState, shorten } from '../../object-items.ts';
 import { runtimeUidOf } from '../../pod-history.ts';
 import { type FileReading, filesIn } from '../../read-files.ts';
 import { shortPath } from './lines.ts';
@@ -112,7 +112,7 @@ export function storedCard(sheet: Sheet, object: ApiObject): Group {
     frame: state ? 'pod' : 'card',
     padding: 'slim',
     align: 'start',
-    removedIn: isGone ? 'removed' : undefined,
+    title: { ...heading(object, 38), removedIn: isGone ? 'removed' : undefined },
     tone: isGone ? 'quiet' : (state?.tone ?? (isNew ? 'accent' : undefined)),
   });
 }

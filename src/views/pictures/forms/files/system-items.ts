@@ -24,7 +24,9 @@ export function errorLines(sheet: Sheet, error: string | undefined): Item | fals
   if (!error || !sheet.has('errors') || sheet.context.hidesCauses) return false;
   return fitted((length) =>
     column(
-      wrap(causeOf(error), length, 3).map((each) => text('caption', each, { tone: 'failed' })),
+      wrap(causeOf(error), length, length > 20 ? 3 : 2).map((each) =>
+        text('caption', each, { tone: 'failed' }),
+      ),
       { align: 'start', gap: 0 },
     ),
   );
