@@ -65,7 +65,7 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
           tone: isUnverified ? 'failed' : 'ready',
           priority: 'high',
         }),
-      wait && text('caption', say(`wait-${wait}`), { tone: 'warning' }),
+      wait && text('caption', say(`wait-${wait}`), { tone: 'warning', priority: 'high' }),
       errorLines(
         sheet,
         events.length > 0 && outcome === 'failed' && problem ? firstErrorIn(problem) : undefined,

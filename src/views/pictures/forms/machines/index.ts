@@ -66,9 +66,13 @@ function machineCard(machine: ShownMachine, context: FormContext, failedAt: Ms |
     ? poweredOffAt !== undefined && text('title', say('onAgain'), { tone: 'accent' })
     : text('title', say('off'), { tone: 'failed' });
   const daemons = ['kubelet', 'containerd'].map((each) => daemonCard(machine, each, context));
+  const status = fields.has('status') && statusItem(machine);
+  // The arrows between ports are straight only if all machines have equally high headings.
+  const isStatusBelow = fields.has('ports');
   return nodeCard(
     name,
     [
+      isStatusBelow && status,
       fields.has('provider') && text('title', say('yours'), { tone: 'accent' }),
       fields.has('ports') && componentCard(machine),
       fields.has('firewall') && firewallItem(machine),
@@ -79,7 +83,7 @@ function machineCard(machine: ShownMachine, context: FormContext, failedAt: Ms |
     ],
     {
       role: fields.has('hypervisor') && say('vm'),
-      beside: [power, fields.has('status') && statusItem(machine)],
+      beside: [power, !isStatusBelow && status],
       tone: observed.isOn ? undefined : 'failed',
       verticalAlign: 'start',
       grows: true,
@@ -106,7 +110,7 @@ export const machines: Form = {
     const shown = await readMachines(context);
     const links = await connectionLinks(shown, context);
     const failedAt = shown.find(({ poweredOffAt }) => poweredOffAt !== undefined)?.poweredOffAt;
-    const gap = context.fields.has('ports') && space({ axis: 'x', link: links[0] });
+    const gap = context.fields.has('ports') && space({ link: links[0] });
     const cards = shown.map((machine) => machineCard(machine, context, failedAt));
     const root = column([
       row(
