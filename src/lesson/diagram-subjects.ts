@@ -16,11 +16,9 @@ const podOrOwner = [
 export const diagramSubjects: Readonly<Record<DiagramKind, readonly string[]>> = {
   'request-path': ['Service', 'Ingress', ...podOrOwner],
   scheduling: podOrOwner,
-  probes: podOrOwner,
   config: ['ConfigMap', 'Secret', ...podOrOwner],
   volume: ['PersistentVolumeClaim', 'PersistentVolume', ...podOrOwner],
   'api-request': ['ServiceAccount', 'Role', 'RoleBinding', 'kube-apiserver', ...podOrOwner],
-  autoscaler: ['HorizontalPodAutoscaler', 'Deployment', 'ReplicaSet', 'StatefulSet'],
   machine: ['machine', 'Node'],
   statechart: ['component', 'controller', 'machine', 'Pod', ...Object.keys(controllerByKind)],
   'image-layers': ['machine', ...podOrOwner],

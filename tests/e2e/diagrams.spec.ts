@@ -5,19 +5,18 @@ import { expectShownWhole, laptop } from './shown-whole.ts';
 
 test.use(laptop);
 
-test("a step's diagram follows the timeline, gives way to a selection, and scrolls on a phone", async ({
+test("a step's lanes follow the timeline, and a selection's diagram scrolls on a phone", async ({
   page,
 }) => {
   const errors = collectErrors(page);
   await openLesson(page, 'probes');
-  const probes = page.getByRole('region', { name: 'Diagram: Probes' });
+  const probes = page.locator('.close-up .subject-picture');
   await expect(probes).toBeVisible();
 
   await run(page, 'kubectl exec deploy/web -- rm /usr/share/nginx/html/index.html');
-  const failed = probes.getByRole('listitem').filter({ hasText: 'no traffic from Services' });
+  const failed = probes.getByText(/failureThreshold 3/).first();
   await advance(page, 10_000);
   await advanceUntil(page, failed, { step: 5_000 });
-  await expectShownWhole(probes.locator('.viewport'));
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(failed).toHaveCount(0);
 
@@ -30,10 +29,8 @@ test("a step's diagram follows the timeline, gives way to a selection, and scrol
   await machine.getByRole('button', { name: 'IaaS' }).click();
   await expect(machine).toContainText('the provider runs the hardware');
   await expectShownWhole(machine.locator('.viewport'));
-  await page.locator('.inspector').getByRole('button', { name: 'Close', exact: true }).click();
-  await expect(probes).toBeVisible();
 
-  const more = probes.getByRole('button', { name: 'More' });
+  const more = machine.getByRole('button', { name: 'More' });
   await expect(more).toBeHidden();
   // On a phone, the notice about the undo lies on the diagram, unless it has expired.
   await page
@@ -44,7 +41,7 @@ test("a step's diagram follows the timeline, gives way to a selection, and scrol
   await page.setViewportSize({ width: 390, height: 560 });
   await more.click();
   await expect
-    .poll(() => probes.locator('.viewport').evaluate(({ scrollTop }) => scrollTop))
+    .poll(() => machine.locator('.viewport').evaluate(({ scrollTop }) => scrollTop))
     .toBeGreaterThan(0);
   expect(errors).toEqual([]);
 });

@@ -24,6 +24,14 @@ test('the recorded link has its view and its buttons, and can be packed again', 
   expect(parseFigure(figureFragment(recordedFigure) ?? '')).toEqual(recordedFigure);
 });
 
+test('a figure of the former diagram of probes shows lanes', () => {
+  const subject = 'Deployment default/web';
+  const fragment = figureFragment({ ...recordedFigure, view: { kind: 'probes', subject } }) ?? '';
+  expect(parseFigure(fragment)).toMatchObject({
+    view: { kind: 'close-up', subject, option: 'lanes' },
+  });
+});
+
 test('a link that is cut anywhere is damaged', () => {
   for (let length = 0; length < recordedFragment.length; length += length < 20 ? 1 : 17)
     expect(parseFigure(recordedFragment.slice(0, length))).toBe('damaged');

@@ -27,6 +27,13 @@ describe('a declared subject', () => {
     expect(stepOf(`${goals}, ${old}`)).toEqual(stepOf(`${goals}, ${subject}`));
   });
 
+  it('may be a former diagram, which is a form now', () => {
+    const camera = "camera: [{cue: a, when: 'true', follow: deploy/web}]";
+    const { subject } =
+      stepOf(`${goals}, pane: diagram, diagram: {show: autoscaler}, ${camera}`) ?? {};
+    expect(subject).toMatchObject({ show: 'picture', form: 'lanes', of: ['hpa'] });
+  });
+
   it('takes the camera from a cue, and leaves its speed', () => {
     const { subject, camera } = stepOf(
       "goals: [{id: g, cel: 'size(pods) > 1'}], camera: [{cue: c, when: 'true', follow: deploy/web, speed: 3}]",
@@ -55,8 +62,12 @@ describe('a declared subject', () => {
     ['subject: {show: pods, of: pods}', 'did you mean "pod"'],
     ['subject: {show: pod}', 'subject needs "of"'],
     ['subject: {show: nodes, of: pods}', '"of" has no effect with "show: nodes"'],
+    ['subject: {show: lanes, of: pods, before: later}', '"before" must name a step before'],
     ['subject: {show: probes, numbers: []}', '"numbers" has no effect'],
-    ['subject: {show: probes}, diagram: {show: volume}', 'already sets "diagram"'],
+    [
+      'subject: {show: statechart, of: pod/a}, diagram: {show: statechart, of: pod/b}',
+      'already sets "diagram"',
+    ],
     ['subject: {of: deplyo/web}', 'unknown kind "deplyo" (did you mean "deploy"?)'],
     ['subject: {of: shop/deploy/web}', 'is not a valid target'],
     ['subject: {of: pods -A}', 'only -n NAMESPACE'],

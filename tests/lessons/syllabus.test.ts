@@ -56,7 +56,7 @@ it.each([
   [
     'one-goes-one-comes',
     '    camera:',
-    '    diagram: {show: probes, of: deploy/wbe}\n    camera:',
+    '    diagram: {show: statechart, of: deploy/wbe}\n    camera:',
     '"deploy/wbe" never exists in this step',
   ],
   [

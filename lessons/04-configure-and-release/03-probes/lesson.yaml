@@ -14,7 +14,7 @@ setup:
   until: 'deploy["web"].status.readyReplicas == 2'
 steps:
   - id: readiness
-    subject: {show: probes, of: deploy/web}
+    subject: {show: lanes, of: deploy/web, fields: [commands, pods, probes, endpoints, probe-failures]}
     predict:
       id: what-kubernetes-does
       done: 'pods.exists(p, p.metadata.name in start.po && !has(p.metadata.deletionTimestamp) && !p.status.containerStatuses[0].ready)'
@@ -32,7 +32,7 @@ steps:
       - {id: watch-ready}
     wait: 30s
   - id: liveness
-    subject: {show: probes, of: deploy/web}
+    subject: {show: lanes, of: deploy/web, fields: [commands, pods, probes, probe-failures], path: recent}
     open: web.yaml
     goals:
       - id: both-probes
@@ -45,7 +45,7 @@ steps:
       - {id: readiness-removed, when: 'deploy["web"].spec.template.spec.containers.all(c, !has(c.readinessProbe))'}
     wait: 20s
   - id: startup
-    subject: {show: probes, of: deploy/slow}
+    subject: {show: lanes, of: deploy/slow, fields: [pods, probes, probe-failures, start-up], path: history}
     setup:
       apply: [slow.yaml]
       run: ['kubectl delete deployment,service web --ignore-not-found']
@@ -66,7 +66,7 @@ steps:
       - {cue: starting, when: 'pods.exists(p, has(p.spec.containers[0].startupProbe))', speed: 3}
     wait: 50s
   - id: your-turn
-    subject: {show: probes, of: deploy/api}
+    subject: {show: lanes, of: deploy/api, fields: [commands, pods, probes, gaps], path: recent}
     setup:
       apply: [api.yaml]
       run: ['kubectl delete deployment slow --ignore-not-found']

@@ -82,7 +82,7 @@ steps:
       - {id: restart-again}
     wait: 10s
   - id: add-a-probe
-    subject: {show: probes, of: deploy/api}
+    subject: {show: lanes, of: deploy/api, fields: [commands, pods, probes, probe-failures]}
     open: shop/k8s/api.yaml
     goals:
       - id: has-a-probe

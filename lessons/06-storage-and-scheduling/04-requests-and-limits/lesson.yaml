@@ -283,7 +283,6 @@ steps:
     edition: 2
     setup: {apply: [wiki.yaml]}
     open: wiki.yaml
-    diagram: {show: probes, of: deploy/wiki}
     goals:
       - id: wiki-ready
         cel: 'isReady(deploy["wiki"]) && containerOf(deploy["wiki"]).image == "tomcat:11" && commandOf(deploy["wiki"]) == []'

@@ -35,7 +35,7 @@ steps:
       - {cue: starting, when: 'allDeployments.exists(d, d.metadata.name == "metrics-server")', speed: 3}
     wait: 45s
   - id: add-load
-    subject: {show: autoscaler, of: hpa/web}
+    subject: {show: lanes, of: [hpa/web, deploy/web], fields: [commands, replicas]}
     setup:
       files: [load.yaml]
       run: ['kubectl delete pod cache mailer search --ignore-not-found --now --wait=false']
@@ -58,10 +58,10 @@ steps:
       - id: other-settings
         when: 'hpa["web"].spec.maxReplicas != 5 || hpa["web"].spec.metrics[0].resource.target.averageUtilization != 50'
     camera:
-      - {cue: measuring, when: '"web" in hpa && "load" in po', follow: deploy/web, depth: pods, speed: 3}
+      - {cue: measuring, when: '"web" in hpa && "load" in po', speed: 3}
     wait: 65s
   - id: remove-load
-    subject: {show: autoscaler, of: hpa/web}
+    subject: {show: lanes, of: hpa/web, fields: [commands], laterFields: [stabilization]}
     predict:
       id: a-minute-later
       done: '!("load" in po)'
@@ -79,10 +79,10 @@ steps:
     hints:
       - {id: delete-the-pod}
     camera:
-      - {cue: waiting, when: '!("load" in po)', follow: deploy/web, depth: pods, speed: 5}
+      - {cue: waiting, when: '!("load" in po)', speed: 5}
     wait: 65s
   - id: scale-down-sooner
-    subject: {show: autoscaler, of: hpa/web}
+    subject: {show: lanes, of: hpa/web, fields: [commands, stabilization]}
     setup: {files: [hpa.yaml]}
     open: hpa.yaml
     goals:
@@ -99,7 +99,6 @@ steps:
       fields: [pods, spec.minReplicas, spec.maxReplicas, spec.metrics.resource.target.averageUtilization]
       numbers: []
       laterFields: [spec.template.spec.containers.resources.requests.cpu]
-      diagram: {show: autoscaler, of: hpa/shop}
     setup:
       files: [{path: hpa.yaml, from: solutions/hpa.yaml}]
       apply: [shop.yaml]

@@ -66,7 +66,7 @@ steps:
       answer: no-endpoints
     wait: 40s
   - id: a-real-hang
-    subject: {show: probes, of: deploy/web}
+    subject: {show: lanes, of: deploy/web, fields: [commands, pods, probes, requests, probe-failures]}
     setup:
       run:
         - 'kubectl scale deployment cart --replicas=1'

@@ -29,7 +29,7 @@ steps:
       answer: longer-wait
     wait: 5s
   - id: first-sale
-    subject: {show: traffic, of: [svc/web, hpa/web], fields: [rate, autoscaler, times], numbers: []}
+    subject: {show: lanes, of: [svc/web, hpa/web], fields: [commands, ready, requests, outage]}
     setup:
       files: [hpa.yaml]
       run:
@@ -57,7 +57,6 @@ steps:
       - {id: watch-the-autoscaler}
     camera:
       - &rush {cue: rush, when: 'visitors.rate == 20', speed: 3}
-    diagram: {show: autoscaler, of: hpa/web}
     wait: 150s
   - id: scale-ahead
     subject: {show: traffic, of: [svc/web, hpa/web], fields: [rate, autoscaler], numbers: []}

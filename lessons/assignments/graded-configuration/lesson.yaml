@@ -35,7 +35,7 @@ steps:
         points: 1
         request: {to: deploy/site, port: 80, body: Closed on Monday}
   - id: probes
-    subject: {show: probes, of: deploy/cart}
+    subject: {show: lanes, of: deploy/cart, fields: [commands, pods, probes]}
     goals:
       - id: no-traffic
         points: 2

@@ -47,7 +47,7 @@ export function readCueFocus(part: YamlPart): CueFocus[] {
   ];
 }
 
-/** `{show: probes, of: deploy/web}` */
+/** `{show: volume, of: pvc/data}` */
 export function readDiagram(part: YamlPart): StepDiagram {
   const { show, of, chart } = part.fields(['show'], ['of', 'chart']);
   const kind = show.oneOf(Object.keys(diagramSubjects) as DiagramKind[]);

@@ -22,7 +22,7 @@ solutions: {first: {look: [${solution}]}}`;
   return { pane: lesson.steps[0]?.subject?.show, problems: problems.found };
 }
 
-const diagram = 'diagram: {show: probes}';
+const diagram = 'diagram: {show: statechart, of: pod/web}';
 const visit = "{visit: 'http://worker-1'}";
 
 it.each([

@@ -6,7 +6,7 @@ import { deriveSubject } from '../subject/derive-subject.ts';
 import { outlinesOf } from '../subject/outlines.ts';
 import { isPicture, wholeCluster } from '../subject/subject-view.ts';
 import { readCueFocus } from './scene-parts.ts';
-import { readExtras, readSubject } from './subject-part.ts';
+import { readExtras, readPreset, readSubject } from './subject-part.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 /** The keys of a step, or of the whole lesson, that say what is shown. */
@@ -33,10 +33,13 @@ export function withSubjects(
     const parts = stepParts[i] ?? {};
     const own = readDeclared(parts);
     const extras = readStepExtras(parts, own);
-    const keeps = step.questions !== undefined && Object.keys(extras).length === 0;
+    const preset = parts.diagram && readPreset(parts.diagram);
+    const keeps = step.questions !== undefined && !preset && Object.keys(extras).length === 0;
     const kept = keeps && isPicture(previous) ? { ...previous, isKept: true as const } : undefined;
+    const declared = own ?? kept ?? inherited;
+    const chosen = (declared?.show ?? 'diagram') === 'diagram' ? (preset ?? declared) : declared;
     const subject: StepSubject = {
-      ...(own ?? kept ?? inherited ?? defaultSubject(lesson, step, extras, solution[step.id])),
+      ...(chosen ?? defaultSubject(lesson, step, extras, solution[step.id])),
       ...extras,
     };
     previous = subject;
@@ -50,7 +53,8 @@ export function withSubjects(
         `step "${step.id}" has no diagram to show: give it "diagram", or another "pane"`,
       );
     }
-    if (isPicture(subject) || subject.show === 'none') refuseCameraMoves(parts.camera);
+    if (isPicture(subject) ? !subject.isPreset : subject.show === 'none')
+      refuseCameraMoves(parts.camera);
     return {
       ...step,
       subject,

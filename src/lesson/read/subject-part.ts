@@ -5,12 +5,14 @@ import { formKeys } from '../subject/form-keys.ts';
 import { fieldConflict } from '../subject/forms/field-conflicts.ts';
 import type { FormName, PictureSubject, StepSubject, SubjectExtras } from '../subject/subject.ts';
 import { asManifestPath } from '../subject/manifest-path.ts';
+import { presets } from '../subject/presets.ts';
 import { lessonNameOf, parseTarget } from '../subject/target.ts';
 import { readRows } from './rows-part.ts';
 import { readDiagram } from './scene-parts.ts';
 import type { YamlPart } from './yaml-part.ts';
 
 const views = ['nodes', 'application', 'browser', 'none'] as const;
+const diagramNames = Object.keys({ ...diagramSubjects, ...presets });
 const pictureKeys = [
   'files',
   'fields',
@@ -32,8 +34,7 @@ export function readSubject(part: YamlPart): StepSubject {
   if (part.isText()) return { show: part.oneOf(views) };
   const parts = part.fields([], subjectKeys);
   const show =
-    parts.show?.oneOf([...Object.keys(formKeys), ...views, ...Object.keys(diagramSubjects)]) ??
-    'objects';
+    parts.show?.oneOf([...Object.keys(formKeys), ...views, ...diagramNames]) ?? 'objects';
   const refuse = (...keys: SubjectKey[]): void => {
     for (const key of keys) parts[key]?.report(`"${key}" has no effect with "show: ${show}"`);
   };
@@ -47,18 +48,31 @@ export function readSubject(part: YamlPart): StepSubject {
     refuse('rows');
     return picture;
   }
-  if (Object.hasOwn(diagramSubjects, show)) {
+  if (diagramNames.includes(show)) {
     refuse(...pictureKeys, 'diagram');
-    const diagram = readDiagram(part.without([...pictureKeys, 'diagram', 'reveal']));
-    return { show: 'diagram', ...extras, diagram };
+    const own = part.without([...pictureKeys, 'diagram', 'reveal']);
+    return { ...extras, ...(readPreset(own) ?? { show: 'diagram', diagram: readDiagram(own) }) };
   }
   const view = views.find((each) => each === show);
   if (view !== undefined) refuse('of', 'chart', ...pictureKeys);
   return { show: view ?? 'nodes', ...extras };
 }
 
+const isPreset = (part: YamlPart): boolean =>
+  Object.hasOwn(presets, String((part.data() as { show?: unknown } | null)?.show));
+
+/** Parses `{show: probes, of: deploy/web}`. Returns undefined if that is no preset. */
+export function readPreset(part: YamlPart): PictureSubject | undefined {
+  if (!isPreset(part)) return undefined;
+  const { show, of } = part.fields(['show'], ['of']);
+  const preset = presets[show.text()];
+  return (
+    preset && { show: 'picture', isPreset: true, ...preset, ...(of && { of: readTargets(of) }) }
+  );
+}
+
 export const readExtras = ({ diagram, reveal }: SubjectParts): SubjectExtras => ({
-  ...(diagram && { diagram: readDiagram(diagram) }),
+  ...(diagram && !isPreset(diagram) && { diagram: readDiagram(diagram) }),
   ...(reveal && { reveal: reveal.items().map((each) => each.id()) }),
 });
 

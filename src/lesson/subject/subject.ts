@@ -30,6 +30,8 @@ export interface FormKeys {
   readonly fields: readonly string[];
   /** For a subject that names none, and for the sandbox. */
   readonly defaultFields: readonly string[];
+  /** For the sandbox, if it shows more than the defaults. */
+  readonly closeUpFields?: readonly string[];
   /** The sandbox shows the first. */
   readonly paths: readonly string[];
   readonly moments: readonly string[];
@@ -41,11 +43,9 @@ export type LessonPane = 'nodes' | 'application' | 'diagram' | 'browser';
 export type DiagramKind =
   | 'request-path'
   | 'scheduling'
-  | 'probes'
   | 'config'
   | 'volume'
   | 'api-request'
-  | 'autoscaler'
   | 'machine'
   | 'statechart'
   | 'image-layers';
@@ -100,6 +100,8 @@ export interface PictureSubject extends SubjectExtras {
   readonly form: FormName;
   /** Set if it comes from the step's goals. */
   readonly isDerived?: true;
+  /** Set if it comes from a preset. Its lesson may have been written for a diagram, which had fewer rules. */
+  readonly isPreset?: true;
   /** Set if a question-only step keeps the picture of the step before it, with its signs. */
   readonly isKept?: true;
   /** Targets: see `target.ts`. */

@@ -13,8 +13,6 @@ import { sketchAll } from './sketch-all.ts';
 import type { Tracks } from './tracks.ts';
 
 export interface RunRequest extends Choice {
-  /** The fields of the form `lanes`: see `lessons/SUBJECTS.md`. */
-  readonly fields: ReadonlySet<string>;
   /** The run starts just before the first change in this period. */
   readonly from: Ms;
   readonly to: Ms;
@@ -24,6 +22,10 @@ export interface RunRequest extends Choice {
   readonly endsAtRest?: boolean | undefined;
   /** Defaults to the first action, or else the first change. */
   readonly zero?: Ms | undefined;
+  /** Commands that changed something. One that wrote none of the chosen objects is drawn with this label. */
+  readonly commands?: readonly Action[] | undefined;
+  /** Earlier actions are not drawn, such as those that caused a fault. */
+  readonly actionsFrom?: Ms | undefined;
   readonly label?: Phrase | undefined;
   readonly isSeekable?: boolean | undefined;
   /** Leaves out gaps, arrows and the labels that name a cause. */
@@ -120,10 +122,14 @@ function withBadges(lanes: readonly Lane[], wanted: readonly string[], since: Ms
 export function buildRun(tracks: Tracks, request: RunRequest): BuiltRun {
   const { fields, to: now, hidesCauses = false } = request;
   const source: Source = { ...scopeOf(tracks, request, now), tracks, fields, now, hidesCauses };
-  const allActions = actionsOf(source);
-  const actions = allActions.filter(({ at }) => at >= request.from);
-  const since = (request.startsAtLastAction ? lastActionStart(actions) : undefined) ?? request.from;
-  return buildSince(since, source, allActions, request);
+  const { from, commands = [], actionsFrom = 0 } = request;
+  const own = actionsOf(source).filter(({ at }) => at >= actionsFrom);
+  const others = commands.filter(
+    (command) => command.at <= now && !own.some(({ at }) => Math.abs(at - command.at) < reactionMs),
+  );
+  const last = request.startsAtLastAction && lastActionStart(own.filter(({ at }) => at >= from));
+  const actions = [...own, ...others].sort((a, b) => a.at - b.at);
+  return buildSince(last || from, source, actions, request);
 }
 
 function buildSince(

@@ -73,9 +73,13 @@ function startWaits(life: PodLife, now: Ms, refusedAt: Ms | undefined): Wait[] {
   return waits;
 }
 
-export function podGaps(life: PodLife, source: Source, refusedAt: Ms | undefined): FoundGap[] {
+export function podGaps(
+  life: PodLife,
+  { now }: Source,
+  refusedAt: Ms | undefined,
+  hasParts: boolean,
+): FoundGap[] {
   const { track, runs } = life;
-  const { now, fields } = source;
   const pod = laneIdOf(track);
   const ofRuns = runs.flatMap((run, index) => {
     const waits = stopWaits(run, life, now);
@@ -84,7 +88,7 @@ export function podGaps(life: PodLife, source: Source, refusedAt: Ms | undefined
       const to = next?.startedAt ?? life.deletion?.at ?? now;
       waits.push({ kind: 'back-off', from: run.exit.at, to, label: say('backOff') });
     }
-    const lane = fields.has('containers') ? containerLaneId(life, run.spec.name) : pod;
+    const lane = hasParts ? containerLaneId(life, run.spec.name) : pod;
     return waits.map((wait) => ({ ...wait, lane }));
   });
   return [...startWaits(life, now, refusedAt).map((wait) => ({ ...wait, lane: pod })), ...ofRuns];

@@ -134,10 +134,16 @@ function withoutBriefStages(bars: readonly Bar[], now: Ms): Bar[] {
   return simple;
 }
 
-export function podLane(life: PodLife, source: Source, refusedAt: Ms | undefined): Lane {
+/** @param hasParts whether its containers have lanes, which then carry their signs. */
+export function podLane(
+  life: PodLife,
+  source: Source,
+  refusedAt: Ms | undefined,
+  hasParts: boolean,
+): Lane {
   const { track, runs, pulls, listening, deletion } = life;
-  const { tracks, now, fields } = source;
-  const outages = outagesOf(tracks, track.object.spec.nodeName ?? '');
+  const { tracks, now } = source;
+  const outages = source.hidesCauses ? [] : outagesOf(tracks, track.object.spec.nodeName ?? '');
   const boundAt = track.versions.find(({ facts }) => facts.node)?.at ?? Infinity;
   const times = [
     ...timesOf([...track.versions, ...listening, ...outages]),
@@ -154,7 +160,7 @@ export function podLane(life: PodLife, source: Source, refusedAt: Ms | undefined
     if (state.badge === 'ready') return { tone: 'warning', label: say('countsAsReady') };
     return { tone: 'failed', label: say(outage === 'off' ? 'nodeIsOff' : 'nodeIsCut') };
   });
-  const signs = fields.has('containers')
+  const signs = hasParts
     ? []
     : runs.filter(({ isInit, exit }) => !isInit || exit?.code).flatMap(signsOfRun);
   if (deletion) {

@@ -37,6 +37,8 @@ export interface Choice {
   /** Earlier objects of the same names are included. */
   readonly objects: readonly ApiObject[];
   readonly machines?: readonly string[] | undefined;
+  /** The fields of the form `lanes`: see `lessons/FORMS.md`. */
+  readonly fields: ReadonlySet<string>;
   readonly cluster?: string | undefined;
 }
 
@@ -100,13 +102,17 @@ export const scales = ({ object: { metadata, spec } }: AutoscalerTrack, target: 
   target.object.metadata.name === spec.scaleTargetRef.name;
 
 export function scopeOf(tracks: Tracks, choice: Choice, now: Ms): Scope {
-  const { objects, machines = [], cluster } = choice;
+  const { objects, machines = [], fields, cluster } = choice;
   const all = [...tracks.objects.values()].filter(
     (track) => track.createdAt <= now && (cluster === undefined || track.cluster === cluster),
   );
   const ids = new Set([...objects.map(idOf), ...machines.map((name) => `Node/${name}`)]);
   const named = all.filter(({ object }) => ids.has(idOf(object)));
-  const autoscalers = ofKind<AutoscalerTrack>(named, 'HorizontalPodAutoscaler');
+  const autoscalers = ofKind<AutoscalerTrack>(all, 'HorizontalPodAutoscaler').filter(
+    (each) =>
+      named.includes(each) ||
+      (fields.has('autoscaler') && named.some((target) => scales(each, target))),
+  );
   const targets = all.filter((track) => autoscalers.some((each) => scales(each, track)));
   const cronJobs = ofKind<Track<CronJob, CronJobFacts>>(named, 'CronJob');
   const namedServices = ofKind<Track<Service>>(named, 'Service');

@@ -1,4 +1,5 @@
 /** Sketches every lane of the chosen objects, in the order from top to bottom. */
+import { allContainersOf } from '../../api/kinds/pod/queries.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { Lane, Sign } from '../../lib/picture/lanes.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
@@ -60,11 +61,16 @@ function podSketches(
     const refusedAt = failures.find(
       (each) => each.life === life && each.cause === 'portClosed',
     )?.at;
-    const lane = { ...podLane(life, source, refusedAt), caption: captionOf(life, lives, source) };
     const isDetailed = detailed.includes(life);
-    const containers = isDetailed && fields.has('containers') ? containerLanes(life, source) : [];
+    const hasParts =
+      isDetailed && fields.has('containers') && allContainersOf(life.track.object.spec).length > 1;
+    const lane = {
+      ...podLane(life, source, refusedAt, hasParts),
+      caption: captionOf(life, lives, source),
+    };
+    const containers = hasParts ? containerLanes(life, source) : [];
     return [
-      { lanes: [lane, ...containers], gaps: podGaps(life, source, refusedAt) },
+      { lanes: [lane, ...containers], gaps: podGaps(life, source, refusedAt, hasParts) },
       ...probeSketches(life, source, isDetailed && fields.has('probes')),
     ];
   });

@@ -2,74 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { queryDiagram } from './query.ts';
 import { DiagramHarness } from './testing.ts';
-import type {
-  AutoscalerData,
-  ConfigData,
-  ImageLayersData,
-  MachineData,
-  ProbesData,
-  VolumeData,
-} from './types.ts';
+import type { ConfigData, ImageLayersData, MachineData, VolumeData } from './types.ts';
 import { volume } from './volume.ts';
-
-describe('probes', () => {
-  const pod = (name: string, probes: string) =>
-    `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: web, image: nginx, ${probes}}]}}`;
-  const get = (path: string, more = '') =>
-    `{httpGet: {path: ${path}, port: 80}, periodSeconds: 2, ${more}}`;
-
-  const world = new DiagramHarness();
-  world.apply(pod('plain', ''));
-  world.apply(pod('good', `readinessProbe: ${get('/')}`));
-  world.apply(pod('unready', `readinessProbe: ${get('/missing')}`));
-  world.apply(pod('patient', `livenessProbe: ${get('/missing', 'failureThreshold: 99')}`));
-  world.apply(pod('restarted', `livenessProbe: ${get('/missing')}`));
-  world.apply(pod('no-port', 'livenessProbe: {tcpSocket: {port: http}, periodSeconds: 2}'));
-  const startup = get('/missing', 'failureThreshold: 99');
-  world.apply(pod('slow', `startupProbe: ${startup}, livenessProbe: ${get('/')}`));
-  world.advance(35_000);
-
-  const containerOf = async (name: string) =>
-    (await world.dataOf<ProbesData>('probes', `Pod/${name}`))?.pods[0]?.containers[0];
-
-  test.each([
-    ['good', ['readiness passing success']],
-    ['unready', ['readiness failed failure']],
-    ['patient', ['liveness failing failure']],
-    ['no-port', ['liveness waiting error']],
-    ['slow', ['startup failing failure', 'liveness blocked none']],
-  ])('shows the state and the last attempt of the probes of %s', async (name, expected) => {
-    const tracks = (await containerOf(name))?.probes.map(
-      ({ type, state, attempts }) => `${type} ${state} ${attempts.at(-1)?.result ?? 'none'}`,
-    );
-    expect(tracks).toEqual(expected);
-  });
-
-  test('a Pod without probes has no such diagram', async () => {
-    expect(await containerOf('plain')).toBeUndefined();
-  });
-
-  test('a restart is marked, and starts the count again', async () => {
-    const container = await containerOf('restarted');
-    const [track] = container?.probes ?? [];
-    expect(container?.starts.some(({ isRestart }) => isRestart)).toBe(true);
-    expect(track?.attempts.length).toBeGreaterThan(3);
-    expect(track?.failures).toBeLessThanOrEqual(3);
-  });
-
-  test('counts failures until the next success, and shows the message', async () => {
-    const before = (await containerOf('unready'))?.probes[0];
-    world.advance(4_000);
-    expect((await containerOf('unready'))?.probes[0]).toMatchObject({
-      failures: (before?.failures ?? 0) + 2,
-      message: 'HTTP probe failed with statuscode: 404',
-    });
-    world.run('kubectl exec unready -- touch /usr/share/nginx/html/missing');
-    world.advance(3_000);
-    const after = (await containerOf('unready'))?.probes[0];
-    expect(after).toMatchObject({ state: 'passing', failures: 0, message: '' });
-  });
-});
 
 describe('config', () => {
   const world = new DiagramHarness();
@@ -201,47 +135,6 @@ describe('volume', () => {
     nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [worker-1]}]}]}}}}`);
     world.advance(2_000);
     expect(await chainOf('PersistentVolume/tied')).toBe('claim Available worker-1[a:hi]');
-  });
-});
-
-describe.each(['three-nodes', 'three-nodes@1.37'])('autoscaler in %s', (name) => {
-  const world = new DiagramHarness(name);
-  world.run(
-    'kubectl create deployment web --image=polinux/stress -- stress --cpu 1',
-    'kubectl set resources deployment web --requests=cpu=100m --limits=cpu=200m',
-    'kubectl autoscale deployment web --cpu-percent=50 --max=3',
-  );
-  world.advance(20_000);
-
-  const dataOf = (target = 'HorizontalPodAutoscaler/web') =>
-    world.dataOf<AutoscalerData>('autoscaler', target);
-
-  test('without metrics, the load is unknown and the reason is given', async () => {
-    const data = await dataOf();
-    expect(data).toMatchObject({
-      limit: 'inactive',
-      metrics: [{ target: 50, samples: [{ value: undefined }] }],
-    });
-    expect(data?.message).toContain('unable to fetch metrics');
-  });
-
-  test('shows the load, and the replicas that it caused', async () => {
-    world.run(
-      'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
-    );
-    world.advance(100_000);
-    const data = await dataOf();
-    const load = data?.metrics[0]?.samples.find(({ value = 0 }) => value > 50);
-    expect(load?.value).toBeLessThan(210);
-    expect(data?.replicas.map(({ value }) => value)).toEqual([1, 3]);
-    expect(data?.replicas[1]?.at).toBeCloseTo(load?.at ?? 0, -3);
-    expect(data?.readyReplicas.at(-1)?.value).toBe(3);
-    expect(data?.limit).toBe('at-maximum');
-  });
-
-  test('the scaled Deployment has the same diagram, and another one has none', async () => {
-    expect(await dataOf('Deployment/web')).toEqual(await dataOf());
-    expect(await dataOf('Deployment/coredns')).toBeUndefined();
   });
 });
 

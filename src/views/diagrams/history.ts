@@ -10,11 +10,9 @@ import type { ClusterState } from '../../trace/cluster-state.ts';
 
 /** A list is cut to this length when it reaches twice as many entries. */
 const keptEntries = 120;
-/** The kinds whose versions are kept. */
-const keptKinds = /^(ConfigMap|HorizontalPodAutoscaler|Deployment|ReplicaSet|StatefulSet)$/;
 
 export class DiagramHistory {
-  /** The entries about each existing object, by uid, oldest first. */
+  /** The writes of each existing ConfigMap, by uid, oldest first. */
   readonly byObject = new Map<string, TraceEntry[]>();
   /** The reports on users' API requests, oldest first, each with the roles and bindings of its time. */
   readonly apiReports: (TraceEntry & { readonly rbac: ClusterState })[] = [];
@@ -24,8 +22,7 @@ export class DiagramHistory {
   private readonly rbac = new Map<ClusterState, ClusterState>();
 
   take(entry: TraceEntry, cluster: ClusterState): void {
-    const { type, uid, object, verb } = entry.record;
-    if (type === 'probe' || type === 'container') this.add(uid as string, entry);
+    const { type, object, verb } = entry.record;
     if (type === 'api-report') {
       const rbac = this.rbac.get(cluster) ?? cluster.copyOf(/Role/);
       this.rbac.set(cluster, rbac);
@@ -40,15 +37,15 @@ export class DiagramHistory {
     }
     if (type !== 'write') return;
     const { kind, metadata } = object as ApiObject;
-    const isKept = keptKinds.test(kind);
     if (kind.includes('Role')) this.rbac.clear();
+    if (kind !== 'ConfigMap') return;
     if (verb === 'delete') this.byObject.delete(metadata.uid);
-    else if (verb === 'create' && (isKept || kind === 'Pod')) this.byObject.set(metadata.uid, []);
-    if (isKept) this.add(metadata.uid, entry);
+    else this.add(metadata.uid, entry);
   }
 
   private add(uid: string, entry: TraceEntry): void {
     const entries = this.byObject.get(uid) ?? [];
+    this.byObject.set(uid, entries);
     if (entries.push(entry) === 2 * keptEntries) entries.splice(0, keptEntries);
   }
 }

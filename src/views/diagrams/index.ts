@@ -1,11 +1,9 @@
 import type { DiagramKind } from '../../lesson/lesson.ts';
 import { apiRequest } from './api-request.ts';
-import { autoscaler } from './autoscaler.ts';
 import type { DiagramBuilder } from './builder.ts';
 import { config } from './config.ts';
 import { imageLayers } from './image-layers.ts';
 import { machine } from './machine.ts';
-import { probes } from './probes.ts';
 import { requestPath } from './request-path.ts';
 import { scheduling } from './scheduling.ts';
 import { statechart } from './statechart.ts';
@@ -13,9 +11,7 @@ import { volume } from './volume.ts';
 
 /** The builders. A selection shows the first diagram that applies to it. */
 export const builders: Readonly<Record<DiagramKind, DiagramBuilder<unknown>>> = {
-  autoscaler,
   machine,
-  probes,
   volume,
   config,
   'image-layers': imageLayers,

@@ -58,5 +58,5 @@ test('a Pod that the scheduler did not place has no such diagram', async () => {
 
 test('selecting an unschedulable Pod shows this diagram first', async () => {
   const view = await queryDiagram(world.engine, { selected: world.keyOf('Pod/huge') });
-  expect(view).toMatchObject({ kind: 'scheduling', kinds: ['probes', 'scheduling'] });
+  expect(view).toMatchObject({ kind: 'scheduling', kinds: ['scheduling'] });
 });

@@ -3,12 +3,10 @@ import type { DiagramKind } from '../../lesson/lesson.ts';
 import type { ChartChoice } from './statechart-data.ts';
 
 export type * from './api-request-data.ts';
-export type * from './autoscaler-data.ts';
 export type * from './config-data.ts';
 export type * from './image-layers-data.ts';
 export type * from './machine-data.ts';
 export type * from './pod-summary-data.ts';
-export type * from './probes-data.ts';
 export type * from './request-path-data.ts';
 export type * from './scheduling-data.ts';
 export type * from './statechart-data.ts';

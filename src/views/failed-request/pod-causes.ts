@@ -89,17 +89,13 @@ interface ContainerEnd {
 /** Returns an empty result while the container runs. */
 function lastEndOf(pod: Pod, container: Container, { observer }: Examination): ContainerEnd {
   let end: ContainerEnd = {};
-  let failures = 0;
-  for (const { at, record } of observer.history.byObject.get(pod.metadata.uid) ?? []) {
-    if (record['name'] !== container.name) continue;
-    if (record['probe'] === 'liveness') failures = record['isSuccess'] ? 0 : failures + 1;
+  for (const { at, record } of observer.tracks.objects.get(pod.metadata.uid)?.records ?? []) {
+    if (record.type === 'listening' || record.name !== container.name) continue;
+    if (record.type === 'container-stop') end.hasFailedLiveness = record.cause === 'liveness';
     if (record.type !== 'container') continue;
-    const run = record as unknown as ContainerRecord;
-    if (run.state === 'running') [end, failures] = [{}, 0];
-    if (run.state === 'exited') end.exit = { ...run, at };
-    if (run.state !== 'stopping') continue;
-    end.killAt = run.dueAt ?? Infinity;
-    end.hasFailedLiveness = failures >= (container.livenessProbe?.failureThreshold ?? Infinity);
+    if (record.state === 'running') end = {};
+    if (record.state === 'exited') end.exit = { ...record, at };
+    if (record.state === 'stopping') end.killAt = record.dueAt ?? Infinity;
   }
   return end;
 }

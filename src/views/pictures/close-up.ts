@@ -43,6 +43,7 @@ export async function closeUpOf(
   const contextFor = (name: FormName): FormContext => {
     const {
       defaultFields,
+      closeUpFields = defaultFields,
       paths: [path],
     } = formKeys[name];
     return {
@@ -56,7 +57,7 @@ export async function closeUpOf(
       ),
       hidesCauses,
       outlines: [],
-      fields: new Set(defaultFields),
+      fields: new Set(closeUpFields),
       path,
     };
   };

@@ -74,7 +74,18 @@ export function parseFigure(fragment: string): Figure | LinkProblem {
   if (!isView(view) || !isPace(pace) || !isListOf(expanded, isText) || !isListOf(buttons, isButton))
     return 'damaged';
   if (buttons.length > MAX_BUTTONS) return 'tooManyButtons';
-  return { session, view, expanded, pace, buttons };
+  return { session, view: withPresentKind(view), expanded, pace, buttons };
+}
+
+/** The forms that draw what these diagrams of earlier releases did. */
+const formOfDiagram: ReadonlyMap<string, string> = new Map([
+  ['probes', 'lanes'],
+  ['autoscaler', 'lanes'],
+]);
+
+function withPresentKind(view: Figure['view']): Figure['view'] {
+  if (typeof view === 'string' || !formOfDiagram.has(view.kind)) return view;
+  return { kind: 'close-up', subject: view.subject, option: formOfDiagram.get(view.kind) };
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string';

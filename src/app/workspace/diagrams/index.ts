@@ -1,8 +1,6 @@
 import type { DiagramKind } from '../../../worker/protocol.ts';
 import ApiRequest from './ApiRequest.svelte';
 import { apiRequestMessages, describeApiRequest } from './api-request-messages.ts';
-import Autoscaler from './Autoscaler.svelte';
-import { autoscalerMessages, describeAutoscaler } from './autoscaler-messages.ts';
 import Config from './Config.svelte';
 import { configMessages, describeConfig } from './config-messages.ts';
 import { type DiagramDefinition, defineDiagram } from './definition.ts';
@@ -10,8 +8,6 @@ import ImageLayers from './ImageLayers.svelte';
 import { imageLayersMessages, describeImageLayers } from './image-layers-messages.ts';
 import Machine from './Machine.svelte';
 import { machineMessages, describeMachine } from './machine-messages.ts';
-import Probes from './Probes.svelte';
-import { probesMessages, describeProbes } from './probes-messages.ts';
 import RequestPath from './RequestPath.svelte';
 import { requestPathMessages, describeRequestPath } from './request-path-messages.ts';
 import Scheduling from './Scheduling.svelte';
@@ -22,13 +18,11 @@ import Volume from './Volume.svelte';
 import { volumeMessages, describeVolume } from './volume-messages.ts';
 
 export const diagrams: Readonly<Record<DiagramKind, DiagramDefinition>> = {
-  autoscaler: defineDiagram(Autoscaler, autoscalerMessages, { describe: describeAutoscaler }),
   config: defineDiagram(Config, configMessages, { describe: describeConfig }),
   'image-layers': defineDiagram(ImageLayers, imageLayersMessages, {
     describe: describeImageLayers,
   }),
   machine: defineDiagram(Machine, machineMessages, { describe: describeMachine }),
-  probes: defineDiagram(Probes, probesMessages, { describe: describeProbes }),
   volume: defineDiagram(Volume, volumeMessages, { describe: describeVolume }),
   'request-path': defineDiagram(RequestPath, requestPathMessages, {
     describe: describeRequestPath,

@@ -32,7 +32,7 @@ export function checkSubjects(
   for (const pictures of played) {
     const {
       step: { id },
-      subject: { isDerived, isKept },
+      subject: { isDerived, isPreset, isKept },
     } = pictures;
     if (isKept) continue;
     const causes = {
@@ -43,7 +43,7 @@ export function checkSubjects(
     const origin = isDerived ? ', whose subject comes from its goals' : '';
     for (const [topic, list] of Object.entries(causes))
       for (const cause of list)
-        findings[isDerived ? 'reportBreach' : 'report'](
+        findings[isDerived || isPreset ? 'reportBreach' : 'report'](
           'G19',
           subjectPlace(source.places, id),
           `step "${id}"${origin}: ${cause}`,

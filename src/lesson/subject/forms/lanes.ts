@@ -13,11 +13,13 @@ export const lanes: FormKeys = {
     'rules',
     'replicas',
     'ready',
+    'autoscaler',
     'heartbeats',
     'etcd',
     ...gapKinds,
   ],
   defaultFields,
+  closeUpFields: [...defaultFields, 'probes', 'containers', 'endpoints', 'autoscaler'],
   paths: ['recent', 'history'],
   moments: laneMoments,
 };

@@ -4,6 +4,7 @@ import { matchesTarget } from '../../../../lesson/progress/targets.ts';
 import { column, text } from '../../../../lib/picture/items.ts';
 import type { Run } from '../../../../lib/picture/lanes.ts';
 import { say } from '../../../../lib/picture/words/tracks.ts';
+import type { Action } from '../../../../trace/lanes/actions.ts';
 import { type BuiltRun, buildRun, type RunRequest } from '../../../../trace/lanes/build-run.ts';
 import { labelsOf } from '../../../../trace/lanes/run-labels.ts';
 import type { Drawing, Form, FormContext } from '../../form.ts';
@@ -19,6 +20,26 @@ function objectsOf({ objects, targets = [], observer }: FormContext): ApiObject[
   return [...objects, ...removed];
 }
 
+/** `exec: rm index.html`, `delete pod load` */
+function shortCommand(line: string): string {
+  const [first = ''] = line.split('\n');
+  const short = first.replace(/^(kubectl|k) /, '').replace(/^exec .*? -- /, 'exec: ');
+  const words = short.replaceAll(/\S*\/\S*\/(?=\S)/g, '…/').replace(/ --\w.*/, '');
+  return words.length > 32 ? `${words.slice(0, 31)}…` : words;
+}
+
+/** A command is drawn at the time of its first effect. */
+const commandsOf = ({ observer, changes }: FormContext): Action[] => [
+  ...observer.actions.commands.all.flatMap(({ text: line, at, changedAt: { system } }) =>
+    system !== undefined && at >= changes.start ? { at: system, label: shortCommand(line) } : [],
+  ),
+  ...observer.actions
+    .since(changes.start)
+    .flatMap(({ type, at, text: fault }) =>
+      type === 'fault' ? { at, label: shortCommand(fault) } : [],
+    ),
+];
+
 function requestOf(context: FormContext): RunRequest {
   const { world, observer, machines, fields, path, changes, numbers, hidesCauses } = context;
   const historyStart = Math.max(world.definition.openAt, world.now - maxHistoryMs);
@@ -30,6 +51,8 @@ function requestOf(context: FormContext): RunRequest {
     from: path === undefined ? changes.start : Math.min(changes.start, historyStart),
     to: world.now,
     startsAtLastAction: path === 'recent' || context.earlier !== undefined,
+    commands: commandsOf(context),
+    actionsFrom: hidesCauses ? changes.start : 0,
     isSeekable: true,
     hidesCauses,
     moments: numbers,

@@ -104,15 +104,16 @@ export class Details {
   /** Each probe with its last result. */
   private probes(): Item[] {
     const { name, spec } = this.container;
-    const entries = this.context.observer.history.byObject.get(this.facts.view.uid) ?? [];
+    const entries = this.context.observer.tracks.objects.get(this.facts.view.uid)?.probes ?? [];
     return (['startup', 'readiness', 'liveness'] as const).flatMap((type) => {
       if (spec[`${type}Probe`] === undefined) return [];
       const last = entries.findLast(
-        ({ record }) => record['name'] === name && record['probe'] === type,
+        ({ record }) => record.name === name && record.probe === type,
       )?.record;
-      const result = last?.['isSuccess']
-        ? text('value', say('passes'), { tone: 'ready' })
-        : text('value', say(last ? 'fails' : 'notProbed'), { tone: last ? 'failed' : 'quiet' });
+      const result =
+        last && !last.failure
+          ? text('value', say('passes'), { tone: 'ready' })
+          : text('value', say(last ? 'fails' : 'notProbed'), { tone: last ? 'failed' : 'quiet' });
       return [text('caption', `${type}Probe`), result];
     });
   }

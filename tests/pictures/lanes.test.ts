@@ -1,0 +1,215 @@
+/** The tests share one world, and each continues where the last one ended. */
+import { expect, test } from 'vitest';
+import { messages } from '../../src/app/locales/en/picture-words.ts';
+import type { Lease, Pod } from '../../src/api/types.gen.ts';
+import { itemsIn } from '../../src/lib/picture/items.ts';
+import type { Run } from '../../src/lib/picture/lanes.ts';
+import { type Phrase, translatePhrase } from '../../src/lib/picture/phrase.ts';
+import type { Picture } from '../../src/lib/picture/picture.ts';
+import { DiagramHarness } from '../../src/views/diagrams/testing.ts';
+import { drawForm } from '../../src/views/pictures/draw-form.ts';
+import type { FormContext } from '../../src/views/pictures/form.ts';
+import { queryPicture } from '../../src/views/pictures/query.ts';
+import { contextOf } from './print-form.ts';
+
+const cluster = new DiagramHarness('three-nodes@1.37');
+const say = (phrase: Phrase | undefined): string => translatePhrase(phrase ?? '', messages);
+
+const runsOf = ({ arrangements }: Picture): readonly Run[] =>
+  arrangements
+    .slice(0, 1)
+    .flatMap(({ root }) => itemsIn(root))
+    .flatMap((item) => (item.type === 'lanes' ? item.runs : []));
+
+function print({ label, lanes, gaps, arrows }: Run): string {
+  const nameOf = (id: string): string => say(lanes.find((lane) => lane.id === id)?.name);
+  const lines = lanes.map(({ caption, name, bars, signs, values = [] }) => {
+    const labels = [...bars.map((bar) => ({ ...bar, at: bar.from })), ...signs, ...values]
+      .sort((a, b) => a.at - b.at)
+      .flatMap((part) => say(part.label) || []);
+    return `${say(caption)} ${say(name)}: ${labels.join(' | ')}`.trim();
+  });
+  return [
+    ...(label ? [say(label)] : []),
+    ...lines,
+    ...gaps.map((gap) => `${Math.round((gap.to - gap.from) / 1000)} s ${say(gap.label)}`),
+    ...new Set(arrows.map(({ from, to }) => `${nameOf(from.lane)} → ${nameOf(to.lane)}`)),
+  ].join('\n');
+}
+
+async function lanesOf(
+  of: readonly string[],
+  since: number,
+  fields?: readonly string[],
+  more: Partial<FormContext> = {},
+): Promise<string> {
+  const context = { ...contextOf(cluster, 'lanes', { of, since, fields }), ...more };
+  return runsOf(await drawForm('lanes', context))
+    .map(print)
+    .join('\n\n');
+}
+
+/** Runs commands, and returns when they began. */
+function run(...lines: string[]): number {
+  const since = cluster.engine.now;
+  cluster.run(...lines);
+  return since;
+}
+
+function apply(manifest: string, seconds: number): number {
+  const since = cluster.engine.now;
+  cluster.apply(manifest);
+  cluster.advance(seconds * 1000);
+  return since;
+}
+
+const pod = (name: string, container: string, spec = ''): string =>
+  `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {${spec} containers: [{name: app, ${container}}]}}`;
+const shell = (script: string): string => `image: busybox, command: [sh, -c, "${script}"]`;
+const shop = (tag: string, more = ''): string =>
+  `{apiVersion: apps/v1, kind: Deployment, metadata: {name: shop}, spec: {selector: {matchLabels: {app: shop}},
+    template: {metadata: {labels: {app: shop}}, spec: {containers: [{name: shop, image: "kubarium/shop:${tag}",
+    env: [{name: START_SECONDS, value: "5"}, {name: WAIT_MS, value: "1000"}, {name: GRACEFUL, value: "false"}], ${more}}]}}}}`;
+
+test('a rollout loses requests without a readiness probe, and is compared with one that has it', async () => {
+  apply(shop('1.0'), 15);
+  run('kubectl expose deployment shop --port=80 --target-port=8080');
+  const to = { kind: 'Service', namespace: 'default', name: 'shop' } as const;
+  cluster.give({ type: 'visitors', to, rate: 5 });
+  cluster.advance(3_000);
+  const from = apply(shop('1.1'), 12);
+  const fields = ['commands', 'pods', 'endpoints', 'rules', 'requests', 'gaps'];
+  expect(await lanesOf(['Deployment/shop'], from, fields)).toMatchInlineSnapshot();
+  expect(await lanesOf(['Deployment/shop'], from, fields, { hidesCauses: true })).not.toMatch(
+    /readinessProbe|port closed|→/,
+  );
+  const since = apply(
+    shop('1.2', 'readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 2}'),
+    12,
+  );
+  cluster.give({ type: 'visitors', to, rate: 0 });
+  const earlier = { from, to: since };
+  expect(await lanesOf(['Deployment/shop'], since, undefined, { earlier })).toMatchInlineSnapshot();
+});
+
+test('the close-up shows the last change of an object, and a figure the step before it too', async () => {
+  const view = await queryPicture(cluster.engine, {
+    of: cluster.keyOf('Deployment/shop'),
+    form: 'lanes',
+  });
+  const [closeUp] = view ? runsOf(view.picture) : [];
+  expect(closeUp && print(closeUp)).toMatch(
+    /shop:1.2, \+ readinessProbe[^]*TCP :8080 readinessProbe/,
+  );
+  const since = closeUp?.from ?? 0;
+  const earlier = { from: since - 14_000, to: since };
+  const subject = { form: 'lanes', of: ['deploy/shop'], fields: ['pods'], since, earlier } as const;
+  const figure = await queryPicture(cluster.engine, { subject });
+  expect(figure && runsOf(figure.picture).map(({ label }) => say(label))).toEqual([
+    'without readinessProbe',
+    'with readinessProbe',
+  ]);
+});
+
+test('only a container that outlives its grace period gets SIGKILL', async () => {
+  const grace = 'terminationGracePeriodSeconds: 6,';
+  const hook = 'lifecycle: {preStop: {sleep: {seconds: 2}}}';
+  apply(pod('deaf', `${shell('sleep 999')}, ${hook}`, grace), 0);
+  apply(pod('own', shell('trap \\"exit 137\\" TERM; sleep 999 & wait'), grace), 8);
+  const since = run('kubectl delete pod deaf own');
+  expect(await lanesOf(['Pod/deaf', 'Pod/own'], since)).toMatchInlineSnapshot();
+  const context = contextOf(cluster, 'lanes', { of: ['Pod/deaf'], since });
+  const { moments } = await drawForm('lanes', context, ['deleted', 'signalled', 'killed']);
+  expect(moments.map(({ at }) => Math.round((at - (moments[0]?.at ?? 0)) / 1000))).toEqual([
+    0, 2, 6,
+  ]);
+});
+
+test('a liveness probe restarts a container after its period times its threshold', async () => {
+  const probe = 'livenessProbe: {httpGet: {path: /index.html, port: 80}, periodSeconds: 2}';
+  apply(pod('live', `image: nginx, ${probe}`), 15);
+  const since = run('kubectl exec live -- rm /usr/share/nginx/html/index.html', 'sleep 12');
+  const fields = ['commands', 'pods', 'probes', 'gaps'];
+  expect(await lanesOf(['Pod/live'], since, fields)).toMatchInlineSnapshot();
+});
+
+test('back-offs grow, for a container and for a Job', async () => {
+  const since = apply(pod('crash', shell('sleep 1; exit 3')), 0);
+  apply(
+    `{apiVersion: batch/v1, kind: Job, metadata: {name: once}, spec: {backoffLimit: 2, ttlSecondsAfterFinished: 10,
+      template: {spec: {restartPolicy: Never, containers: [{name: app, ${shell('exit 1')}}]}}}}`,
+    70,
+  );
+  expect(await lanesOf(['Pod/crash'], since)).toMatchInlineSnapshot();
+  expect(await lanesOf(['Job/once'], since)).toMatchInlineSnapshot();
+  run('kubectl delete pod crash live');
+});
+
+test('a StatefulSet waits for each ordinal', async () => {
+  const since = apply(
+    `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {replicas: 2, minReadySeconds: 4, selector: {matchLabels: {app: db}},
+      template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: nginx}]}}}}`,
+    25,
+  );
+  expect(await lanesOf(['StatefulSet/db'], since)).toMatchInlineSnapshot();
+  run('kubectl delete statefulset db');
+});
+
+test('an autoscaler follows the load, and waits before it scales down', async () => {
+  const since = run(
+    'kubectl create deployment busy --image=polinux/stress -- sh -c "stress --cpu 1 --timeout 100; sleep 9999"',
+    'kubectl set resources deployment busy --requests=cpu=100m --limits=cpu=200m',
+    'kubectl autoscale deployment busy --cpu-percent=50 --max=2',
+    `kubectl patch hpa busy -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":45}}}}'`,
+    'sleep 20',
+    'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
+    'sleep 280',
+  );
+  expect(await lanesOf(['HorizontalPodAutoscaler/busy'], since, ['gaps'])).toMatchInlineSnapshot();
+  run('kubectl delete hpa,deployment busy --wait=false');
+});
+
+test('a lost node is noticed after its grace period, and its Pod replaced after its toleration', async () => {
+  const toleration =
+    '{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 20}';
+  apply(
+    `{apiVersion: apps/v1, kind: Deployment, metadata: {name: far}, spec: {selector: {matchLabels: {app: far}},
+      template: {metadata: {labels: {app: far}}, spec: {tolerations: [${toleration}], containers: [{name: app, image: nginx}]}}}}`,
+    15,
+  );
+  const { now: since, observer } = cluster.engine;
+  const far = [...observer.cluster.of<Pod>('Pod').values()].find(({ metadata }) =>
+    metadata.name.startsWith('far'),
+  );
+  cluster.give({ type: 'fault', fault: { do: 'power-off', machine: far?.spec.nodeName ?? '' } });
+  cluster.advance(90_000);
+  expect(await lanesOf(['Deployment/far'], since)).toMatchInlineSnapshot();
+});
+
+test('the leaders of etcd and of the scheduler are replaced after their machines fail', async () => {
+  const ha = new DiagramHarness('ha');
+  const { now: since, observer } = ha.engine;
+  const lease = observer.cluster.find<Lease>('Lease', 'kube-scheduler', 'kube-system');
+  const [holder = ''] = lease?.spec?.holderIdentity?.split('_') ?? [];
+  const [leader = ''] =
+    [...observer.tracks.machines].find(([, records]) => {
+      const last = records.findLast(({ record }) => record.type === 'raft')?.record;
+      return last?.type === 'raft' && last.role === 'leader';
+    }) ?? [];
+  for (const machine of new Set([holder, leader])) {
+    ha.give({ type: 'fault', fault: { do: 'power-off', machine } });
+    ha.advance(30_000);
+    ha.give({ type: 'fault', fault: { do: 'power-on', machine } });
+    ha.advance(40_000);
+  }
+  const context = contextOf(ha, 'lanes', {
+    of: ['Lease/kube-scheduler'],
+    since,
+    fields: ['etcd', 'gaps'],
+  });
+  expect(
+    runsOf(await drawForm('lanes', context))
+      .map(print)
+      .join(),
+  ).toMatchInlineSnapshot();
+});
