@@ -79,7 +79,19 @@ test('a rollout loses requests without a readiness probe, and is compared with o
   cluster.advance(3_000);
   const from = apply(shop('1.1'), 12);
   const fields = ['commands', 'pods', 'endpoints', 'rules', 'requests', 'gaps'];
-  expect(await lanesOf(['Deployment/shop'], from, fields)).toMatchInlineSnapshot();
+  expect(await lanesOf(['Deployment/shop'], from, fields)).toMatchInlineSnapshot(`
+    "commands: shop:1.1
+    old Pod shop-…hhn4v: ready | SIGTERM: exits at once
+    new Pod shop-…t7kr5: starting | ready, port closed | ready
+    ready endpoints shop: …hhn4v | …t7kr5
+    kube-proxy's rules all nodes: …hhn4v | …t7kr5
+    requests visitors: 30 failed: port closed
+    5 s no readinessProbe: ready before it listens
+    shop-…t7kr5 → shop-…hhn4v
+    shop-…hhn4v → shop
+    shop → all nodes
+    shop-…hhn4v → visitors"
+  `);
   expect(await lanesOf(['Deployment/shop'], from, fields, { hidesCauses: true })).not.toMatch(
     /readinessProbe|port closed|→/,
   );
@@ -89,7 +101,25 @@ test('a rollout loses requests without a readiness probe, and is compared with o
   );
   cluster.give({ type: 'visitors', to, rate: 0 });
   const earlier = { from, to: since };
-  expect(await lanesOf(['Deployment/shop'], since, undefined, { earlier })).toMatchInlineSnapshot();
+  expect(await lanesOf(['Deployment/shop'], since, undefined, { earlier })).toMatchInlineSnapshot(`
+    "without readinessProbe
+    commands: shop:1.1
+    old Pod shop-…hhn4v: ready | SIGTERM: exits at once
+    new Pod shop-…t7kr5: starting | ready, port closed | ready
+    requests visitors: 30 failed: port closed
+    5 s no readinessProbe: ready before it listens
+    shop-…t7kr5 → shop-…hhn4v
+    shop-…hhn4v → visitors
+
+    with readinessProbe
+    commands: shop:1.2, + readinessProbe
+    old Pod shop-…t7kr5: ready | SIGTERM: exits at once
+    new Pod shop-…qvmm5: starting | not ready | ready
+    requests visitors: 5 failed: cut off by the exit
+    6 s until the readinessProbe passes
+    shop-…qvmm5 → shop-…t7kr5
+    shop-…t7kr5 → visitors"
+  `);
 });
 
 test('the close-up shows the last change of an object, and a figure the step before it too', async () => {
@@ -117,7 +147,13 @@ test('only a container that outlives its grace period gets SIGKILL', async () =>
   apply(pod('deaf', `${shell('sleep 999')}, ${hook}`, grace), 0);
   apply(pod('own', shell('trap \\"exit 137\\" TERM; sleep 999 & wait'), grace), 8);
   const since = run('kubectl delete pod deaf own');
-  expect(await lanesOf(['Pod/deaf', 'Pod/own'], since)).toMatchInlineSnapshot();
+  expect(await lanesOf(['Pod/deaf', 'Pod/own'], since)).toMatchInlineSnapshot(`
+    "commands: delete 2 Pods
+    Pod deaf: ready | preStop | deleted | still running | SIGTERM | SIGKILL
+    Pod own: ready | SIGTERM: exits at once
+    6 s terminationGracePeriodSeconds: 6
+    2 s preStop delays SIGTERM"
+  `);
   const context = contextOf(cluster, 'lanes', { of: ['Pod/deaf'], since });
   const { moments } = await drawForm('lanes', context, ['deleted', 'signalled', 'killed']);
   expect(moments.map(({ at }) => Math.round((at - (moments[0]?.at ?? 0)) / 1000))).toEqual([
@@ -130,7 +166,13 @@ test('a liveness probe restarts a container after its period times its threshold
   apply(pod('live', `image: nginx, ${probe}`), 15);
   const since = run('kubectl exec live -- rm /usr/share/nginx/html/index.html', 'sleep 12');
   const fields = ['commands', 'pods', 'probes', 'gaps'];
-  expect(await lanesOf(['Pod/live'], since, fields)).toMatchInlineSnapshot();
+  expect(await lanesOf(['Pod/live'], since, fields)).toMatchInlineSnapshot(`
+    "commands: exec: rm …/index.html
+    Pod live: ready | SIGQUIT: exits at once | ready | restart
+    GET :80/index.html livenessProbe: HTTP 404
+    6 s periodSeconds 2 × failureThreshold 3
+    livenessProbe → live"
+  `);
 });
 
 test('back-offs grow, for a container and for a Job', async () => {
@@ -140,8 +182,23 @@ test('back-offs grow, for a container and for a Job', async () => {
       template: {spec: {restartPolicy: Never, containers: [{name: app, ${shell('exit 1')}}]}}}}`,
     70,
   );
-  expect(await lanesOf(['Pod/crash'], since)).toMatchInlineSnapshot();
-  expect(await lanesOf(['Job/once'], since)).toMatchInlineSnapshot();
+  expect(await lanesOf(['Pod/crash'], since)).toMatchInlineSnapshot(`
+    "commands: create Pod crash
+    Pod crash: starting | ready | exit 3 | not ready | restart | ready | CrashLoopBackOff | exit 3 | not ready | restart | ready | CrashLoopBackOff | exit 3 | not ready | restart | ready | CrashLoopBackOff | exit 3
+    13 s back-off 10 s
+    28 s back-off 20 s
+    23 s back-off 40 s"
+  `);
+  expect(await lanesOf(['Job/once'], since)).toMatchInlineSnapshot(`
+    "commands: create Job once
+    Job once: running | Failed | gives up (backoffLimit: 2) | deleted
+    Pod once-gcvwp: starting | exit 1 | Failed | deleted
+    Pod once-6f4dg: starting | exit 1 | Failed | deleted
+    Pod once-gxkbc: starting | exit 1 | Failed | deleted
+    10 s back-off
+    20 s back-off
+    10 s ttlSecondsAfterFinished: 10"
+  `);
   run('kubectl delete pod crash live');
 });
 
@@ -151,7 +208,13 @@ test('a StatefulSet waits for each ordinal', async () => {
       template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: nginx}]}}}}`,
     25,
   );
-  expect(await lanesOf(['StatefulSet/db'], since)).toMatchInlineSnapshot();
+  expect(await lanesOf(['StatefulSet/db'], since)).toMatchInlineSnapshot(`
+    "commands: create StatefulSet db
+    Pod db-0: starting | ready
+    Pod db-1: starting | pulling the image | starting | ready
+    4 s minReadySeconds: 4
+    4 s pulling the image"
+  `);
   run('kubectl delete statefulset db');
 });
 
@@ -165,7 +228,14 @@ test('an autoscaler follows the load, and waits before it scales down', async ()
     'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
     'sleep 280',
   );
-  expect(await lanesOf(['HorizontalPodAutoscaler/busy'], since, ['gaps'])).toMatchInlineSnapshot();
+  expect(await lanesOf(['HorizontalPodAutoscaler/busy'], since, ['gaps'])).toMatchInlineSnapshot(`
+    "target 50% CPU use: 201% | 200% | 114% | 100% | 16% | 1%
+    autoscaler busy: no metrics | maxReplicas: 2 | waits to scale down | follows the load
+    replicas busy: 1 | 2 | 1
+    30 s keeps the peak of the last 45 s (stabilizationWindowSeconds)
+    CPU use → busy
+    busy → busy"
+  `);
   run('kubectl delete hpa,deployment busy --wait=false');
 });
 
@@ -183,7 +253,16 @@ test('a lost node is noticed after its grace period, and its Pod replaced after 
   );
   cluster.give({ type: 'fault', fault: { do: 'power-off', machine: far?.spec.nodeName ?? '' } });
   cluster.advance(90_000);
-  expect(await lanesOf(['Deployment/far'], since)).toMatchInlineSnapshot();
+  expect(await lanesOf(['Deployment/far'], since)).toMatchInlineSnapshot(`
+    "commands: power off worker-1
+    Node worker-1: Ready | off, still Ready | NotReady | NoExecute taint
+    Pod far-…48gk2: ready | still counts as ready | its node is off | Terminating | evicted
+    Pod far-…vvv6x: starting | ready
+    59 s no heartbeat (node-monitor-grace-period: 50s)
+    20 s tolerationSeconds: 20
+    worker-1 → far-…48gk2
+    far-…48gk2 → far-…vvv6x"
+  `);
 });
 
 test('the leaders of etcd and of the scheduler are replaced after their machines fail', async () => {
@@ -205,11 +284,19 @@ test('the leaders of etcd and of the scheduler are replaced after their machines
   const context = contextOf(ha, 'lanes', {
     of: ['Lease/kube-scheduler'],
     since,
-    fields: ['etcd', 'gaps'],
+    fields: ['etcd', 'lease', 'election'],
   });
   expect(
     runsOf(await drawForm('lanes', context))
       .map(print)
       .join(),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(`
+    "etcd control-plane-1: leader, term 2 | off | stopped | no leader | follower
+    etcd control-plane-2: follower
+    etcd control-plane-3: follower | leader, term 3
+    kube-scheduler control-plane-1: leader: renews the Lease | down, still holds the Lease | off | not the leader
+    kube-scheduler control-plane-3: not the leader | leader: renews the Lease
+    15 s not renewed (leaseDurationSeconds: 15)
+    1 s until a majority elects a new leader"
+  `);
 });

@@ -4,7 +4,7 @@ import type { Phrase } from '../../lib/picture/phrase.ts';
 import { say } from '../../lib/picture/words/tracks.ts';
 import { shortNameOf } from './pod-life.ts';
 import type { PodTrack } from './scope.ts';
-import type { Source } from './sketch.ts';
+import { reactionMs, type Source } from './sketch.ts';
 import { type SpecChange, specChanges } from './spec-changes.ts';
 import type { Track } from './tracks.ts';
 
@@ -13,6 +13,8 @@ export interface Action {
   readonly label: Phrase;
   /** The writes of one typed command share it. */
   readonly command?: number | undefined;
+  /** Set if it removed a Pod. */
+  readonly removal?: 'evict' | 'delete';
 }
 
 /** Commands that follow each other within this time are one action, as when they are pasted. */
@@ -32,9 +34,11 @@ function actionsOn(track: Track, hidesCauses: boolean): Action[] {
     if (command === undefined) return [];
     const before = versions[index - 1]?.facts;
     const action = (label: Phrase): Action[] => [{ at, label, command }];
-    if (before === undefined) return at === track.createdAt ? action(say('create', name)) : [];
+    if (before === undefined)
+      return at === track.createdAt ? action(say('create', `${object.kind} ${name}`)) : [];
+    const removal = facts['disruption'] ? 'evict' : 'delete';
     if (facts['isDeleted'] && !before['isDeleted'])
-      return action(say(facts['disruption'] ? 'evict' : 'delete', name));
+      return [{ at, label: say(removal, name), command, removal }];
     if (facts['isCordoned'] !== before['isCordoned'])
       return action(`${facts['isCordoned'] ? 'cordon' : 'uncordon'} ${name}`);
     if (facts['taints'] !== before['taints']) return action(`taint ${name}`);
@@ -72,6 +76,24 @@ export function actionsOf(source: Source): Action[] {
   ]
     .filter(({ at }) => at <= now)
     .sort((a, b) => a.at - b.at);
+}
+
+/** Makes one action of those that happen together. The first names it, unless they remove Pods. */
+export function joinActions(actions: readonly Action[]): Action[] {
+  const groups: Action[][] = [];
+  for (const action of actions) {
+    const group = groups.at(-1) ?? [];
+    const last = group.at(-1);
+    const belongs = last && action.at - last.at < reactionMs && action.command === last.command;
+    if (belongs && last.command !== undefined && last.removal === action.removal)
+      group.push(action);
+    else groups.push([action]);
+  }
+  return groups.flatMap(([first, ...others]) =>
+    first?.removal && others.length > 0
+      ? { ...first, label: say(`${first.removal}Pods`, others.length + 1) }
+      : (first ?? []),
+  );
 }
 
 /** Returns when the last action began. */

@@ -25,10 +25,14 @@ export function chooseGaps(found: readonly FoundGap[], fields: ReadonlySet<strin
     ({ from, to, isHarmful }) => isHarmful || to - from >= noticeableMs,
   );
   const isHarmful = (gaps: readonly FoundGap[]): number => Number(gaps[0]?.isHarmful ?? false);
-  return gapKinds
-    .map((kind) => bestOf(kind, noticeable))
-    .filter((gaps) => gaps.length > 0)
-    .sort((a, b) => isHarmful(b) - isHarmful(a))
-    .slice(0, maxKinds)
-    .flat();
+  return (
+    gapKinds
+      .map((kind) => bestOf(kind, noticeable))
+      .filter((gaps) => gaps.length > 0)
+      .sort((a, b) => isHarmful(b) - isHarmful(a))
+      // The failures themselves show how long they lasted.
+      .filter(([gap], index) => index === 0 || gap?.kind !== 'outage')
+      .slice(0, maxKinds)
+      .flat()
+  );
 }

@@ -1,4 +1,5 @@
 /** The lanes of Jobs and CronJobs. */
+import { backoffMs } from '../../k8s/controllers/job/pod-plan.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { Sign } from '../../lib/picture/lanes.ts';
 import { say } from '../../lib/picture/words/tracks.ts';
@@ -19,23 +20,41 @@ import {
   timesOf,
 } from './sketch.ts';
 
-function jobState({ state, reason, succeeded }: JobFacts, job: JobTrack, source: Source): State {
-  const { completions = 1, backoffLimit } = job.object.spec;
+function jobState({ state, succeeded }: JobFacts, job: JobTrack): State {
+  const { completions = 1 } = job.object.spec;
   if (state === 'Complete') return { tone: 'quiet', label: state, badge: 'finished' };
+  if (state === 'Failed') return { tone: 'failed', label: state, badge: 'finished' };
   if (state === 'Suspended') return { tone: 'waiting', label: state };
-  if (state !== 'Failed')
-    return {
-      tone: 'ready',
-      label: completions > 1 ? say('done', succeeded, completions) : say('running'),
-    };
-  const cause = reason === 'BackoffLimitExceeded' ? `backoffLimit: ${backoffLimit}` : reason;
-  const label = cause && !source.hidesCauses ? say('jobFailed', cause) : state;
-  return { tone: 'failed', label, badge: 'finished' };
+  const label = completions > 1 ? say('done', succeeded, completions) : say('running');
+  return { tone: 'ready', label };
 }
 
-/** The controller waits 10 s after the first failure, and twice as long after each further one. It counts in whole seconds. */
-const isBackOff = (ms: Ms): boolean =>
-  [10, 20, 40, 80, 160, 320, 600].some((seconds) => Math.abs(ms - seconds * 1000) < 2_500);
+/** The controller counts from times in whole seconds, and handles a Pod's change a second late. */
+const toleranceMs = 2_500;
+
+/** Returns what each Pod of a Job waited for: the back-off after a failure, or the end of another Pod. */
+function waitsOf(job: JobTrack, own: readonly PodLife[]): FoundGap[] {
+  const { parallelism = 1, completions = 1 } = job.object.spec;
+  const ends = own
+    .flatMap(({ track, runs }) => {
+      const phase = track.object.status?.phase;
+      const at = runs.at(-1)?.exit?.at;
+      return at !== undefined && phase !== 'Running' ? { at, hasFailed: phase === 'Failed' } : [];
+    })
+    .sort((a, b) => a.at - b.at);
+  return own.flatMap(({ track }): FoundGap[] => {
+    const [lane, to] = [laneIdOf(track), track.createdAt];
+    const earlier = ends.filter(({ at }) => at <= to);
+    const from: Ms | undefined = earlier.at(-1)?.at;
+    if (from === undefined) return [];
+    const failures = earlier.length - 1 - earlier.findLastIndex(({ hasFailed }) => !hasFailed);
+    if (failures > 0 && Math.abs(to - from - backoffMs(failures, 0, 0)) < toleranceMs)
+      return [{ kind: 'back-off', lane, from, to, label: say('backOff') }];
+    if (failures > 0 || completions <= parallelism || to - from > 2 * toleranceMs) return [];
+    const label = say('waitsForPlace', parallelism);
+    return [{ kind: 'order', lane, from: job.createdAt, to, label }];
+  });
+}
 
 export function jobSketch(job: JobTrack, lives: readonly PodLife[], source: Source): Sketch {
   const { now } = source;
@@ -44,7 +63,7 @@ export function jobSketch(job: JobTrack, lives: readonly PodLife[], source: Sour
   const versions = job.versions.filter(({ at }) => at <= now);
   const bars = barsOf(timesOf(versions), endOf(job, now), (at) => {
     const facts = lastAt(versions, at)?.facts;
-    return facts && jobState(facts, job, source);
+    return facts && jobState(facts, job);
   });
   const end = job.end && job.end.at <= now ? job.end : undefined;
   const isReplaced = end?.because?.[0] === '{} replaces it';
@@ -52,6 +71,16 @@ export function jobSketch(job: JobTrack, lives: readonly PodLife[], source: Sour
   const signs: Sign[] = end ? [{ at: end.at, shape: 'event', label, badge: 'deleted' }] : [];
   const gaps: FoundGap[] = [];
   const finish = versions.find(({ facts }) => facts.state && facts.state !== 'Suspended');
+  if (finish?.facts.state === 'Failed' && !source.hidesCauses) {
+    const { reason = '' } = finish.facts;
+    const cause = reason === 'BackoffLimitExceeded' ? `backoffLimit: ${spec.backoffLimit}` : reason;
+    signs.unshift({
+      at: finish.at,
+      shape: 'event',
+      tone: 'failed',
+      label: say('jobFailed', cause),
+    });
+  }
   if (finish?.facts.reason === 'DeadlineExceeded') {
     const label = `activeDeadlineSeconds: ${spec.activeDeadlineSeconds}`;
     const to = Math.min(finish.at, job.createdAt + (spec.activeDeadlineSeconds ?? 0) * 1000);
@@ -63,16 +92,7 @@ export function jobSketch(job: JobTrack, lives: readonly PodLife[], source: Sour
     gaps.push({ kind: 'ttl', lane: lane.id, from: finish.at, to: end.at, label });
   }
   const own = lives.filter(({ track }) => ownerUidOf(track) === metadata.uid);
-  for (const { track } of own) {
-    const exits = own.flatMap(({ runs }) =>
-      runs.flatMap(({ exit }) => (exit?.code ? exit.at : [])),
-    );
-    const from = Math.max(...exits.filter((at) => at <= track.createdAt));
-    if (!isBackOff(track.createdAt - from)) continue;
-    const label = say('backOff');
-    gaps.push({ kind: 'back-off', lane: laneIdOf(track), from, to: track.createdAt, label });
-  }
-  return { lanes: [{ ...lane, bars, signs }], gaps };
+  return { lanes: [{ ...lane, bars, signs }], gaps: [...gaps, ...waitsOf(job, own)] };
 }
 
 export function cronJobSketch(cronJob: Scope['cronJobs'][number], source: Source): Sketch {

@@ -83,10 +83,15 @@ export function podGaps(
   const pod = laneIdOf(track);
   const ofRuns = runs.flatMap((run, index) => {
     const waits = stopWaits(run, life, now);
-    if (run.exit && run.hasBackOff) {
+    if (run.exit && run.backOffMs) {
       const next = runs.slice(index + 1).find(({ spec }) => spec === run.spec);
       const to = next?.startedAt ?? life.deletion?.at ?? now;
-      waits.push({ kind: 'back-off', from: run.exit.at, to, label: say('backOff') });
+      waits.push({
+        kind: 'back-off',
+        from: run.exit.at,
+        to,
+        label: say('backOffOf', run.backOffMs / 1000),
+      });
     }
     const lane = hasParts ? containerLaneId(life, run.spec.name) : pod;
     return waits.map((wait) => ({ ...wait, lane }));

@@ -61,7 +61,7 @@ function stateAt(life: PodLife, at: Ms, refusedAt: Ms | undefined): State | unde
     (spec) => runs.findLast((run) => run.spec === spec && run.startedAt <= at) ?? [],
   );
   const ended = latest.filter((run) => !running.includes(run) && !(run.isInit && !run.exit?.code));
-  if (ended.some(({ hasBackOff }) => hasBackOff)) return backOff;
+  if (ended.some(({ backOffMs }) => backOffMs)) return backOff;
   if (pulls.some(({ from, to }) => from <= at && at < to))
     return { tone: 'waiting', label: say('pulling') };
   if (facts.waiting && /Err|Image|Invalid/.test(facts.waiting))
@@ -85,7 +85,8 @@ function stateAt(life: PodLife, at: Ms, refusedAt: Ms | undefined): State | unde
 
 function exitSign(run: ContainerRun, signal: string): Sign[] {
   const { exit, signalledAt } = run;
-  if (exit === undefined) return [];
+  // The runtime gives this reason to a container that ended with its machine.
+  if (exit === undefined || exit.reason === 'Unknown') return [];
   const sign = { at: exit.at, shape: 'event', badge: 'exited' } as const;
   if (wasKilled(run)) return [{ ...sign, tone: 'failed', label: 'SIGKILL', badge: 'killed' }];
   if (exit.reason === 'OOMKilled')
@@ -157,7 +158,8 @@ export function podLane(
     const outage = at >= boundAt ? lastAt(outages, at)?.outage : undefined;
     if (!state || !outage || state.badge === 'finished') return state;
     if (deletion && deletion.at <= at) return { tone: 'quiet', label: 'Terminating' };
-    if (state.badge === 'ready') return { tone: 'warning', label: say('countsAsReady') };
+    if (lastAt(track.versions, at)?.facts.isReady)
+      return { tone: 'warning', label: say('countsAsReady') };
     return { tone: 'failed', label: say(outage === 'off' ? 'nodeIsOff' : 'nodeIsCut') };
   });
   const signs = hasParts
@@ -198,7 +200,7 @@ export function containerLanes(life: PodLife, { now }: Source): Lane[] {
         const run = runs.findLast(({ startedAt }) => startedAt <= at);
         if (run && isRunningAt(run, at))
           return stoppingState(run, at) ?? { tone: 'ready', label: say('running') };
-        return run?.hasBackOff && backOff;
+        return run?.backOffMs ? backOff : undefined;
       }),
       signs: runs.flatMap(signsOfRun),
     };

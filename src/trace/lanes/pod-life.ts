@@ -18,7 +18,7 @@ export interface ContainerRun {
   signalledAt?: Ms;
   killDueAt?: Ms | undefined;
   exit?: { readonly at: Ms; readonly code: number; readonly reason: string | undefined };
-  hasBackOff?: true;
+  backOffMs?: number;
 }
 
 export interface PodLife {
@@ -64,7 +64,7 @@ function runsOf({ object: pod }: PodTrack, records: PodTrack['records']): Contai
       const isInit = !pod.spec.containers.includes(spec) && !isSidecar(spec);
       runs.push({ spec, isInit, isRestart: record.attempt > 0, startedAt: at });
     } else if (run === undefined) continue;
-    else if (record.type === 'back-off') run.hasBackOff = true;
+    else if (record.type === 'back-off') run.backOffMs = record.delayMs;
     else if (run.exit) continue;
     else if (record.type === 'container-stop') {
       if (record.step === 'begun') run.stop ??= { at, record };

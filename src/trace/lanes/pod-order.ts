@@ -9,6 +9,7 @@ import {
   followsAtOnce,
   type FoundGap,
   laneIdOf,
+  reactionMs,
   type Sketch,
   type Source,
 } from './sketch.ts';
@@ -41,7 +42,8 @@ function sketchOfWorkload(workload: WorkloadTrack, lives: readonly PodLife[]): S
   const arrows: Cause[] = [];
   const gaps: FoundGap[] = [];
   const { spec } = workload.object;
-  const isOrdered = (spec as { podManagementPolicy?: string }).podManagementPolicy === 'OrderedReady';
+  const isOrdered =
+    (spec as { podManagementPolicy?: string }).podManagementPolicy === 'OrderedReady';
   const replaced = new Set<PodLife>();
   const available = lives.flatMap((life) => {
     const [readyAt] = readyTimesOf(life);
@@ -50,14 +52,19 @@ function sketchOfWorkload(workload: WorkloadTrack, lives: readonly PodLife[]): S
     const at = availableAt(readyAt, workload);
     const label = `minReadySeconds: ${spec.minReadySeconds}`;
     if (at !== undefined) gaps.push({ kind: 'min-ready', lane, from: readyAt, to: at, label });
-    return { life, lane, at: at ?? readyAt };
+    return { life, lane, readyAt, at: at ?? readyAt };
   });
   for (const life of lives) {
     const { track, deletion } = life;
     const lane = laneIdOf(track);
     const { createdAt } = track;
-    const availableBefore = (at: Ms) =>
-      available.findLast((each) => each.life !== life && followsAtOnce(each.at, at));
+    // A controller writes its status just after it has acted.
+    const availableBefore = (at: Ms) => {
+      const found = available.findLast(
+        (each) => each.life !== life && each.readyAt <= at && Math.abs(each.at - at) <= reactionMs,
+      );
+      return found && { ...found, at: Math.min(found.at, at) };
+    };
     const lost = lives.find(
       (other) =>
         !replaced.has(other) &&

@@ -3,7 +3,7 @@ import { allContainersOf } from '../../api/kinds/pod/queries.ts';
 import type { Probe } from '../../api/types.gen.ts';
 import type { Cause, Lane, Sign } from '../../lib/picture/lanes.ts';
 import { say } from '../../lib/picture/words/tracks.ts';
-import { type ContainerRun, isRunningAt, type PodLife } from './pod-life.ts';
+import type { ContainerRun, PodLife } from './pod-life.ts';
 import { arrow, type FoundGap, laneIdOf, type Sketch, type Source } from './sketch.ts';
 import type { ProbeRecord, Timed } from './tracks.ts';
 
@@ -52,7 +52,8 @@ function probeLane({ type, probe, lane, all }: Attempts, { track }: PodLife): La
 function sketchOfRun(attempts: Attempts, run: ContainerRun, life: PodLife): Sketch {
   const { type, probe, lane } = attempts;
   const { periodSeconds = 10, failureThreshold = 3, initialDelaySeconds = 0 } = probe;
-  const all = attempts.all.filter(({ at }) => isRunningAt(run, at));
+  // The last failure may have the same time as the exit that it causes.
+  const all = attempts.all.filter(({ at }) => at >= run.startedAt && at <= (run.exit?.at ?? at));
   const gaps: FoundGap[] = [];
   const arrows: Cause[] = [];
   const pod = laneIdOf(life.track);

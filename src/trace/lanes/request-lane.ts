@@ -18,13 +18,26 @@ function burstsOf(failures: readonly Failure[]): Failure[][] {
   return bursts;
 }
 
+/** Splits a burst where a new cause appears, once the one before it has lasted a while. */
+function byCause(burst: readonly Failure[]): Failure[][] {
+  const parts: Failure[][] = [];
+  for (const failure of burst) {
+    const part = parts.at(-1) ?? [];
+    const hasLasted = failure.at - (part[0]?.at ?? -Infinity) > burstPauseMs;
+    const isNew = !part.slice(-20).some(({ cause }) => cause === failure.cause);
+    if (hasLasted && isNew) parts.push([failure]);
+    else part.push(failure);
+  }
+  return parts;
+}
+
 export function requestSketch(failures: readonly Failure[], source: Source): Sketch {
   const { tracks, now, hidesCauses } = source;
   const served = tracks.served.filter((each) => each.endedAt <= now && concerns(each, source));
   const bursts = burstsOf(failures);
   const signs = [
     ...served.map(({ endedAt }): Sign => ({ at: endedAt, shape: 'success' })),
-    ...bursts.flatMap((burst) =>
+    ...(hidesCauses ? bursts : bursts.flatMap(byCause)).flatMap((burst) =>
       burst.map(({ at }, index): Sign => {
         const label = index === 0 ? describeFailures(burst, hidesCauses) : undefined;
         return { at, shape: 'failure', label, badge: 'request-failed' };

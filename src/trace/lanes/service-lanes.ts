@@ -115,7 +115,7 @@ export function serviceSketch(
         label: ips.length > 3 ? say('pods', ips.length) : names.join(', '),
       };
     }),
-    signs: changesOf(history).map(({ at, ip, isAdded }): Sign => {
+    signs: changesOf(history).map(({ at, isAdded }): Sign => {
       const own = isAdded ? 'endpoint-added' : 'endpoint-removed';
       return { at, shape: 'event', badge: isRules ? (isAdded ? undefined : 'rules-changed') : own };
     }),

@@ -4,7 +4,7 @@ import type { Ms } from '../../kernel/index.ts';
 import type { Lane, Sign } from '../../lib/picture/lanes.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
 import { say } from '../../lib/picture/words/tracks.ts';
-import type { Action } from './actions.ts';
+import { type Action, joinActions } from './actions.ts';
 import { type Failure, failuresOf } from './failures.ts';
 import { cronJobSketch, jobSketch } from './job-lanes.ts';
 import { etcdSketch, leaseSketch } from './leader-lanes.ts';
@@ -77,7 +77,7 @@ function podSketches(
 }
 
 function commandLane(actions: readonly Action[]): Lane {
-  const signs = actions.map(({ at, label }): Sign => ({
+  const signs = joinActions(actions).map(({ at, label }): Sign => ({
     at,
     shape: 'event',
     label,

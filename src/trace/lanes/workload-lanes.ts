@@ -154,14 +154,20 @@ export function autoscalerSketch(autoscaler: AutoscalerTrack, source: Source): S
     if (end !== undefined && scaled === undefined) return [];
     const { behavior } = specAt(end ?? now);
     const seconds = behavior?.[isUp ? 'scaleUp' : 'scaleDown']?.stabilizationWindowSeconds ?? 300;
-    const label = `stabilizationWindowSeconds: ${seconds}`;
+    const label = say(isUp ? 'keepsLowest' : 'keepsHighest', seconds);
     return [{ kind: 'stabilization', lane: lane.id, from, to: scaled?.at ?? now, label }];
   });
-  const isByLoad = (at: Ms): boolean => !gaps.some(({ to }) => Math.abs(to - at) < reactionMs);
+  const isByLoad = ({ at, because }: (typeof scalings)[number]): boolean =>
+    `${because?.[2]}`.endsWith(' target') && !gaps.some(({ to }) => Math.abs(to - at) < reactionMs);
   return {
     lanes: [load, { ...lane, caption: say('autoscaler'), bars }],
-    arrows: scalings.map(({ at }) =>
-      arrow(isByLoad(at) ? load.id : lane.id, at, workload ? laneIdOf(workload) : '', at),
+    arrows: scalings.map((each) =>
+      arrow(
+        isByLoad(each) ? load.id : lane.id,
+        each.at,
+        workload ? laneIdOf(workload) : '',
+        each.at,
+      ),
     ),
     gaps,
   };

@@ -141,7 +141,7 @@ function jobBackoffMs({ attempts, nowMs }: Tally): number {
   return backoffMs(streak.length, latest(streak), nowMs);
 }
 
-const backoffMs = (failures: number, sinceMs: number, nowMs: number): number =>
+export const backoffMs = (failures: number, sinceMs: number, nowMs: number): number =>
   failures === 0
     ? 0
     : Math.max(0, sinceMs + Math.min(maxBackoffMs, firstBackoffMs * 2 ** (failures - 1)) - nowMs);

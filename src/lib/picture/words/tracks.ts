@@ -15,6 +15,8 @@ export interface TrackWords extends Record<`moment-${LaneMoment}`, [name: string
   create: [name: string];
   change: [name: string];
   delete: [name: string];
+  deletePods: [count: number];
+  evictPods: [count: number];
   evict: [name: string];
   powerOff: [name: string];
   powerOn: [name: string];
@@ -57,6 +59,7 @@ export interface TrackWords extends Record<`moment-${LaneMoment}`, [name: string
   waitsForInit: [];
   readyTooEarly: [];
   readyWithoutProbe: [];
+  backOffOf: [seconds: number];
   backOff: [];
   waitsForPod: [name: string];
   visitors: [];
@@ -107,10 +110,13 @@ export interface TrackWords extends Record<`moment-${LaneMoment}`, [name: string
   noRequest: [];
   waitsUp: [];
   waitsDown: [];
+  keepsHighest: [seconds: number];
+  keepsLowest: [seconds: number];
   limitsStep: [];
   followsLoad: [];
   done: [count: number, total: number];
   jobFailed: [cause: string];
+  waitsForPlace: [count: number];
   waitsForJob: [];
 }
 
