@@ -154,7 +154,7 @@ test('a replacement shows each node’s revision, and keeps the deleted nodes', 
   waitUntil(() => JSON.stringify(observer.provider?.pool?.status).includes('Pod default/web-'));
   const blocked = { of: [...web, 'PodDisruptionBudget/web'], since, fields: ['budget'] };
   expect(await print(blocked, ['refused'])).toMatch(
-    /0 may be evicted[^]*draining\n +web-POD ✗ eviction refused[^]*1\. The budget did not allow/,
+    /0 may be evicted[^]*draining\n +web-POD, ✗ eviction refused[^]*1\. The budget did not allow/,
   );
   run('kubectl delete pdb web', 'wait');
   const numbers = ['node-requested', 'node-ready', 'cordoned', 'evicted', 'node-removed'];
@@ -195,7 +195,8 @@ test('seven nodes fit a laptop with all that explains the autoscaler', async () 
   const picture = await draw(request, numbers);
   for (const words of [en, zh]) {
     const { shapes } = layOutPicture(picture, pictureRooms.full, words);
-    expect(shapes.filter(({ id }) => /^machine\/worker-\d+$/.test(id))).toHaveLength(7);
+    const nodes = shapes.filter(({ id }) => /^machine\/worker-\d+$/.test(id));
+    expect(nodes.filter(({ removedIn }) => !removedIn)).toHaveLength(7);
   }
 });
 

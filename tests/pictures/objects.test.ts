@@ -205,7 +205,7 @@ test('of many Pods with long names, the failing one stays', async () => {
   harness.run(`kubectl create deployment ${name} --image=nginx --replicas=12; sleep 20`);
   const command = `kubectl set image $(kubectl get pods -l app=${name} -o name | tail -1) nginx=nosuch`;
   expect(await textAfter([command], [`Deployment/${name}`])).toMatch(/(ErrImagePull|BackOff)/);
-  expect(await textAfter([], [`Deployment/${name}`])).toContain('+6 more · 11/12 Pods ready');
+  expect(await textAfter([], [`Deployment/${name}`])).toMatch(/\+6 more\s+11\/12 Pods ready/);
 });
 
 test.each([

@@ -74,7 +74,10 @@ export function shrinking<Size, T extends Item>(
 }
 
 /** A link of a chain, from the item before it to the item after it. */
-export type Step = Omit<Link, 'from' | 'to' | 'axis' | 'below'>;
+export interface Step extends Omit<Link, 'from' | 'to' | 'axis' | 'below'> {
+  /** Whether it points the other way. */
+  readonly isReversed?: boolean;
+}
 
 /** Items with an `id`, and the links between them. It is one row, or one column where that fits better. */
 export function chain(
@@ -85,7 +88,8 @@ export function chain(
   const axis = options?.columns === 1 ? 'y' : 'x';
   const items = given.map((part, index): Item => {
     if ('type' in part) return part;
-    const [from = '', to = ''] = [given[index - 1]?.id, given[index + 1]?.id];
+    const ends = [given[index - 1]?.id, given[index + 1]?.id];
+    const [from = '', to = ''] = part.isReversed ? ends.reverse() : ends;
     return space({ axis, link: { ...part, from, to } });
   });
   const links = items.flatMap((item) => (item.type === 'space' && item.link) || []);
@@ -94,6 +98,28 @@ export function chain(
     gap: 0,
     ...options,
     links: [...links, ...(options?.links ?? [])],
+  });
+}
+
+/** Like `chain`, with several items at each place. Each link joins items of neighbouring layers. */
+export function layers(stacks: readonly Items[], links: readonly Link[], axis: 'x' | 'y'): Group {
+  const layerOf = (id: string): number =>
+    stacks.findIndex((stack) => stack.some((item) => item && item.id === id));
+  const idOf = (layer: number): string | undefined => links[0] && `${links[0].from}/layer-${layer}`;
+  const items = stacks.flatMap((stack, index) => {
+    const link = links.find(
+      ({ from, to, label }) => label && Math.max(layerOf(from), layerOf(to)) === index,
+    );
+    const options = { id: idOf(index), keepsSize: true, liesAcross: true };
+    return [index > 0 && space({ axis, link }), (axis === 'x' ? column : row)(stack, options)];
+  });
+  return (axis === 'x' ? row : column)(items, {
+    wraps: 'whole',
+    gap: 0,
+    links: links.map((link) => ({
+      ...link,
+      layers: [idOf(layerOf(link.from)), idOf(layerOf(link.to))],
+    })),
   });
 }
 

@@ -46,9 +46,10 @@ export function placeLinks(
     if (!from || !to || from === to) return [];
     const addedIn = link.addedIn ?? grid.laterOf(from.addedIn, to.addedIn);
     const row = link.below === undefined ? undefined : shapes.get(link.below);
+    const [start = from, end = to] = (link.layers ?? []).map((id = '') => shapes.get(id));
     return row
       ? routeOf({ ...link, addedIn, axis: 'x' }, pointBelow(row, from), pointBelow(row, to))
-      : routeOf({ ...link, addedIn }, from, to);
+      : routeOf({ ...link, addedIn, axis: link.axis ?? axisBetween(start, end) }, from, to);
   });
   // The links from one side of a shape are a fan. A straight one would cross its curved neighbours.
   const fanOf = ({ link, axis, direction }: Route): string => `${axis} ${direction} ${link.from}`;
@@ -75,9 +76,13 @@ const pointBelow = (row: Rectangle, head: Rectangle): Rectangle => ({
 
 const bendOf = ([leaves, arrives]: Range): number => arrives - leaves;
 
-function routeOf(link: Link, from: Rectangle, to: Rectangle): Route {
+function axisBetween(from: Rectangle, to: Rectangle): Axis {
   const gapOn = (axis: Axis): number => gapBetween(rangeOf(from, axis), rangeOf(to, axis));
-  const axis = link.axis ?? (gapOn('x') > gapOn('y') ? 'x' : 'y');
+  return gapOn('x') > gapOn('y') ? 'x' : 'y';
+}
+
+function routeOf(link: Link & { readonly axis: Axis }, from: Rectangle, to: Rectangle): Route {
+  const { axis } = link;
   const other = axis === 'x' ? 'y' : 'x';
   const [source, target] = [rangeOf(from, axis), rangeOf(to, axis)];
   const direction = middleOf(target) > middleOf(source) ? 1 : -1;

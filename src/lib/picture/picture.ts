@@ -98,6 +98,8 @@ export interface Group extends ItemPart {
   readonly wrapsFrom?: Priority | undefined;
   /** In a row of columns: whether their cells line up, as in a table. When it wraps, they become rows. */
   readonly linesUp?: boolean | undefined;
+  /** In `layers`: it is a column while the group around it is a row, and a row otherwise. */
+  readonly liesAcross?: boolean | undefined;
   /** The links that are drawn while this group is. */
   readonly links?: readonly Link[] | undefined;
   /** The room between cells. `links` is enough for a link. Unlike pixels, a named size shrinks when room is short. */
@@ -161,6 +163,8 @@ export interface Link extends Part {
   readonly style: 'path' | 'possible' | 'relation' | 'dashed';
   /** Whether it leaves sideways, or up or down. By default, across the wider gap. */
   readonly axis?: 'x' | 'y' | undefined;
+  /** The ids of the groups around its ends. The wider gap between these decides its axis. */
+  readonly layers?: readonly (string | undefined)[] | undefined;
   readonly label?: Text | undefined;
   /** Draws a cross where it ends, halfway. */
   readonly isBroken?: boolean | undefined;

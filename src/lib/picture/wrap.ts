@@ -90,6 +90,9 @@ function narrowings(group: Group, choices: readonly Item[][], measure: Measure):
   return shapes;
 }
 
-/** The space for an arrow of a chain runs the way that its group does. */
-const turned = (item: Item | undefined, columns: number): Item | undefined =>
-  item?.type === 'space' && item.axis ? { ...item, axis: columns === 1 ? 'y' : 'x' } : item;
+/** The space for an arrow of a chain runs the way that its group does, and a layer the other way. */
+function turned(item: Item | undefined, columns: number): Item | undefined {
+  if (item?.type === 'group' && item.liesAcross)
+    return { ...item, columns: columns === 1 ? item.items.length : 1 };
+  return item?.type === 'space' && item.axis ? { ...item, axis: columns === 1 ? 'y' : 'x' } : item;
+}

@@ -88,7 +88,6 @@ export const messages: Wording<CloudWords> = {
   detaching: (node) => `detaching from ${node}…`,
   detachedFrom: (node) => `detached from ${node}`,
   podWaits: (pod) => `${pod} waits for it`,
-  moreDisks: (count) => `+${count} more ${count === 1 ? 'disk' : 'disks'}`,
   sharedVolume: 'shared volume (NFS)',
   mountedOn: (nodes) => `used on ${nodes} ${nodes === 1 ? 'node' : 'nodes'}`,
   objectWasCreated: (kind, name) => `The ${kind} ${name} was created.`,

@@ -88,7 +88,6 @@ export const messages: Wording<CloudWords> = {
   detaching: (node) => `正在从 ${node} 分离…`,
   detachedFrom: (node) => `已从 ${node} 分离`,
   podWaits: (pod) => `${pod} 在等它`,
-  moreDisks: (count) => `另有 ${count} 块磁盘`,
   sharedVolume: '共享卷（NFS）',
   mountedOn: (nodes) => `${nodes} 个节点在使用`,
   objectWasCreated: (kind, name) => `创建了 ${kind} ${name}。`,

@@ -55,7 +55,6 @@ export interface CloudWords {
   detaching: [node: string];
   detachedFrom: [node: string];
   podWaits: [pod: string];
-  moreDisks: [count: number];
   sharedVolume: [];
   mountedOn: [nodes: number];
   objectWasCreated: [kind: string, name: string];

@@ -1,62 +1,45 @@
 /** The learner's objects, above what the provider runs for each. */
-import { poolZones } from '../../../../api/node-pool.ts';
 import type { ApiObject } from '../../../../api/object.ts';
 import type { PersistentVolumeClaim, Service } from '../../../../api/types.gen.ts';
-import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import {
+  box,
+  column,
+  foldable,
+  grid,
+  type Items,
+  itemsIn,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
+import { list } from '../../../../lib/picture/list.ts';
+import type { Group, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
-import { say as placement } from '../../../../lib/picture/words/placement.ts';
+import { objectCard } from '../../cards.ts';
 import { isDeleted, partOf, shorten, shortName } from '../../object-items.ts';
-import { moreText } from '../../../../lib/picture/list.ts';
 import type { PlacedPod } from '../placement/pod-facts.ts';
 import { balancerCard, balancerId } from './cards.ts';
-import { type CloudFacts, isWorkload } from './facts.ts';
-import type { Moments } from './moments.ts';
+import { isWorkload } from './facts.ts';
 import { nodeFrame, nodeId, stateTexts } from './node-box.ts';
+import type { PoolNode } from './node-facts.ts';
 import { podBox } from './pod-boxes.ts';
-import { type Density, isBrief, type Sheet } from './sheet.ts';
+import type { Sheet } from './sheet.ts';
 import { diskBox, diskId, shareBox, shareId } from './volume-boxes.ts';
-
-const densities: readonly Density[] = [
-  { detail: 'full', podColumns: 4, maxNodes: 3 },
-  { detail: 'full', podColumns: 3, maxNodes: 2 },
-  { detail: 'least', podColumns: 3, maxNodes: 2 },
-  { detail: 'least', podColumns: 2, maxNodes: 1 },
-  { detail: 'narrow', podColumns: 1, maxNodes: 1 },
-];
-
-export const arrangeProvider = (facts: CloudFacts, moments: Moments): Arrangement[] =>
-  densities.map((density) =>
-    arrange({ ...facts, moments, density: { ...density, isAcross: true } }),
-  );
 
 function objectBox(object: ApiObject, items: Items, sheet: Sheet): Group {
   const { context, moments } = sheet;
   const [first, last] = [0, -1].map((index) => context.changes.writesOf(object).at(index)?.at);
   const isNew = context.changes.hasCreated(object.metadata.uid);
-  const kind = object.kind === 'PersistentVolumeClaim' ? say('claim') : object.kind;
-  const name = text('name', shortName(object, 16));
-  const title = grid(
-    isBrief(sheet) && object.kind === 'Service' ? 1 : 2,
-    [text('caption', kind), name],
-    {
-      gap: [7, 0],
-    },
-  );
-  const { namespace = 'default' } = object.metadata;
-  return box(
-    'card',
-    [title, namespace !== 'default' && text('value', `-n ${shorten(namespace, 14)}`), ...items],
-    {
-      ...partOf(object, context),
-      names: [object.metadata.name, object.kind],
-      ...moments.signs('created', isNew ? first : undefined, object),
-      removedIn: isDeleted(object, context) ? moments.at(last ?? 0) : undefined,
-      padding: [10, 5],
-      gap: 5,
-      keepsSize: true,
-    },
-  );
+  const { name, namespace = 'default' } = object.metadata;
+  const where = namespace !== 'default' && text('value', `-n ${shorten(namespace, 14)}`);
+  const claim = [text('caption', say('claim')), text('name', shortName(object, 16))];
+  return objectCard(object, context, [where, ...items], {
+    title: object.kind === 'PersistentVolumeClaim' ? row(claim, { wraps: 'whole' }) : undefined,
+    frame: object.kind === 'Service' ? 'virtual' : 'card',
+    names: [name, object.kind],
+    ...moments.signs('created', isNew ? first : undefined, object),
+    removedIn: isDeleted(object, context) ? moments.at(last ?? 0) : undefined,
+    keepsSize: true,
+  });
 }
 
 function controlPlaneBox(sheet: Sheet): Group {
@@ -70,107 +53,78 @@ function controlPlaneBox(sheet: Sheet): Group {
     'machine',
     [
       text('title', say('controlPlane')),
-      !isBrief(sheet) &&
-        grid(
-          2,
-          running.map((each) =>
-            text(
-              'value',
-              each.replace('-controller-manager', '-controllers').replace('kube-', ''),
-              {
-                key: `component/${name}/${each}`,
-                names: [each],
-              },
-            ),
-          ),
-          { gap: [12, 2] },
+      grid(
+        2,
+        running.map((each) =>
+          text('value', each.replace('-controller-manager', '-controllers').replace('kube-', ''), {
+            key: `component/${name}/${each}`,
+            names: [each],
+          }),
         ),
-      !isBrief(sheet) && text('caption', say('noLogin')),
+        { gap: [12, 2], priority: 'medium' },
+      ),
+      text('caption', say('noLogin'), { priority: 'medium' }),
     ],
     {
       id: nodeId(name),
       key: nodeId(name),
       names: [name, 'control-plane'],
-      padding: [10, 5],
-      gap: 2,
+      padding: 'slim',
       keepsSize: true,
     },
   );
 }
 
-/** Returns the pool's box, and the names of the nodes in it. */
-function poolBox(sheet: Sheet, pods: readonly PlacedPod[]): readonly [Group, string[]] {
-  const { pool, context, density } = sheet;
-  const isUsed = (name: string): number => Number(pods.some(({ machine }) => machine === name));
-  const existing = sheet.nodes.filter(
-    (node) => node.phase !== 'Gone' || sheet.moments.isOwner(node),
+function poolBox(sheet: Sheet): Group {
+  const { pool, pods, context, moments } = sheet;
+  const nodes = sheet.nodes
+    .filter((node) => node.phase !== 'Gone' || moments.isOwner(node))
+    .toSorted((a, b) => (a.zone < b.zone ? -1 : Number(a.zone > b.zone)));
+  const boxes = list(
+    nodes,
+    (node) => {
+      const zone = text('caption', node.zone, { names: [node.zone, 'zone'] });
+      return nodeFrame(node, [zone, ...stateTexts(node, sheet)], sheet);
+    },
+    {
+      places: 6,
+      sortOf: (node) =>
+        moments.isOwner(node)
+          ? 0
+          : pods.some(({ machine, isGone }) => !isGone && machine === node.name)
+            ? 1
+            : 2,
+    },
   );
-  const isNarrow = density.detail === 'narrow';
-  const nodes = existing
-    .toSorted((a, b) => isUsed(b.name) - isUsed(a.name))
-    .slice(0, isNarrow ? 1 : density.maxNodes + 2)
-    .toSorted((a, b) => poolZones.indexOf(a.zone) - poolZones.indexOf(b.zone));
-  const boxes = nodes.map((node) =>
-    nodeFrame(
-      node,
-      [
-        text('name', node.name),
-        text('caption', node.zone, { names: [node.zone, 'zone'] }),
-        ...stateTexts(node, sheet),
-      ],
-      sheet,
-    ),
-  );
-  const more = existing.length - nodes.length;
-  const title = [
-    text('title', say('pool')),
-    more > 0 && text('caption', placement('moreNodes', more)),
-  ];
-  return [
-    box('card', [row(boxes, { gap: 8 }), grid(isNarrow ? 1 : 2, title)], {
-      ...(pool && partOf(pool, context)),
-      names: ['node-pool', 'NodePool'],
-      padding: [8, 7],
-      gap: 4,
-    }),
-    nodes.map(({ name }) => name),
-  ];
+  return box('card', [boxes, text('title', say('pool'))], {
+    ...(pool && partOf(pool, context)),
+    names: ['node-pool', 'NodePool'],
+    keepsSize: true,
+  });
 }
+
+const foldDeleted = (card: Group | false): Group | false =>
+  card && card.removedIn ? foldable('high', card) : card;
 
 const hasSameName = (a: ApiObject, b: ApiObject): boolean =>
   a.kind === b.kind &&
   a.metadata.namespace === b.metadata.namespace &&
   a.metadata.name === b.metadata.name;
 
-function arrange(sheet: Sheet): Arrangement {
-  const { context, balancers, density } = sheet;
+export function arrangeProvider(sheet: Sheet): Group {
+  const { context, balancers } = sheet;
   const { fields } = context;
   const isReplaced = (object: ApiObject): boolean =>
     isDeleted(object, context) &&
     context.objects.some((each) => hasSameName(each, object) && !isDeleted(each, context));
   const objects = context.objects.filter((each) => !isReplaced(each));
-  const zoneOf = ({ machine }: PlacedPod): string =>
-    sheet.nodes.find(({ name }) => name === machine)?.zone ?? '';
-  const living = sheet.pods.filter(({ isGone }) => !isGone);
-  const pods = living
-    .toSorted((a, b) => Number(sheet.moments.isOwner(b)) - Number(sheet.moments.isOwner(a)))
-    .slice(0, density.podColumns)
-    .toSorted((a, b) => (zoneOf(a) < zoneOf(b) ? -1 : 1));
-  const podRow = (own: readonly PlacedPod[], total: number): Group | false =>
-    total > 0 &&
-    row(
-      [
-        ...own.map((each) =>
-          podBox(
-            [each],
-            sheet.nodes.find(({ name }) => name === each.machine),
-            sheet,
-          ),
-        ),
-        moreText(total - own.length),
-      ],
-      { gap: 10 },
-    );
+  const nodeOf = ({ machine }: PlacedPod): PoolNode | undefined =>
+    sheet.nodes.find(({ name }) => name === machine);
+  const pods = sheet.pods
+    .filter(({ isGone }) => !isGone)
+    .toSorted((a, b) => ((nodeOf(a)?.zone ?? '') < (nodeOf(b)?.zone ?? '') ? -1 : 1));
+  const podRow = (own: readonly PlacedPod[]): Group | false =>
+    own.length > 0 && list(own, (each) => podBox([each], nodeOf(each), sheet), { places: 5 });
   const owners = objects.filter((each) => isWorkload(each) && each.kind !== 'Pod');
   const isOf =
     (object: ApiObject) =>
@@ -190,24 +144,20 @@ function arrange(sheet: Sheet): Arrangement {
       .map((claim) => [claim.metadata.uid, claim]),
   );
   const services = objects.filter((each): each is Service => each.kind === 'Service');
-  const [pool, drawnNodes = []] = fields.has('pool') ? poolBox(sheet, pods) : [];
-  const gap = isBrief(sheet) ? 6 : 14;
   const hasControlPlane = fields.has('control-plane');
-  const hasKubectl = hasControlPlane && density.detail !== 'narrow';
   const yours = [
-    hasKubectl &&
+    hasControlPlane &&
       box('card', [text('name', 'kubectl')], {
         id: 'kubectl',
         names: ['kubectl'],
+        priority: 'high',
         keepsSize: true,
       }),
     ...services.map((each) =>
-      objectBox(each, [!isBrief(sheet) && text('value', each.spec.type ?? '')], sheet),
+      objectBox(each, [text('value', each.spec.type ?? '', { priority: 'medium' })], sheet),
     ),
-    ...owners.map((each) =>
-      objectBox(each, [podRow(pods.filter(isOf(each)), living.filter(isOf(each)).length)], sheet),
-    ),
-    podRow(pods.filter(isLoose), living.filter(isLoose).length),
+    ...owners.map((each) => objectBox(each, [podRow(pods.filter(isOf(each)))], sheet)),
+    podRow(pods.filter(isLoose)),
     ...[...claims.values()].map((each) =>
       objectBox(
         each,
@@ -226,58 +176,34 @@ function arrange(sheet: Sheet): Arrangement {
   const theirs = [
     hasControlPlane && controlPlaneBox(sheet),
     ...balancers.map((each) => ({ ...balancerCard(each, sheet), keepsSize: true })),
-    pool && { ...pool, keepsSize: true },
+    fields.has('pool') && poolBox(sheet),
     ...disks.map((disk) => diskBox(disk, sheet, true)),
-    ...shares.map((share) => ({ ...shareBox(share, sheet, false), keepsSize: true })),
+    ...shares.map((share) => ({ ...shareBox(share, sheet), columns: 1, keepsSize: true })),
   ];
   const link = (from: ApiObject | string, to: string, tone: Link['tone']): Link => ({
     ...{ to, style: 'dashed', axis: 'y' },
     from: typeof from === 'string' ? from : partOf(from, context).id,
     tone: typeof from !== 'string' && isDeleted(from, context) ? 'quiet' : tone,
   });
-  const padding = [isBrief(sheet) ? 6 : 14, 7] as const;
-  return {
-    root: column(
-      [
-        box(
-          'area',
-          [
-            text('title', say('yours')),
-            yours.some(Boolean) ? row(yours, { gap: 2 * gap }) : text('caption', say('nothingYet')),
-          ],
-          {
-            id: 'yours',
-            padding,
-            gap: 6,
-          },
-        ),
-        box(
-          'area',
-          [
-            row(theirs, { gap, verticalAlign: 'start' }),
-            text('title', say(hasControlPlane ? 'providers' : 'billed'), { tone: 'node' }),
-          ],
-          {
-            id: 'provider',
-            names: ['provider'],
-            tone: 'node',
-            padding,
-            gap: 4,
-          },
-        ),
-      ],
-      { gap: 26 },
-    ),
-    links: [
-      ...(hasKubectl
-        ? [link('kubectl', nodeId(context.observer.provider?.machine ?? ''), 'plain')]
-        : []),
-      ...balancers.map((each) => link(each.service, balancerId(each), 'network')),
-      ...pods.flatMap(({ pod, machine }) =>
-        drawnNodes.includes(machine) ? link(pod, nodeId(machine), 'ready') : [],
-      ),
-      ...disks.flatMap((disk) => (disk.claim ? link(disk.claim, diskId(disk), 'node') : [])),
-      ...shares.flatMap((share) => (share.claim ? link(share.claim, shareId(share), 'node') : [])),
+  const above = yours.some(Boolean)
+    ? row(yours.map(foldDeleted), { gap: 'wide' })
+    : text('caption', say('nothingYet'));
+  const below = row(theirs.map(foldDeleted), { verticalAlign: 'start' });
+  const drawn = new Set([above, below].flatMap(itemsIn).map(({ id }) => id));
+  const links = [
+    link('kubectl', nodeId(context.observer.provider?.machine ?? ''), 'plain'),
+    ...balancers.map((each) => link(each.service, balancerId(each), 'network')),
+    ...pods.map(({ pod, machine }) => link(pod, nodeId(machine), 'ready')),
+    ...disks.flatMap((disk) => (disk.claim ? link(disk.claim, diskId(disk), 'node') : [])),
+    ...shares.flatMap((share) => (share.claim ? link(share.claim, shareId(share), 'node') : [])),
+  ].filter(({ from, to }) => drawn.has(from) && drawn.has(to));
+  const area = { padding: 'slim', gap: 6 } as const;
+  const title = text('title', say(hasControlPlane ? 'providers' : 'billed'), { tone: 'node' });
+  return column(
+    [
+      box('area', [text('title', say('yours')), above], { id: 'yours', ...area }),
+      box('area', [below, title], { id: 'provider', names: ['provider'], tone: 'node', ...area }),
     ],
-  };
+    { gap: 26, links },
+  );
 }

@@ -2,7 +2,14 @@
 import { metricText } from '../../../../api/kinds/autoscaler-metrics.ts';
 import { totalSizeOf } from '../../../../api/node-pool.ts';
 import type { PodDisruptionBudget, Service } from '../../../../api/types.gen.ts';
-import { box, type GroupOptions, type Items, row, text } from '../../../../lib/picture/items.ts';
+import {
+  box,
+  briefText,
+  type GroupOptions,
+  type Items,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
 import { afterReplay, type Group } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
@@ -15,10 +22,12 @@ import { namedOf, stepStartOf, verdictText } from '../network/shared.ts';
 import { sumOf } from '../network/traffic-pods.ts';
 import type { BalancerFacts, HpaFacts } from './facts.ts';
 import { changedText } from './moments.ts';
-import { isBrief, type Sheet } from './sheet.ts';
+import type { Sheet } from './sheet.ts';
+
+const medium = { priority: 'medium' } as const;
 
 const card = (items: Items, options: GroupOptions): Group =>
-  box('card', items, { padding: [10, 4], gap: 0, ...options });
+  box('card', items, { padding: 'slim', gap: 0, ...options });
 
 /** Draws the visitors' results during the step, beside its cost. */
 function visitorsCard(sheet: Sheet): Group | false {
@@ -37,16 +46,15 @@ function visitorsCard(sheet: Sheet): Group | false {
   const failures = text('title', service('failures', failed), {
     tone: failed > 0 ? 'failed' : 'quiet',
   });
-  const isNarrow = sheet.density.hasCardsBeside || sheet.density.detail === 'narrow';
   return card(
     [
       row([
         text('title', service('visitors')),
         fields.has('rate') &&
-          text('caption', isBrief(sheet) ? `${rate}/s` : network('rate', rate), { tone: 'accent' }),
+          briefText('caption', network('rate', rate), `${rate}/s`, { tone: 'accent' }),
       ]),
       verdictText(true, network('answers', answered)),
-      ...(isNarrow ? [failures, cost] : [row([failures, cost], { gap: 14 })]),
+      row([failures, cost], { gap: [14, 0], wraps: 'whole' }),
     ],
     { id: 'visitors', names: ['visitors'] },
   );
@@ -88,8 +96,7 @@ function hpaCard(facts: HpaFacts, sheet: Sheet): Group {
         metric && text('caption', metricText(metric, status?.currentMetrics?.[0])),
       ]),
       row([text('caption', say('wantedPods')), changedText(count, countBefore?.toString(), signs)]),
-      !isBrief(sheet) &&
-        text('caption', say('limits', spec?.minReplicas ?? 1, spec?.maxReplicas ?? 1)),
+      text('caption', say('limits', spec?.minReplicas ?? 1, spec?.maxReplicas ?? 1), medium),
     ],
     { ...partOf(hpa, sheet.context), names: [hpa.kind, 'HPA'] },
   );
@@ -101,9 +108,8 @@ function budgetCards(sheet: Sheet): Group[] {
     const { currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = budget.status ?? {};
     return card(
       [
-        text('title', isBrief(sheet) ? 'PDB' : say('budget')),
-        !isBrief(sheet) &&
-          text('caption', placement('budgetCounts', currentHealthy, desiredHealthy)),
+        briefText('title', say('budget'), 'PDB', medium),
+        text('caption', placement('budgetCounts', currentHealthy, desiredHealthy), medium),
         text('caption', placement('evictionsAllowed', disruptionsAllowed), {
           tone: disruptionsAllowed > 0 ? 'ready' : 'warning',
         }),
@@ -132,12 +138,11 @@ function poolCard(sheet: Sheet): Group | false {
     ({ phase, revision }) => phase !== 'Gone' && revision !== pool.spec.revision,
   );
   const hasRevisions = context.fields.has('revisions');
-  const isNarrow = sheet.density.detail === 'narrow';
   return card(
     [
       row([
         text('title', say('pool')),
-        hasRevisions && !isNarrow && text('caption', say('revision', pool.spec.revision)),
+        hasRevisions && text('caption', say('revision', pool.spec.revision), { priority: 'high' }),
       ]),
       row([text('caption', say('nodes')), changedText(String(size), String(before), { addedIn })]),
       hasRevisions && pool.status?.phase === 'Replacing'

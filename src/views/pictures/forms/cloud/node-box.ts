@@ -1,15 +1,23 @@
 /** Draws a node of the pool: its state, its Pods, and what the autoscaler thinks of it. */
 import { parseTime } from '../../../../kernel/calendar.ts';
-import { box, column, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import {
+  briefText,
+  column,
+  foldable,
+  type Items,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
 import type { Group, Item, Text, Tone } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
+import { type NodeCardOptions, nodeCard } from '../../cards.ts';
 import { shorten } from '../../object-items.ts';
 import { backAt, notReadyAt } from './moments.ts';
 import type { PoolNode } from './node-facts.ts';
 import { podsOnNode } from './pod-boxes.ts';
-import { isBrief, secondsBetween, type Sheet } from './sheet.ts';
+import { secondsBetween, type Sheet } from './sheet.ts';
 
 export const nodeId = (name: string): string => `machine/${name}`;
 
@@ -17,7 +25,10 @@ export const nodeId = (name: string): string => `machine/${name}`;
 export function stateTexts(node: PoolNode, sheet: Sheet): Text[] {
   const { moments, context } = sheet;
   const { phase, state, requestedAt, readyAt, offSince } = node;
-  const hasTimes = context.fields.has('times') && !isBrief(sheet);
+  const timed = (plain: Text, withTime: Text['text'] | false): Text =>
+    withTime && context.fields.has('times')
+      ? foldable('medium', { ...plain, text: withTime }, plain)
+      : plain;
   const line = (phrase: Text['text'], tone: Tone, id: string, at: number | undefined): Text =>
     text('caption', phrase, { tone, ...moments.signs(id, at, node) });
   // Of several new or deleted nodes, only the one with the number tells its whole story.
@@ -28,21 +39,15 @@ export function stateTexts(node: PoolNode, sheet: Sheet): Text[] {
     phase === 'Creating' && text('caption', say('creating'), { tone: 'waiting' }),
     readyAt !== undefined &&
       (tells('node-ready')
-        ? line(
-            hasTimes ? say('readyAfter', secondsBetween(requestedAt ?? 0, readyAt)) : 'Ready',
-            'ready',
-            'node-ready',
-            readyAt,
+        ? timed(
+            line('Ready', 'ready', 'node-ready', readyAt),
+            say('readyAfter', secondsBetween(requestedAt ?? 0, readyAt)),
           )
-        : !isGone && !isBrief(sheet) && line(say('requested'), 'accent', 'node-ready', readyAt)),
+        : !isGone && foldable('medium', line(say('requested'), 'accent', 'node-ready', readyAt))),
     fault &&
-      line(
-        hasTimes && offSince
-          ? say('offFor', secondsBetween(offSince, context.world.now))
-          : placement(fault),
-        'failed',
-        'failed',
-        state?.failedAt,
+      timed(
+        line(placement(fault), 'failed', 'failed', state?.failedAt),
+        !!offSince && say('offFor', secondsBetween(offSince, context.world.now)),
       ),
     state?.back &&
       backAt(node) !== undefined &&
@@ -71,11 +76,15 @@ export function stateTexts(node: PoolNode, sheet: Sheet): Text[] {
 function revisionText({ revision }: PoolNode, sheet: Sheet): Text | false {
   if (!sheet.context.fields.has('revisions') || revision === undefined) return false;
   const isNew = revision > 1 && revision === sheet.pool?.spec.revision;
-  return text('caption', isBrief(sheet) ? `r${revision}` : say('revision', revision), {
+  return briefText('caption', say('revision', revision), `r${revision}`, {
+    priority: 'medium',
     tone: isNew ? 'accent' : undefined,
     names: ['revision'],
   });
 }
+
+const meter = (share: number): Item =>
+  foldable('medium', { type: 'meter', share, width: 48, tone: share > 0.75 ? 'warning' : 'node' });
 
 /** The CPU requests of all its Pods, against its allocatable. */
 function requestsItem({ name, phase }: PoolNode, sheet: Sheet): Item | false {
@@ -84,19 +93,9 @@ function requestsItem({ name, phase }: PoolNode, sheet: Sheet): Item | false {
   if (!cpu || cpu.allocatable === 0) return false;
   const cpus = (millicores: number): string => String(Math.round(millicores / 100) / 10);
   const share = cpu.requested / cpu.allocatable;
-  const { detail } = sheet.density;
-  const tone = share > 0.75 ? 'warning' : 'node';
-  const phrase =
-    detail === 'full'
-      ? say('cpuRequested', cpus(cpu.requested), cpus(cpu.allocatable))
-      : say('shareRequested', Math.round(share * 100));
-  return row(
-    [
-      !isBrief(sheet) && { type: 'meter', share, width: detail === 'full' ? 56 : 36, tone },
-      text('caption', phrase),
-    ],
-    { names: ['requests', 'allocatable', 'Allocatable'] },
-  );
+  const requested = say('cpuRequested', cpus(cpu.requested), cpus(cpu.allocatable));
+  const phrase = briefText('caption', requested, say('shareRequested', Math.round(share * 100)));
+  return row([meter(share), phrase], { names: ['requests', 'allocatable', 'Allocatable'] });
 }
 
 /** The CPU that its containers use, against its allocatable. */
@@ -105,11 +104,7 @@ function usageItem({ name }: PoolNode, sheet: Sheet): Item | false {
   const allocatable = sheet.context.observer.machineViewOf(name)?.cpu?.allocatable;
   if (used === undefined || !allocatable) return false;
   const share = Math.min(1, used / allocatable);
-  const width = sheet.density.detail === 'full' ? 56 : 36;
-  return row([
-    !isBrief(sheet) && { type: 'meter', share, width, tone: share > 0.75 ? 'warning' : 'node' },
-    text('caption', say('shareUsed', Math.round(share * 100))),
-  ]);
+  return row([meter(share), text('caption', say('shareUsed', Math.round(share * 100)))]);
 }
 
 function verdictItem(node: PoolNode, sheet: Sheet): Item | false {
@@ -120,72 +115,60 @@ function verdictItem(node: PoolNode, sheet: Sheet): Item | false {
   if (report === undefined || phase !== 'Running') return false;
   const { verdict, until, pod = '' } = report;
   if (verdict === 'Unneeded' || verdict === 'Removing') {
-    const due = verdict === 'Unneeded' && !isBrief(sheet) ? parseTime(until ?? '') : undefined;
+    const due = verdict === 'Unneeded' ? parseTime(until ?? '') : undefined;
     const { now, epoch } = context.world;
-    const phrase = due
-      ? say('removedIn', secondsBetween(now, due - epoch))
-      : say('nodeVerdict', verdict);
-    return text('caption', phrase, signs);
+    const phrase = say('nodeVerdict', verdict);
+    const countdown = due ? say('removedIn', secondsBetween(now, due - epoch)) : phrase;
+    return briefText('caption', countdown, phrase, { ...signs, priority: 'medium' });
   }
   const isUsual = verdict === 'HighUtilization' || verdict === 'AtMinimum';
   // The pool's card says what holds for all nodes.
   if (verdict === 'AutoscalingOff' || verdict === 'Replacing') return false;
-  if (isUsual ? isBrief(sheet) : context.hidesCauses) return false;
+  if (!isUsual && context.hidesCauses) return false;
   const phrase = say('nodeVerdict', verdict);
-  if (isUsual) return text('caption', phrase);
+  if (isUsual) return text('caption', phrase, { priority: 'medium' });
   const owner = pod
     .replace(/^.*\//, '')
     .replace(/(-[b-df-hj-np-tv-z2-9]{8,10})?-[b-df-hj-np-tv-z2-9]{5}$/, '');
   const lines = [
     text('caption', phrase, { tone: 'warning' }),
-    owner !== '' && !isBrief(sheet) && text('value', shorten(owner), { tone: 'warning' }),
+    owner !== '' && text('value', shorten(owner), { tone: 'warning', priority: 'medium' }),
   ];
   return column(lines, { gap: 0 });
 }
 
-export function nodeFrame(node: PoolNode, items: Items, { moments }: Sheet): Group {
+export function nodeFrame(
+  node: PoolNode,
+  rows: Items,
+  { moments }: Sheet,
+  options?: NodeCardOptions,
+): Group {
   const { name, phase, state, requestedAt, removedAt } = node;
   const tone = { Creating: 'waiting', Draining: 'warning', Deleting: 'warning' } as const;
-  return box('machine', items, {
-    id: nodeId(name),
+  return nodeCard(name, rows, {
+    role: false,
     key: state && nodeId(name),
     names: [name, 'node'],
     tone: phase === 'Running' || phase === 'Gone' ? state?.fault && 'failed' : tone[phase],
     ...moments.signs('node-requested', requestedAt, node),
     removedIn: moments.badge('node-removed', node) ?? moments.at(removedAt),
-    padding: [10, 4],
+    padding: 'slim',
     verticalAlign: 'start',
-    gap: 3,
+    ...options,
   });
 }
 
 export function nodeBox(node: PoolNode, sheet: Sheet): Group {
-  const { detail, podColumns, isAcross } = sheet.density;
-  const name = [text('name', node.name), revisionText(node, sheet)];
   const states = stateTexts(node, sheet);
-  const pods = podsOnNode(node, sheet).filter(Boolean);
-  // A number on a Pod's corner must not cover the line above it.
-  const padding = [0, pods.some((each) => each && each.badge) ? 4 : 1] as const;
-  const podGrid =
-    pods.length > 0 && grid(podColumns, pods, { gap: [10, 5], padding, keepsSize: true });
-  const [requests, verdict] = [requestsItem(node, sheet), verdictItem(node, sheet)];
-  const usage = usageItem(node, sheet);
-  const stateColumns = detail === 'narrow' || isAcross ? 1 : 3;
-  const isInHead = stateColumns > 1 && states.length + name.filter(Boolean).length <= 3;
-  const head = row([...name, ...(isInHead ? states : [])], { gap: 8, minHeight: 22 });
-  const below = !isInHead && states.length > 0 && grid(stateColumns, states, { gap: [8, 1] });
-  if (detail === 'full' || detail === 'narrow')
-    return nodeFrame(node, [head, below, podGrid, requests, usage, verdict], sheet);
-  const isSharing = states.length === 0 || pods.length === 0;
-  return nodeFrame(
-    node,
-    [
-      isSharing ? row([head, requests], { gap: 10 }) : head,
-      below,
-      podGrid && row([podGrid, !isSharing && requests], { gap: 10 }),
-      usage,
-      verdict,
-    ],
-    sheet,
-  );
+  // Above a disk, narrow nodes keep its arrows straight.
+  const isNarrow = sheet.disks.some(({ zone }) => zone === node.zone);
+  const isBeside = states.length <= (isNarrow ? 0 : 1);
+  const load = [podsOnNode(node, sheet), requestsItem(node, sheet), usageItem(node, sheet)];
+  const rows = [
+    !isBeside && (isNarrow ? column : row)(states, { wraps: 'rows' }),
+    load.some(Boolean) && column(load, { wraps: 'rows' }),
+    verdictItem(node, sheet),
+  ];
+  const beside = [revisionText(node, sheet), ...(isBeside ? states : [])];
+  return nodeFrame(node, rows, sheet, { beside });
 }

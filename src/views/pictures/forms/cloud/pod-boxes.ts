@@ -2,25 +2,22 @@
 import { podCondition } from '../../../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
 import { parseTime } from '../../../../kernel/calendar.ts';
-import { box, grid, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { box, briefText, column, foldable, row, text } from '../../../../lib/picture/items.ts';
+import { moreText, sampleOf } from '../../../../lib/picture/list.ts';
 import type { Group, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
 import { say as placement } from '../../../../lib/picture/words/placement.ts';
-import { partOf, podState, shorten, shortName } from '../../object-items.ts';
-import { sampleOf } from '../../../../lib/picture/list.ts';
-import { moreText } from '../../../../lib/picture/list.ts';
+import { podCard } from '../../cards.ts';
+import { podState, shorten, shortName } from '../../object-items.ts';
 import type { PlacedPod } from '../placement/pod-facts.ts';
 import { evictionsOf } from './moments.ts';
 import type { PoolNode } from './node-facts.ts';
-import { isBrief, secondsBetween, type Sheet } from './sheet.ts';
+import { secondsBetween, type Sheet } from './sheet.ts';
 import { podsWaitingFor } from './volume-facts.ts';
 
 /** Pods that are drawn as one box. */
 type PodGroup = readonly [PlacedPod, ...PlacedPod[]];
-
-/** The most boxes of Pods in a node, or outside. */
-const maxBoxes = 4;
 
 function groupBy(pods: readonly PlacedPod[], keyOf: (placed: PlacedPod) => unknown[]): PodGroup[] {
   const groups = new Map<string, PodGroup>();
@@ -32,9 +29,9 @@ function groupBy(pods: readonly PlacedPod[], keyOf: (placed: PlacedPod) => unkno
   return [...groups.values()];
 }
 
-function nameText(pods: PodGroup, { density }: Sheet): Text {
+function nameText(pods: PodGroup, isCounted = false): Text {
   const [{ pod, owner }] = pods;
-  return pods.length === 1 && !(density.isCounted && owner?.kind === 'Deployment')
+  return pods.length === 1 && !(isCounted && owner?.kind === 'Deployment')
     ? text('name', shortName(pod, 14))
     : text('name', `${shorten(owner?.name ?? '', 12)} ×${pods.length}`);
 }
@@ -72,18 +69,13 @@ function waitText({ pod, isGone }: PlacedPod, { context }: Sheet): Text | false 
   return text('caption', say('forTime', secondsBetween(since, world.now)));
 }
 
-function startText(pods: PodGroup, { moments, context, density }: Sheet): Text | false {
-  const hasRoom = density.detail !== 'narrow';
+function startText(pods: PodGroup, { moments, context }: Sheet): Text | false {
   const started = pods.find((each) => moments.badge('started', each));
   if (started?.startedAt === undefined) return false;
-  const phrase =
-    context.fields.has('times') && hasRoom
-      ? say(
-          'startedAfter',
-          secondsBetween(started.createdAt ?? context.changes.start, started.startedAt),
-        )
-      : say('started');
-  return text('caption', phrase, { tone: 'accent', badge: 'started', addedIn: 'started' });
+  const seconds = secondsBetween(started.createdAt ?? context.changes.start, started.startedAt);
+  const phrase = context.fields.has('times') ? say('startedAfter', seconds) : say('started');
+  const part = { tone: 'accent', badge: 'started', addedIn: 'started', priority: 'high' } as const;
+  return briefText('caption', phrase, say('started'), part);
 }
 
 /** Says how soon the second eviction came, and whether the first Pod's successor was ready by then. */
@@ -104,8 +96,13 @@ function paceText(pods: PodGroup, sheet: Sheet): Text | false {
     : text('caption', say('readyTooLate'), { tone: 'failed', addedIn });
 }
 
-export function podBox(pods: PodGroup, node: PoolNode | undefined, sheet: Sheet): Group {
-  const { moments, context, density, refusals } = sheet;
+export function podBox(
+  pods: PodGroup,
+  node: PoolNode | undefined,
+  sheet: Sheet,
+  isCounted = false,
+): Group {
+  const { moments, context, refusals } = sheet;
   const [first] = pods;
   const state = stateOf(first, node, sheet);
   const refused = pods.find(({ pod }) => refusals.has(pod.metadata.name));
@@ -126,43 +123,50 @@ export function podBox(pods: PodGroup, node: PoolNode | undefined, sheet: Sheet)
   const left = ['evicted', 'evicted-next', 'deleted'].find((id) => moments.badge(id, ...pods));
   const arrivalId = isSuccessor ? 'successor' : 'scheduled';
   const arrival = moments.signs(arrivalId, first.scheduledAt, ...pods);
-  const isStacked = density.detail === 'narrow' || density.isAcross || lines.length > 1;
-  return box('pod', [grid(isStacked ? 1 : 2, [nameText(pods, sheet), ...lines], { gap: [7, 0] })], {
-    ...partOf(first.pod, context),
+  return podCard(first.pod, context, lines, {
+    title: nameText(pods, isCounted),
+    state: false,
+    wraps: lines.length === 1 ? 'whole' : undefined,
     names: pods.map(({ pod }) => pod.metadata.name),
     tone: state?.tone ?? 'ready',
     addedIn: arrival.addedIn,
     removedIn: first.isGone ? (left ?? moments.at(first.deletedAt ?? first.removedAt)) : undefined,
     badge: left ?? arrival.badge,
-    padding: [isBrief(sheet) ? 10 : 13, 3],
+    padding: 'slim',
   });
 }
 
-/** Draws a node's Pods, including those that were evicted, or are gone and have a number. */
-export function podsOnNode(node: PoolNode, sheet: Sheet): Items {
-  const { moments, density } = sheet;
-  const hasRoom = node.phase !== 'Gone' && !isBrief(sheet);
-  const pods = sheet.pods.filter(
-    (each) =>
-      each.machine === node.name &&
-      (!each.isGone || moments.isOwner(each) || (hasRoom && each.evictedBy)),
-  );
-  const groups = groupBy(pods, (each) => [
-    !density.isCounted && !each.isGone && each.pod.metadata.uid,
-    stateOf(each, node, sheet)?.text,
-    // A replay shows the new ones later.
-    !isBrief(sheet) && each.scheduledAt !== undefined,
-  ]);
-  const isOwner = (group: PodGroup): boolean => group.some((each) => moments.isOwner(each));
-  const places = density.isCounted ? (isBrief(sheet) ? 3 : maxBoxes) : groups.length;
-  const shown = sampleOf(groups, places, (group) =>
-    isOwner(group) ? 0 : group[0].isReady ? 2 : 1,
-  );
-  const hidden = groups.filter((group) => !shown.includes(group)).flat();
-  return [
-    ...shown.map((group) => podBox(group, node, sheet)),
-    moreText(hidden.filter(({ isGone }) => !isGone).length),
-  ];
+/** Draws a node's Pods, including those that were evicted, or are gone and have a number. As room gets short, those that are alike share a box. */
+export function podsOnNode(node: PoolNode, sheet: Sheet): Group | false {
+  const { moments } = sheet;
+  function gridOf(detail: 'each' | 'counted' | 'least'): Group | false {
+    const keepsEvicted = node.phase !== 'Gone' && detail !== 'least';
+    const pods = sheet.pods.filter(
+      (each) =>
+        each.machine === node.name &&
+        (!each.isGone || moments.isOwner(each) || (keepsEvicted && each.evictedBy)),
+    );
+    const groups = groupBy(pods, (each) => [
+      detail === 'each' && !each.isGone && each.pod.metadata.uid,
+      stateOf(each, node, sheet)?.text,
+      // A replay shows the new ones later.
+      detail !== 'least' && each.scheduledAt !== undefined,
+    ]);
+    const shown = sampleOf(groups, { each: groups.length, counted: 4, least: 3 }[detail], (group) =>
+      group.some((each) => moments.isOwner(each)) ? 0 : group[0].isReady ? 2 : 1,
+    );
+    const hidden = groups.filter((group) => !shown.includes(group)).flat();
+    const boxes = shown.map((group) => podBox(group, node, sheet, detail !== 'each'));
+    // A number on a Pod's corner must not cover the line above it.
+    const padding = [0, boxes.some(({ badge }) => badge) ? 6 : 0] as const;
+    const more = moreText(hidden.filter(({ isGone }) => !isGone).length);
+    return (
+      boxes.length > 0 &&
+      column([...boxes, more], { padding, gap: [10, 5], wraps: 'rows', keepsSize: true })
+    );
+  }
+  const [each, counted] = [gridOf('each'), gridOf('counted')];
+  return each && counted && foldable('low', each, foldable('medium', counted, gridOf('least')));
 }
 
 /** Returns why a Pod has no node, as far as the picture has the facts. */
@@ -180,24 +184,24 @@ function reasonsOf(placed: PlacedPod, { context, pool, disks }: Sheet): Text[] {
 }
 
 /** Draws the Pods without a node, and an outline of those that had to wait for one. */
-export function waitingBox(sheet: Sheet, isFlat: boolean): Group | undefined {
+export function waitingBox(sheet: Sheet): Group | undefined {
   const { moments, context, pendingAt } = sheet;
   const waiting = sheet.pods.filter(({ machine, isGone }) => machine === '' && !isGone);
   const groups = groupBy(waiting, (each) => reasonsOf(each, sheet).map((line) => line.text));
-  const columns = isFlat ? 4 : 1;
-  const shown = groups.slice(0, isBrief(sheet) ? 1 : 2);
+  const shown = groups.slice(0, 2);
   const boxes = shown.map((pods) => {
     const [first] = pods;
     const lines = [
-      nameText(pods, sheet),
       row([text('caption', 'Pending', { tone: 'waiting' }), waitText(first, sheet)]),
       ...reasonsOf(first, sheet),
     ];
-    return box('pod', [grid(columns, lines, { gap: [7, 0] })], {
-      ...partOf(first.pod, context),
+    return podCard(first.pod, context, lines, {
+      title: nameText(pods),
+      state: false,
+      wraps: 'rows',
       names: ['Pending', ...pods.map(({ pod }) => pod.metadata.name)],
       tone: 'waiting',
-      padding: [13, 4],
+      padding: 'slim',
       ...moments.signs('pending', first.createdAt, ...pods),
     });
   });
@@ -209,18 +213,22 @@ export function waitingBox(sheet: Sheet, isFlat: boolean): Group | undefined {
   const items = [
     ...boxes,
     moreText(waiting.length - shown.flat().length),
-    earlier && waitedBox(earlier, columns, sheet),
+    earlier && waitedBox(earlier, sheet),
   ].filter(Boolean);
   if (items.length === 0) return undefined;
-  return grid(isFlat ? 5 : 1, [waiting.length > 0 && text('caption', say('waiting')), ...items], {
-    id: 'waiting',
-    gap: [12, 6],
-    keepsSize: true,
-    addedIn: waiting.length === 0 ? 'pending' : undefined,
-  });
+  return column(
+    [waiting.length > 0 && text('caption', say('waiting'), { priority: 'high' }), ...items],
+    {
+      wraps: 'whole',
+      id: 'waiting',
+      gap: [12, 8],
+      keepsSize: true,
+      addedIn: waiting.length === 0 ? 'pending' : undefined,
+    },
+  );
 }
 
-function waitedBox(pods: PodGroup, columns: number, sheet: Sheet): Group {
+function waitedBox(pods: PodGroup, sheet: Sheet): Group {
   const { moments, pendingAt, context } = sheet;
   const example = pods.find((each) => moments.badge('pending', each)) ?? pods[0];
   const { scheduledAt = 0 } = example;
@@ -228,20 +236,13 @@ function waitedBox(pods: PodGroup, columns: number, sheet: Sheet): Group {
     ? say('waitedFor', secondsBetween(pendingAt.get(example) ?? 0, scheduledAt))
     : say('waited');
   const later = moments.badge('scheduled', example) ?? moments.at(scheduledAt);
-  return box(
-    'outline',
-    [
-      grid(columns, [nameText(pods, sheet), text('caption', phrase, { addedIn: later })], {
-        gap: [7, 0],
-      }),
-    ],
-    {
-      id: 'waited',
-      names: ['Pending'],
-      tone: 'waiting',
-      badge: 'pending',
-      addedIn: 'pending',
-      padding: [13, 4],
-    },
-  );
+  return box('outline', [nameText(pods), text('caption', phrase, { addedIn: later })], {
+    id: 'waited',
+    names: ['Pending'],
+    tone: 'waiting',
+    badge: 'pending',
+    addedIn: 'pending',
+    padding: 'slim',
+    wraps: 'whole',
+  });
 }

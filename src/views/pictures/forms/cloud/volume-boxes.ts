@@ -1,5 +1,5 @@
 /** Draws a disk with its attachments, and a shared volume. */
-import { box, grid, row, text } from '../../../../lib/picture/items.ts';
+import { box, row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Link, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/cloud.ts';
@@ -7,7 +7,7 @@ import { diskSizeText } from '../../../provider-views.ts';
 import { isDeleted, shorten, shortName } from '../../object-items.ts';
 import { changedText } from './moments.ts';
 import { nodeId } from './node-box.ts';
-import { isBrief, type Sheet } from './sheet.ts';
+import type { Sheet } from './sheet.ts';
 import { type DiskFacts, podsWaitingFor, type VolumeFacts } from './volume-facts.ts';
 
 export const diskId = ({ id }: DiskFacts): string => `disk/${id}`;
@@ -45,27 +45,27 @@ export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
     moments.signs('resized', resized?.at, disk),
   );
   const [waiting] = podsWaitingFor(disk);
-  const zone = hasZone && text('caption', disk.zone);
-  // Outside its zone on a phone, its attachment stays only if that has a number.
-  const isSmall = hasZone && sheet.density.detail === 'narrow';
-  const tells = (id: string): boolean => !isSmall || moments.badge(id, disk) !== undefined;
+  // Outside its zone, an attachment says least.
+  const priority = hasZone ? 'high' : undefined;
+  const attachment = attachmentText(disk, sheet);
   return box(
     'card',
     [
-      row([text('title', say('disk')), size, !isSmall && zone]),
-      isSmall && zone,
+      row([row([text('title', say('disk')), size]), hasZone && text('caption', disk.zone)], {
+        wraps: 'whole',
+      }),
       claimItem(disk, sheet),
       detached &&
-        tells('detached') &&
-        text(
-          'caption',
-          say('detachedFrom', detached.from),
-          moments.signs('detached', detached.at, disk),
-        ),
-      (disk.state === 'deleted' || tells('attached')) && attachmentText(disk, sheet),
+        text('caption', say('detachedFrom', detached.from), {
+          ...moments.signs('detached', detached.at, disk),
+          priority,
+        }),
+      attachment && (disk.state === 'deleted' ? attachment : { ...attachment, priority }),
       waiting &&
-        !isBrief(sheet) &&
-        text('caption', say('podWaits', shortName(waiting.pod, 14)), { tone: 'warning' }),
+        text('caption', say('podWaits', shortName(waiting.pod, 14)), {
+          tone: 'warning',
+          priority: 'medium',
+        }),
     ],
     {
       id: diskId(disk),
@@ -74,7 +74,7 @@ export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
       tone: 'node',
       ...moments.signs('provisioned', disk.provisionedAt, disk),
       removedIn: moments.badge('disk-deleted', disk) ?? moments.at(disk.deletedAt),
-      padding: [10, 4],
+      padding: 'slim',
       gap: 0,
       keepsSize: true,
     },
@@ -82,9 +82,9 @@ export function diskBox(disk: DiskFacts, sheet: Sheet, hasZone = false): Group {
 }
 
 /** Joins a disk to its node, and shows the node that it has left. */
-export function diskLinks(disk: DiskFacts, axis: 'x' | 'y', { moments }: Sheet): Link[] {
+export function diskLinks(disk: DiskFacts, { moments }: Sheet): Link[] {
   const { state, machine, detached, attachedAt } = disk;
-  const to = (name: string) => ({ from: diskId(disk), to: nodeId(name), axis });
+  const to = (name: string) => ({ from: diskId(disk), to: nodeId(name) });
   const links: Link[] = [];
   if (detached && detached.from !== machine && state !== 'deleted') {
     const { addedIn } = moments.signs('detached', detached.at, disk);
@@ -104,17 +104,20 @@ export const nodesUsing = ({ users }: VolumeFacts): string[] => [
   ...new Set(users.flatMap(({ machine, pod }) => (pod.status?.phase === 'Running' ? machine : []))),
 ];
 
-export function shareBox(share: VolumeFacts, sheet: Sheet, isFlat: boolean): Group {
+export function shareBox(share: VolumeFacts, sheet: Sheet): Group {
   const items = [
     text('title', say('sharedVolume')),
     claimItem(share, sheet),
     text('caption', say('mountedOn', nodesUsing(share).length)),
   ];
-  return box('card', [grid(isFlat ? 3 : 1, items, { gap: [14, 0] })], {
+  return row(items, {
+    frame: 'card',
+    wraps: 'whole',
+    gap: [14, 0],
     id: shareId(share),
     key: share.volume?.metadata.uid,
     names: ['NFS', 'ReadWriteMany', share.volume?.metadata.name ?? ''],
     tone: 'node',
-    padding: [10, 4],
+    padding: 'slim',
   });
 }

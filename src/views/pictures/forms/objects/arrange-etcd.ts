@@ -1,14 +1,14 @@
 /** Arranges the API server with its encryption providers beside the Secrets as etcd stores them. */
 import { type ApiServerState, inspectApiServer } from '../../../../k8s/apiserver/inspection.ts';
-import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item, Part } from '../../../../lib/picture/picture.ts';
+import { box, chain, grid, row, text } from '../../../../lib/picture/items.ts';
+import { list } from '../../../../lib/picture/list.ts';
+import type { Group, Item, Part } from '../../../../lib/picture/picture.ts';
 import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import type { Observer } from '../../../observer/observer.ts';
 import type { FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
-import { details } from './arrange-cards.ts';
-import { CardPainter, moreText } from './card-items.ts';
+import { drawCard } from './card-items.ts';
 import type { Card } from './cards.ts';
 
 /** Returns `secretbox key1` for the prefix `k8s:enc:secretbox:v1:key1:`. */
@@ -19,10 +19,13 @@ function providerOf(prefix: string): string {
 
 function storedText(prefix: string, part?: Part): Group {
   const tone = prefix === '' ? 'failed' : 'ready';
-  return row([
-    text('caption', say(prefix === '' ? 'plainText' : 'encrypted'), { tone, ...part }),
-    prefix !== '' && text('value', providerOf(prefix), { tone, ...part }),
-  ]);
+  return row(
+    [
+      text('caption', say(prefix === '' ? 'plainText' : 'encrypted'), { tone, ...part }),
+      prefix !== '' && text('value', providerOf(prefix), { tone, ...part }),
+    ],
+    { wraps: 'whole' },
+  );
 }
 
 type Prefixes = ApiServerState['storedSecrets'];
@@ -40,7 +43,7 @@ function earlierPrefixes(
   return {};
 }
 
-export function arrangeEtcd(cards: readonly Card[], context: FormContext): Arrangement[] {
+export function arrangeEtcd(cards: readonly Card[], context: FormContext): Group {
   const { world, fields } = context;
   const [state] = [...world.machines.values()].flatMap((each) => inspectApiServer(each) ?? []);
   const earlier = earlierPrefixes(context, state?.storedSecrets);
@@ -55,48 +58,30 @@ export function arrangeEtcd(cards: readonly Card[], context: FormContext): Arran
     [
       text('title', say('apiServer')),
       !state && text('caption', sayCommon('notReady'), { tone: 'failed' }),
-      fields.has('providers') && state && text('caption', say('providers'), { tone: 'plain' }),
+      fields.has('providers') &&
+        state &&
+        text('caption', say('providers'), { tone: 'plain', priority: 'high' }),
       fields.has('providers') && grid(2, providers, { align: 'start', keepsSize: true }),
     ],
-    { id: 'api-server', names: ['api-server'], keepsSize: true, minHeight: 70 },
+    { id: 'api-server', names: ['api-server'], keepsSize: true },
   );
-  const label = text('caption', say('stores'));
-  const sizes = [
-    { detail: details.full, axis: 'x', columns: 1 },
-    { detail: details.medium, axis: 'x', columns: 2 },
-    { detail: details.medium, axis: 'y', columns: 2 },
-    { detail: details.small, axis: 'x', columns: 1 },
-    { detail: details.least, axis: 'y', columns: 1 },
-  ] as const;
-  return sizes.map(({ detail, axis, columns }) => {
-    const painter = new CardPainter(context, detail, 1);
-    const shown = cards.slice(0, detail.cards).map((card): Group => {
-      const { kind, metadata } = card.object;
-      const key = `${metadata.namespace}/${metadata.name}`;
-      const prefix =
-        kind === 'Secret' && fields.has('stored') ? state?.storedSecrets[key] : undefined;
-      const old = earlier[key] ?? prefix;
-      const drawn = painter.card(
-        card,
-        prefix === undefined
-          ? []
-          : [
-              old !== undefined &&
-                old !== prefix &&
-                storedText(old, { tone: 'quiet', removedIn: 'changed' }),
-              storedText(prefix),
-            ],
-      );
-      return prefix === undefined ? drawn : { ...drawn, tone: prefix ? 'ready' : 'failed' };
-    });
-    const etcd = box(
-      'area',
-      [text('title', 'etcd'), grid(columns, shown), moreText(cards.length - shown.length)],
-      { id: 'etcd', names: ['etcd'], gap: 6 },
-    );
-    return {
-      root: axis === 'x' ? row([server, etcd], { gap: 70 }) : column([server, etcd], { gap: 28 }),
-      links: [{ from: 'api-server', to: 'etcd', axis, style: state ? 'path' : 'possible', label }],
-    };
-  });
+  function draw(card: Card): Group {
+    const { kind, metadata } = card.object;
+    const key = `${metadata.namespace}/${metadata.name}`;
+    const prefix =
+      kind === 'Secret' && fields.has('stored') ? state?.storedSecrets[key] : undefined;
+    if (prefix === undefined) return drawCard(card, context);
+    const old = earlier[key] ?? prefix;
+    const rows = [
+      old !== prefix && storedText(old, { tone: 'quiet', removedIn: 'changed', priority: 'high' }),
+      storedText(prefix),
+    ];
+    return { ...drawCard(card, context, rows), tone: prefix ? 'ready' : 'failed' };
+  }
+  const stored = list(cards, draw, { columns: 1, fewest: 2 });
+  return chain([
+    server,
+    { style: state ? 'path' : 'possible', label: text('caption', say('stores')) },
+    box('area', [text('title', 'etcd'), stored], { id: 'etcd', names: ['etcd'] }),
+  ]);
 }

@@ -2,8 +2,17 @@
 import type { Machine } from '../../../../host/index.ts';
 import { publishedOf } from '../../../../host/runtime/published.ts';
 import { hostedCommits } from '../../../../internet/git-server.ts';
-import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
+import {
+  box,
+  chain,
+  foldable,
+  grid,
+  row,
+  space,
+  type Step,
+  text,
+} from '../../../../lib/picture/items.ts';
+import type { Group, Item, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import {
   ancestry,
@@ -14,10 +23,8 @@ import {
   subjectOf,
 } from '../../../../programs/git/objects.ts';
 import type { FormContext } from '../../form.ts';
-import { details, outlineBoxes, placeCards } from './arrange-cards.ts';
-import { CardPainter } from './card-items.ts';
+import { arrangeCards, outlineBoxes } from './arrange-cards.ts';
 import type { Card } from './cards.ts';
-import { relationsOf } from './relations.ts';
 
 interface Clone {
   readonly url: string | undefined;
@@ -42,26 +49,35 @@ function readClone({ files }: Machine): Clone | undefined {
 }
 
 /** The newest commit is at the top, as in `git log`. */
-function commitTable(commits: readonly Commit[], count: number, characters: number): Group {
-  const cells = commits.slice(0, count).flatMap((commit, index): Item[] => {
-    const subject = subjectOf(commit);
-    const short = subject.length > characters ? `${subject.slice(0, characters - 1)}…` : subject;
+function commitTable(commits: readonly Commit[]): Group {
+  const cells = commits.slice(0, 3).flatMap((commit, index): Item[] => {
+    const [id, subject] = [shortId(commit.id), subjectOf(commit)];
     const tone = index === 0 ? 'plain' : 'quiet';
-    const id = shortId(commit.id);
+    const cut = (length: number): Item =>
+      text('caption', subject.length > length ? `${subject.slice(0, length - 1)}…` : subject, {
+        tone,
+      });
     return [
       text(index === 0 ? 'name' : 'value', id, { tone, names: [id] }),
-      text('caption', short, { tone }),
+      foldable('low', cut(30), foldable('medium', cut(18), foldable('high', cut(12)))),
     ];
   });
   return grid(2, cells, { align: 'start', keepsSize: true });
 }
 
-export function arrangeGit(cards: readonly Card[], context: FormContext): Arrangement[] {
+const placeBox = (id: 'laptop' | 'gitServer', commits: readonly Commit[] | undefined): Group =>
+  box(
+    'machine',
+    [text('title', say(id)), commits ? commitTable(commits) : text('caption', say('notCloned'))],
+    { id, names: [id === 'laptop' ? 'laptop' : 'git-repository'] },
+  );
+
+export function arrangeGit(cards: readonly Card[], context: FormContext): Group {
   const laptop = [...context.world.machines.values()].find(
     ({ description }) => description.role === 'workstation',
   );
   const store = laptop && publishedOf(laptop);
-  if (!laptop || !store) return [];
+  if (!laptop || !store) return arrangeCards(cards, context);
   const clone = readClone(laptop);
   const hosted = hostedCommits(store, clone?.url, clone?.branch);
   const isAhead = clone?.commits.some(({ id }) => !hosted.some((each) => each.id === id)) === true;
@@ -69,49 +85,28 @@ export function arrangeGit(cards: readonly Card[], context: FormContext): Arrang
     .since(0)
     .some((action) => action.state === 'done' && /\bgit push\b/.test(action.text));
   const isPush = isAhead || hasPushed;
-  const hasCluster = cards.length + context.outlines.length > 0;
+  const transfer: Step = {
+    style: clone && !isAhead ? 'path' : 'possible',
+    label: text('caption', isPush ? 'git push' : 'git clone'),
+    isReversed: !isPush,
+  };
+  const places = [placeBox('laptop', clone?.commits), transfer, placeBox('gitServer', hosted)];
+  if (cards.length + context.outlines.length === 0) return chain(places);
   const isFetched = cards.some(({ object }) => object.apiVersion.includes('.fluxcd.io/'));
-  const sizes = [
-    { detail: details.full, flow: 'y', characters: 30, gap: 70 },
-    { detail: details.medium, flow: 'y', characters: 18, gap: 46 },
-    { detail: details.slim, flow: 'y', characters: 12, gap: 40 },
-    { detail: details.slim, flow: 1, characters: 14, gap: 46 },
-  ] as const;
-  return sizes.map(({ detail, flow, characters, gap }) => {
-    const place = (id: 'laptop' | 'gitServer', commits: readonly Commit[] | undefined): Group =>
-      box(
-        'machine',
-        [
-          text('title', say(id)),
-          commits ? commitTable(commits, 3, characters) : text('caption', say('notCloned')),
-        ],
-        { id, names: [id === 'laptop' ? 'laptop' : 'git-repository'], gap: 4 },
-      );
-    const places = [place('laptop', clone?.commits), place('gitServer', hosted)];
-    const transfer: Link = {
-      ...(isPush ? { from: 'laptop', to: 'gitServer' } : { from: 'gitServer', to: 'laptop' }),
-      style: clone && !isAhead ? 'path' : 'possible',
-      axis: hasCluster ? 'y' : 'x',
-      label: text('caption', isPush ? 'git push' : 'git clone'),
-    };
-    if (!hasCluster) return { root: row(places, { gap: 90 }), links: [transfer] };
-    const painter = new CardPainter(context, detail, 2);
-    const placed = placeCards(cards, painter, flow, relationsOf(cards), outlineBoxes(context));
-    const cluster = box('area', [text('title', say('cluster')), placed.root], {
-      id: 'cluster',
-      gap: 4,
-      padding: [8, 6],
-    });
-    const fetch: Link = {
-      from: 'gitServer',
-      to: 'cluster',
-      axis: 'x',
-      style: isFetched ? 'path' : 'possible',
-      label: text('caption', 'Flux'),
-    };
-    return {
-      root: row([column(places, { gap: 36 }), cluster], { gap }),
-      links: [transfer, fetch, ...placed.links],
-    };
-  });
+  const link: Link = {
+    from: 'gitServer',
+    to: 'cluster',
+    axis: 'x',
+    style: isFetched ? 'path' : 'possible',
+    label: text('caption', 'Flux'),
+  };
+  const objects = arrangeCards(cards, context, { axis: 'y', others: outlineBoxes(context) });
+  return row(
+    [
+      chain(places, { columns: 1, wraps: undefined }),
+      space({ axis: 'x', link }),
+      box('area', [text('title', say('cluster')), objects], { id: 'cluster' }),
+    ],
+    { links: [link] },
+  );
 }

@@ -1,15 +1,13 @@
 /** Arranges each directory that was applied with Kustomize above the namespace that it filled. */
 import { yamlDocuments } from '../../../../lesson/goals/functions/text.ts';
 import { isObject } from '../../../../lib/json.ts';
-import { box, grid, row, space, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Item, Link } from '../../../../lib/picture/picture.ts';
+import { box, foldable, grid, row, space, text } from '../../../../lib/picture/items.ts';
+import type { Group, Item, Link } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import { readFileAt } from '../../../queries/console-queries.ts';
 import type { FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
-import { details } from './arrange-cards.ts';
-import { placeNamespaces } from './arrange-namespaces.ts';
-import { CardPainter } from './card-items.ts';
+import { namespaceFrames } from './arrange-namespaces.ts';
 import type { Card } from './cards.ts';
 
 interface Directory {
@@ -53,47 +51,46 @@ function directoryOf(
   return hasOwn && namespace ? readDirectory(namespace, false, context) : undefined;
 }
 
-export function arrangeKustomize(cards: readonly Card[], context: FormContext): Arrangement[] {
-  const known = new Map<string | undefined, Directory | undefined>();
-  const directoryAt = (namespace: string | undefined): Directory | undefined => {
-    if (!known.has(namespace)) known.set(namespace, directoryOf(namespace, cards, context));
-    return known.get(namespace);
-  };
-  return [details.full, details.medium, details.slim].flatMap((detail) =>
-    (['x', 'y', 1] as const).map((flow) => {
-      const frames = placeNamespaces(cards, new CardPainter(context, detail, 2, true), flow);
-      const links = frames.flatMap((frame) => frame.links);
-      const boxes = frames.map(({ name: namespace, root }, index): Item => {
-        const directory = directoryAt(namespace);
-        if (directory === undefined || root.id === undefined) return space();
-        const { name, isApplied, keys, bases } = directory;
-        const id = `directory/${index}`;
-        const label = text('caption', 'apply -k');
-        links.push({
-          from: id,
-          to: root.id,
-          axis: 'y',
-          style: isApplied ? 'path' : 'possible',
-          label,
-        });
-        const previous = index > 0 ? directoryAt(frames[index - 1]?.name) : undefined;
-        if (previous && bases.includes(previous.name)) links.push(linkToBase(index));
-        const title = row([text('caption', say('directory')), text('name', `${shorten(name)}/`)]);
-        const added = keys.filter((key) => key !== 'namespace').join(', ');
-        return box('card', [title, added !== '' && text('caption', shorten(added, 36))], {
-          id,
-          names: [name],
-          keepsSize: true,
-          padding: [8, 3],
-          gap: 0,
-        });
-      });
-      return {
-        root: grid(frames.length, [...boxes, ...frames.map(({ root }) => root)], { gap: [14, 22] }),
-        links,
-      };
-    }),
-  );
+export function arrangeKustomize(cards: readonly Card[], context: FormContext): Group {
+  const frames = [...namespaceFrames(cards, context)];
+  const directories = frames.map(([namespace]) => directoryOf(namespace, cards, context));
+  const links: Link[] = [];
+  const boxes = frames.map(([, { id: to }], index): Item => {
+    const [directory, previous] = [directories[index], directories[index - 1]];
+    if (directory === undefined || to === undefined) return space();
+    const { name, isApplied, keys, bases } = directory;
+    const id = `directory/${index}`;
+    const label = text('caption', 'apply -k');
+    links.push({ from: id, to, axis: 'y', style: isApplied ? 'path' : 'possible', label });
+    if (previous && bases.includes(previous.name)) links.push(linkToBase(index));
+    const title = row([
+      text('caption', say('directory'), { priority: 'medium' }),
+      text('name', `${shorten(name)}/`),
+    ]);
+    const added = keys.filter((key) => key !== 'namespace').join(', ');
+    return box(
+      'card',
+      [
+        title,
+        added !== '' &&
+          foldable(
+            'low',
+            text('caption', shorten(added, 36)),
+            text('caption', shorten(added), { priority: 'high' }),
+          ),
+      ],
+      {
+        id,
+        names: [name],
+        keepsSize: true,
+        padding: 'slim',
+      },
+    );
+  });
+  return grid(frames.length, [...boxes, ...frames.map(([, frame]) => frame)], {
+    gap: [14, 24],
+    links,
+  });
 }
 
 const linkToBase = (index: number): Link => ({

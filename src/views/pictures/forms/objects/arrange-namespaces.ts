@@ -1,56 +1,25 @@
 /** Arranges cards in one frame for each namespace. */
 import { box, column, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group } from '../../../../lib/picture/picture.ts';
+import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import type { FormContext } from '../../form.ts';
 import { outlineCard } from '../../cards.ts';
 import { shorten } from '../../object-items.ts';
-import { details, type Flow, machineBoxes, placeCards } from './arrange-cards.ts';
-import { CardPainter } from './card-items.ts';
+import { arrangeCards, machineBoxes } from './arrange-cards.ts';
+import { drawCard } from './card-items.ts';
 import type { Card } from './cards.ts';
 import { relationsOf } from './relations.ts';
 
-export interface NamespaceFrame extends Arrangement {
-  /** Undefined for the objects that are in no namespace. */
-  readonly name: string | undefined;
-}
+export const arrangeNamespaces = (cards: readonly Card[], context: FormContext): Group =>
+  row([...namespaceFrames(cards, context).values()], { wraps: 'rows' });
 
-/** Whether the frames are side by side, and the flow inside each. */
-const shapes: readonly (readonly [isRow: boolean, flow: Flow])[] = [
-  [true, 'x'],
-  [true, 'y'],
-  [false, 'x'],
-  [false, 'y'],
-  [true, 1],
-  [false, 2],
-];
-
-export const arrangeNamespaces = (cards: readonly Card[], context: FormContext): Arrangement[] =>
-  Object.values(details).flatMap((detail) =>
-    shapes.map(([isRow, flow]) => {
-      const frames = placeNamespaces(
-        cards,
-        new CardPainter(context, detail, isRow ? 2 : 3, true),
-        flow,
-      );
-      return {
-        root: (isRow ? row : column)(frames.map(({ root }) => root)),
-        links: frames.flatMap(({ links }) => links),
-      };
-    }),
-  );
-
-/** A Namespace among the cards becomes its frame, which also has its fields. */
-export function placeNamespaces(
+/** A Namespace among the cards becomes its frame, which also has its fields. `undefined` has what is in no namespace. */
+export function namespaceFrames(
   cards: readonly Card[],
-  painter: CardPainter,
-  flow: Flow,
-): NamespaceFrame[] {
-  const { context } = painter;
-  const frameOf = (kind: string, name?: string, namespace?: string): string | undefined =>
-    (kind === 'Namespace' ? name : namespace) || undefined;
+  context: FormContext,
+): Map<string | undefined, Group> {
   const placeOf = ({ object: { kind, metadata } }: Card): string | undefined =>
-    frameOf(kind, metadata.name, metadata.namespace);
+    (kind === 'Namespace' ? metadata.name : metadata.namespace) || undefined;
   const machines = machineBoxes(context);
   const names = new Set([
     ...cards.map(placeOf),
@@ -58,24 +27,26 @@ export function placeNamespaces(
     ...machines.map(() => undefined),
   ]);
   const relations = relationsOf(cards);
-  return [...names].map((name) => {
+
+  function frameOf(name: string | undefined): Group {
     const all = cards.filter((card) => placeOf(card) === name);
     const own = all.findLast(({ object }) => object.kind === 'Namespace');
     const inner = all.filter(({ object }) => object.kind !== 'Namespace');
-    const boxes = [
+    const others = [
       ...context.outlines.flatMap((each) => (each.namespace === name ? outlineCard(each) : [])),
       ...(name === undefined ? machines : []),
     ];
-    const { root, links } = placeCards(inner, painter, flow, relations, boxes);
-    if (name === undefined)
-      return { name, links, root: column([text('caption', say('noNamespace')), root]) };
-    const content = (inner.length + boxes.length > 0 || !own?.lines.length) && root;
-    const frame: Group = own
-      ? painter.card(own, [content])
+    const objects = arrangeCards(inner, context, { relations, others });
+    if (name === undefined) return column([text('caption', say('noNamespace')), objects]);
+    const content = (inner.length + others.length > 0 || !own?.lines.length) && objects;
+    const frame = own
+      ? drawCard(own, context, [content])
       : box('area', [row([text('caption', 'Namespace'), text('name', shorten(name))]), content], {
           id: `Namespace/default/${name}`,
           names: [name],
         });
-    return { name, links, root: { ...frame, frame: 'area', verticalAlign: 'start', gap: 6 } };
-  });
+    return { ...frame, frame: 'area', verticalAlign: 'start', gap: 6 };
+  }
+
+  return new Map([...names].map((name) => [name, frameOf(name)]));
 }

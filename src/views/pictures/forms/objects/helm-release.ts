@@ -2,13 +2,21 @@
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Secret } from '../../../../api/types.gen.ts';
 import { isObject } from '../../../../lib/json.ts';
-import { box, column, grid, row, text } from '../../../../lib/picture/items.ts';
+import {
+  box,
+  briefText,
+  column,
+  foldable,
+  grid,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
 import type { Group, Item, Part } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
 import { decodeRelease, type Release } from '../../../../programs/helm/release/release.ts';
 import { isReleaseSecret } from '../../../observer/activity/helm-releases.ts';
+import type { FormContext } from '../../form.ts';
 import { partOf, shorten } from '../../object-items.ts';
-import type { CardPainter } from './card-items.ts';
 import type { Card } from './cards.ts';
 
 const decoded = new WeakMap<ApiObject, Release | undefined>();
@@ -47,10 +55,8 @@ function valueLines(value: unknown, path = ''): string[] {
   return [`${path}=${isHidden ? '••••' : String(value)}`];
 }
 
-export function releaseBox(card: Card, painter: CardPainter): Group {
-  const { context, detail } = painter;
+export function releaseBox(card: Card, context: FormContext): Group {
   const { fields } = context;
-  const count = fields.has('revisions') ? Math.max(1, Math.min(detail.lines, 4)) : 1;
   const cellsOf = ({ object, createdAt }: Card, release: Release): Item[] => {
     const { version, info, chart, config = {} } = release;
     const isNew = createdAt !== undefined && object === card.object;
@@ -59,7 +65,7 @@ export function releaseBox(card: Card, painter: CardPainter): Group {
       addedIn: createdAt === undefined ? undefined : 'created',
     };
     const value = (whole: string): Item =>
-      text('value', shorten(whole, detail.characters + 4), part);
+      briefText('value', shorten(whole, 36), shorten(whole, 22), part);
     const values = valueLines(config);
     const start = { align: 'start', gap: 0 } as const;
     const isRollback = info.description?.startsWith('Rollback') === true;
@@ -79,30 +85,38 @@ export function releaseBox(card: Card, painter: CardPainter): Group {
         [
           fields.has('chart') &&
             value(`chart ${chart?.metadata?.name}-${chart?.metadata?.version}`),
-          ...(fields.has('values') ? values.slice(0, detail.lines).map(value) : []),
+          ...(fields.has('values')
+            ? values
+                .slice(0, 7)
+                .map((each, index) => (index < 2 ? value(each) : foldable('high', value(each))))
+            : []),
           fields.has('values') && values.length === 0 && text('caption', say('noValues'), part),
         ],
         start,
       ),
     ];
   };
-  const cells = (card.revisions ?? []).slice(-count).flatMap((revision) => {
-    const release = releaseOf(revision.object);
-    return release ? cellsOf(revision, release) : [];
-  });
+  const tableOf = (count: number): Group => {
+    const revisions = card.revisions?.slice(fields.has('revisions') ? -count : -1) ?? [];
+    const cells = revisions.flatMap((revision) => {
+      const release = releaseOf(revision.object);
+      return release ? cellsOf(revision, release) : [];
+    });
+    return grid(2, cells, { align: 'start', gap: [12, 9], keepsSize: true });
+  };
   const { name = '' } = releaseOf(card.object) ?? {};
   const removedIn = card.deletedAt === undefined ? undefined : 'deleted';
   return box(
     'card',
     [
       row([text('caption', say('helmRelease')), text('name', shorten(name))]),
-      grid(2, cells, { align: 'start', gap: [12, 9], keepsSize: true }),
+      foldable('high', tableOf(4), tableOf(1)),
     ],
     {
       ...partOf(card.object, context),
       names: [name],
       removedIn,
-      badge: painter.badgeOf(removedIn ?? (card.createdAt === undefined ? undefined : 'created')),
+      badge: removedIn ?? (card.createdAt === undefined ? undefined : 'created'),
       gap: 6,
     },
   );

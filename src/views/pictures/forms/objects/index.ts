@@ -24,18 +24,14 @@ export const objects: Form = {
     const cards = readCards(context);
     const [first] = cards;
     if (first && context.fields.has('nesting'))
-      return { arrangements: arrangeNesting(first, context), moments: [] };
+      return { arrangements: [{ root: arrangeNesting(first, context), links: [] }], moments: [] };
     const manifest = context.path === 'apply' ? readManifest(cards, context) : undefined;
+    const hasFrames = context.fields.has('namespace') && cards.length + context.outlines.length > 0;
+    const arrange =
+      arrangePath.get(context.path ?? '') ?? (hasFrames ? arrangeNamespaces : arrangeCards);
+    const root = manifest ? arrangeManifest(manifest, cards, context) : arrange(cards, context);
     return {
-      // If there is no room for the path, the objects are drawn alone.
-      arrangements: [
-        ...(manifest ? arrangeManifest(manifest, cards, context) : []),
-        ...(arrangePath.get(context.path ?? '')?.(cards, context) ?? []),
-        ...(context.fields.has('namespace') && cards.length + context.outlines.length > 0
-          ? arrangeNamespaces(cards, context)
-          : []),
-        ...arrangeCards(cards, context),
-      ],
+      arrangements: [{ root, links: [] }],
       moments: [...(manifest?.refusals ?? []), ...momentsOf(cards)],
     };
   },
