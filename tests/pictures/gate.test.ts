@@ -9,7 +9,7 @@ import { checkSubjects } from '../../src/cli/lesson/subjects/check-subjects.ts';
 import type { CheckOutcome } from '../../src/lesson/check/findings.ts';
 import type { PictureSubject } from '../../src/lesson/lesson.ts';
 import type { LessonSource } from '../../src/lesson/read/index.ts';
-import { box } from '../../src/lib/picture/items.ts';
+import { box, space } from '../../src/lib/picture/items.ts';
 import { smallLesson } from '../lessons/small-lesson.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'subjects-'));
@@ -79,7 +79,7 @@ function checkWidePicture(keys: string, lessonKeys?: Record<string, string>): Ch
   const picture = {
     title: '',
     moments: [],
-    arrangements: [{ root: box('card', [], { minWidth: 800 }), links: [] }],
+    arrangements: [{ root: box('card', [space({ width: 800 })]), links: [] }],
   };
   const played = {
     step,
