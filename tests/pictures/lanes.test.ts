@@ -169,7 +169,7 @@ test('a liveness probe restarts a container after its period times its threshold
   expect(await lanesOf(['Pod/live'], since, fields)).toMatchInlineSnapshot(`
     "commands: exec: rm …/index.html
     Pod live: ready | SIGQUIT: exits at once | ready | restart
-    GET :80/index.html livenessProbe: HTTP 404
+    GET :80 livenessProbe: HTTP 404
     6 s periodSeconds 2 × failureThreshold 3
     livenessProbe → live"
   `);
@@ -212,8 +212,9 @@ test('a StatefulSet waits for each ordinal', async () => {
     "commands: create StatefulSet db
     Pod db-0: starting | ready
     Pod db-1: starting | pulling the image | starting | ready
-    4 s minReadySeconds: 4
-    4 s pulling the image"
+    7 s minReadySeconds: 4
+    8 s waits until db-0 is ready (OrderedReady)
+    db-0 → db-1"
   `);
   run('kubectl delete statefulset db');
 });

@@ -127,7 +127,8 @@ const cronJobFacts = ({ metadata, spec }: CronJob): CronJobFacts => ({
 });
 
 export type AutoscalerFacts = {
-  readonly generation: number | undefined;
+  /** Its spec as JSON, since not every release counts an autoscaler's generations. */
+  readonly generation: string;
   /** The first metric's value: a percentage, or a quantity. Undefined while it is unknown. */
   readonly load: number | string | undefined;
   /** The reasons of its conditions `AbleToScale` and `ScalingLimited`. */
@@ -137,14 +138,14 @@ export type AutoscalerFacts = {
   readonly problem: string | undefined;
 };
 
-function autoscalerFacts({ metadata, status }: HorizontalPodAutoscaler): AutoscalerFacts {
+function autoscalerFacts({ spec, status }: HorizontalPodAutoscaler): AutoscalerFacts {
   const conditionOf = (type: string) => status?.conditions?.find((each) => each.type === type);
   const [able, limited] = [conditionOf('AbleToScale'), conditionOf('ScalingLimited')];
   const problem = [able, conditionOf('ScalingActive')].find((each) => each?.status === 'False');
   const [metric] = status?.currentMetrics ?? [];
   const current = problem ? undefined : (metric?.resource ?? metric?.containerResource)?.current;
   return {
-    generation: metadata.generation,
+    generation: JSON.stringify(spec),
     load: current?.averageUtilization ?? current?.averageValue,
     able: able?.reason,
     limit: limited?.status === 'True' ? limited.reason : undefined,

@@ -32,9 +32,12 @@ const isByOwner = ({ deletion }: PodLife): boolean =>
 function availableAt(readyAt: Ms, { object, versions }: WorkloadTrack): Ms | undefined {
   const dueAt = readyAt + (object.spec.minReadySeconds ?? 0) * 1000;
   if (dueAt === readyAt) return undefined;
+  // A controller may look again only after another whole wait.
   return versions.find(
     ({ at, facts }, index) =>
-      Math.abs(at - dueAt) < 1500 && facts.available > (versions[index - 1]?.facts.available ?? 0),
+      at > dueAt - 1500 &&
+      at < 2 * dueAt - readyAt + 1500 &&
+      facts.available > (versions[index - 1]?.facts.available ?? 0),
   )?.at;
 }
 

@@ -19,8 +19,9 @@ interface Attempts {
   readonly all: readonly Timed<ProbeRecord>[];
 }
 
+/** One long caption would make the layout drop them all, so a path is left out. */
 function checkOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
-  if (httpGet !== undefined) return `GET :${httpGet.port}${httpGet.path ?? '/'}`;
+  if (httpGet !== undefined) return `GET :${httpGet.port}`;
   if (tcpSocket !== undefined) return `TCP :${tcpSocket.port}`;
   return grpc === undefined ? (exec?.command?.[0] ?? 'exec') : `gRPC :${grpc.port}`;
 }

@@ -152,7 +152,7 @@ export function autoscalerSketch(autoscaler: AutoscalerTrack, source: Source): S
     const end = versions.slice(index).find(({ facts }) => facts.able !== able)?.at;
     const scaled = scalings.find((each) => each.isUp === isUp && followsAtOnce(each.at, end ?? -1));
     if (end !== undefined && scaled === undefined) return [];
-    const { behavior } = specAt(end ?? now);
+    const { behavior } = specAt(from);
     const seconds = behavior?.[isUp ? 'scaleUp' : 'scaleDown']?.stabilizationWindowSeconds ?? 300;
     const label = say(isUp ? 'keepsLowest' : 'keepsHighest', seconds);
     return [{ kind: 'stabilization', lane: lane.id, from, to: scaled?.at ?? now, label }];
