@@ -188,7 +188,7 @@ function buildSince(
   return { run, moments, hasChanges: changes.length > 0 };
 }
 
-/** Of the Pods or Jobs with one caption, only one must be drawn: one with a gap or a number, or else the first that changed. */
+/** Keeps one lane among the Pods or Jobs with one caption from folding: one with a gap or a number, or else the first that changed. */
 function withMinorLanes(lanes: readonly Lane[], marked: readonly string[], since: Ms): Lane[] {
   const objectOf = (id: string): string => id.split('/').slice(0, 3).join('/');
   const objects = lanes.filter(({ id }) => /^(Pod|Job)\//.test(id) && objectOf(id) === id);

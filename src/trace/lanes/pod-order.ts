@@ -1,4 +1,4 @@
-/** What one Pod's change made its owner do to another: replace it, go on with a rollout, start the next ordinal. */
+/** Finds what one Pod's change made its owner do to another: replace it, go on with a rollout, start the next ordinal. */
 import type { Ms } from '../../kernel/index.ts';
 import type { Cause } from '../../lib/picture/lanes.ts';
 import { say } from '../../lib/picture/words/tracks.ts';

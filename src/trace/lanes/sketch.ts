@@ -1,4 +1,4 @@
-/** What the parts of a run are built from, and what they return. They cover all recorded time; `build-run.ts` cuts them to the period. */
+/** The input and the result of each part of a run. Sketches cover all recorded time; `build-run.ts` cuts them to the period. */
 import type { Ms } from '../../kernel/index.ts';
 import type { Bar, Cause, Gap, Lane, Value } from '../../lib/picture/lanes.ts';
 import type { GapKind, LaneMoment } from '../../lib/picture/lane-keys.ts';

@@ -59,10 +59,10 @@ export interface Track<T extends ApiObject = ApiObject, F = Facts> {
   /** The write that removed it. */
   end?: Pick<Version, 'at' | 'because' | 'command'>;
   readonly versions: Version<F>[];
-  /** Of a Pod: what its node did. */
+  /** A Pod's records from its node. */
   readonly records: Timed<PodRecord>[];
   readonly probes: Timed<ProbeRecord>[];
-  /** Of a Lease: the times of its writes. */
+  /** The times of a Lease's writes. */
   readonly renewals: Ms[];
 }
 
@@ -79,7 +79,7 @@ const kept = {
   removedObjects: 200,
   ports: 200,
 };
-/** Of the requests to one target that end in the same way, only one in this time is kept. */
+/** Requests to one target that end in the same way within this time are kept as one. */
 const requestSpacingMs = { served: 500, failed: 100 };
 
 function append<T>(list: T[], item: T, length: number): void {
