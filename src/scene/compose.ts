@@ -79,8 +79,7 @@ export function compose(model: SceneModel, viewport: Viewport, viewState: ViewSt
     places,
   };
   const rooms = { ownerArea: above, workers, machineBoxes, isEmpty: contents.isIdle };
-  const overlaid = overlay?.share(model, rooms, viewState).finish(plain) ?? plain;
-  const frame = viewState.annotation?.finish(overlaid) ?? overlaid;
+  const frame = overlay?.share(model, rooms, viewState).finish(plain) ?? plain;
   return { ...frame, focus: focusOf(frame.places, viewState, model) };
 }
 

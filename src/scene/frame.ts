@@ -64,7 +64,6 @@ export interface ViewState {
   /** Cards are drawn only once this has loaded. */
   readonly cardArea?: CardArea | undefined;
   readonly overlay?: Overlay | undefined;
-  readonly annotation?: Annotation | undefined;
   /** The last frame's choice, if it should be kept for as long as it fits. */
   readonly kept?: Choice | undefined;
 }
@@ -73,13 +72,6 @@ export interface ViewState {
 export type Choice = Readonly<
   Record<'machinery' | 'nodeRows' | 'owners' | 'pods' | 'cost', number>
 >;
-
-/** The part of a diagram that is drawn on the nodes. */
-export interface Annotation {
-  /** Returns the height that it needs above the footer of a machine box. */
-  heightIn(machineBox: MachineBox): number;
-  finish(frame: Frame): Frame;
-}
 
 /** Extra figures, loaded with the first bare machine, kubeadm run, NotReady Node, Raft status or Docker container. */
 export interface Overlay {
@@ -344,8 +336,6 @@ export interface Frame {
   readonly wires: readonly WireGlyph[];
   readonly notes: readonly NoteGlyph[];
   readonly figures?: readonly Figure[];
-  /** An annotation's figures, and the layer that draws them. */
-  readonly annotated?: { readonly layer: Layer; readonly figures: readonly Figure[] };
   /** The zones of hollow nodes, and the parts of them that can be selected. */
   readonly fleet?: { readonly figures: readonly Figure[]; readonly targets: readonly Target[] };
   /** The boxes of a provider's zones, by name, and what is drawn in them. */

@@ -33,7 +33,7 @@ const COMPONENT_HEIGHTS = [150, 120, 96, 72, 52, ONE_ROW];
 /** The width of a node's daemons when the kubelet and kube-proxy are named, and when only the kubelet is. */
 const DAEMONS_WIDTH = 144;
 const KUBELET_WIDTH = 76;
-/** The least room for a group of Pods, a diagram's panel, or the inventory of a bare machine. */
+/** The least room for a group of Pods, or the inventory of a bare machine. */
 const PANEL = { width: 150, height: 58 };
 /** The height of a node's disks, above its footer. */
 export const DISK_ROW = 22;
@@ -88,9 +88,9 @@ export function occupancyOf(model: SceneModel, { expanded }: ViewState, faceOf: 
   };
 }
 
-/** Returns the height that a diagram and the overlay take above the footer. */
-const panelHeight = (machineBox: MachineBox, { annotation, overlay }: ViewState): number =>
-  (annotation?.heightIn(machineBox) ?? 0) + (overlay?.heightIn?.(machineBox) ?? 0);
+/** Returns the height that the overlay takes above the footer. */
+const panelHeight = (machineBox: MachineBox, { overlay }: ViewState): number =>
+  overlay?.heightIn?.(machineBox) ?? 0;
 
 /** Returns the room for Pods in a box whose bottom is taken up to a height. */
 function podRoom(box: Box, form: PodForm | undefined, taken: number): Box {

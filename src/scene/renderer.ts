@@ -89,8 +89,6 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
       if (isOther) finished = 0;
       litActors = undefined;
       shown = undefined;
-      const { layer: extra } = next.annotated ?? {};
-      if (extra && !planes.some(({ layer }) => layer === extra)) planes.push(planeOf(extra));
       const isWhole = drawWithBudget(ms, () => {
         for (const { layer, plane } of planes.slice(finished)) {
           // A new frame joins every layer, so that nothing stays of a removed object.

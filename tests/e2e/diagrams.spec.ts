@@ -28,10 +28,8 @@ test("a step's lanes follow the timeline, and a selection's diagram scrolls on a
   const machine = page.getByRole('region', { name: 'Diagram: Inside a machine' });
   await machine.getByRole('button', { name: 'IaaS' }).click();
   await expect(machine).toContainText('the provider runs the hardware');
-  await expectShownWhole(machine.locator('.viewport'));
+  await expectShownWhole(machine.locator('.picture-room'));
 
-  const more = machine.getByRole('button', { name: 'More' });
-  await expect(more).toBeHidden();
   // On a phone, the notice about the undo lies on the diagram, unless it has expired.
   await page
     .locator('.notice')
@@ -39,7 +37,9 @@ test("a step's lanes follow the timeline, and a selection's diagram scrolls on a
     .last()
     .evaluateAll(([close]) => close?.click());
   await page.setViewportSize({ width: 390, height: 560 });
-  await more.click();
+  await expect(machine.locator('.picture-room')).toHaveClass(/scrolls/);
+  await machine.getByRole('button', { name: 'Show as text' }).click();
+  await machine.getByRole('button', { name: 'More' }).click();
   await expect
     .poll(() => machine.locator('.viewport').evaluate(({ scrollTop }) => scrollTop))
     .toBeGreaterThan(0);

@@ -4,7 +4,9 @@ import { expectShownWhole, laptop } from './shown-whole.ts';
 
 test.use(laptop);
 
-test("the scheduler's verdicts are on the nodes while the diagram is open", async ({ page }) => {
+test("the scheduler's verdicts follow its decisions while the diagram is open", async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   await openHeld(page);
   await run(
@@ -16,17 +18,20 @@ test("the scheduler's verdicts are on the nodes while the diagram is open", asyn
     .first()
     .press('Enter');
   await page.getByRole('tab', { name: /^Diagram/ }).click();
-  const panels = page.locator('.stage .annotation .figure');
-  await expect(panels).toHaveCount(3);
-  await expect(panels.last()).toContainText('Node selector');
+  const diagram = page.getByRole('region', { name: 'Diagram: Scheduling' });
+  const nodes = diagram.getByRole('treeitem', { name: /^node / });
+  await expect(nodes).toHaveCount(3);
+  await expect(nodes.filter({ hasText: 'worker-2' })).toContainText('Node selector');
 
   await run(page, 'kubectl label node worker-2 disk=ssd');
   await advance(page, 11_000);
-  await expect(panels.last()).toContainText('Chosen');
-  const legend = page.getByRole('region', { name: 'Diagram: Scheduling' });
-  await expectShownWhole(legend.locator('.viewport'));
-  expect((await legend.boundingBox())?.height).toBeLessThan(72);
+  await expect(nodes.filter({ hasText: 'worker-2' })).toContainText('Chosen');
+  const room = diagram.locator('.picture-room');
+  await expectShownWhole(room);
+  // A click beside the objects keeps the selection.
+  await room.click({ position: { x: 2, y: 2 } });
+  await expect(nodes).toHaveCount(3);
   await page.getByRole('tab', { name: 'Nodes', exact: true }).click();
-  await expect(panels).toHaveCount(0);
+  await expect(diagram).toBeHidden();
   expect(errors).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { messages as chinese } from '../../src/app/locales/zh/narration.ts';
 import { activeComponentCheck } from '../../src/scene/active-component.ts';
 import { Player } from '../../src/session/player.ts';
 import { diagnose } from '../../src/views/diagnosis/diagnose.ts';
-import { apiRequest } from '../../src/views/diagrams/api-request.ts';
+import { readApiRequests } from '../../src/views/diagrams/api-request.ts';
 import { observedWorld, observerFor } from '../../src/views/observe-world.ts';
 import { causesOf } from '../../src/views/queries/inspect/causes.ts';
 import type { Flight } from '../../src/views/views.ts';
@@ -106,8 +106,8 @@ it('names a scheduler whatever its User-Agent, with the watch event before its w
   const placed = observer.narrator.all.findLast(({ program }) => program)!;
   const isActing = activeComponentCheck(placed, placed.at);
   expect([pod, 'kube-scheduler'].filter((name) => isActing('worker-1', name))).toEqual([pod]);
-  const diagram = await apiRequest.build(undefined, world);
-  expect(diagram?.requests.map(({ program }) => program)).toContain('picker/picker.js');
+  const requests = readApiRequests(undefined, world);
+  expect(requests.map(({ program }) => program)).toContain('picker/picker.js');
   expect(await causes()).toMatchObject([{ is: 'schedulerHasNotBound', name: 'mine' }]);
   run('kubectl delete pod b');
 });
@@ -203,8 +203,8 @@ it('names a webhook that changes a Pod, refuses one, and is down', async () => {
     by: 'kubernetes-admin',
     webhooks: ['hook.a.test'],
   });
-  const diagram = await apiRequest.build(undefined, world);
-  expect(diagram?.requests[0]?.admission?.changes).toContainEqual({
+  const requests = readApiRequests(undefined, world);
+  expect(requests[0]?.admission?.changes).toContainEqual({
     plugin: 'MutatingAdmissionWebhook (hook.a.test)',
     paths: ['metadata.labels.seen'],
   });

@@ -4,7 +4,7 @@ import { historyHash, runLockstep } from '../../src/kernel/index.ts';
 import { diagnoseAddress } from '../../src/views/diagnosis/diagnose-address.ts';
 import { examine } from '../../src/views/diagnosis/diagnose.ts';
 import { observedPlayer } from '../../src/views/diagnosis/testing.ts';
-import { requestPath } from '../../src/views/diagrams/request-path.ts';
+import { readRequestPaths } from '../../src/views/diagrams/request-path.ts';
 import { defaultEpoch as epoch } from '../../src/world/definition.ts';
 import { World } from '../../src/world/index.ts';
 
@@ -29,7 +29,7 @@ test('balances requests to localhost, and shows their path to the Pod', async ()
   expect(
     new Set(run('for i in $(seq 12); do curl -s localhost:8080; done').match(/Hostname: .*/g)).size,
   ).toBe(2);
-  const { steps } = (await requestPath.build(undefined, world))!.requests[0]!;
+  const { steps } = (await readRequestPaths(undefined, world))[0]!;
   expect(steps.map(({ type }) => type)).toContain('service');
   expect((await diagnoseAddress(world, '')).suggestions).toEqual([
     { name: 'web', address: 'localhost:8080' },

@@ -45,12 +45,7 @@ export function composeCloud(
   const disks: DiskGlyph[] = machines.flatMap((glyph) => {
     const { box, machine, detail } = glyph;
     const machineBox = { ...glyph, port: box, trunkY: 0, riserX: 0 };
-    const below =
-      detail === 'full'
-        ? footerHeight(glyph) +
-          otherHeight(machineBox) +
-          (viewState.annotation?.heightIn(machineBox) ?? 0)
-        : 0;
+    const below = detail === 'full' ? footerHeight(glyph) + otherHeight(machineBox) : 0;
     const y = box.y + box.height - below - DISK_HEIGHT - 2;
     const own = disksOn(machine.name);
     // A low box has only the icons, beside its Pods' dots.

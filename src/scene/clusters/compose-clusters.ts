@@ -99,8 +99,7 @@ export function composeClusters(
     focus: [],
     highlighted: highlightOf(viewState, model),
   };
-  const frame = viewState.annotation?.finish(plain) ?? plain;
-  return { ...frame, focus: focusOf(frame.places, viewState, model) };
+  return { ...plain, focus: focusOf(plain.places, viewState, model) };
 }
 
 /** Returns the first arrangement that is easy to read in the view, or else the one that shrinks least. */

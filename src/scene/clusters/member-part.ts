@@ -39,7 +39,7 @@ export function composeMember(
     isOnlyLayout: true,
     share: viewState.overlay?.share ?? ((_, { ownerArea }) => ({ ownerArea, finish: (it) => it })),
   };
-  const { annotation, messages } = viewState;
+  const { messages } = viewState;
   const frame = compose(
     cluster.model,
     {
@@ -52,8 +52,6 @@ export function composeMember(
       ...viewState,
       overlay,
       messages: { ...messages, first: () => [] },
-      // The whole frame is annotated once.
-      annotation: annotation && { heightIn: (box) => annotation.heightIn(box), finish: (it) => it },
     },
   );
   const machineBoxes = frame.machines.map(({ machine, box }) => cabled(machine, box));

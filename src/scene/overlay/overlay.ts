@@ -49,7 +49,7 @@ export const createOverlay = (messages: OverlayMessages): Overlay => ({
         : []),
       ...(board && quorum ? raftBoardFigures(quorum, board, messages) : []),
       ...rooms.machineBoxes.flatMap((each) => {
-        const shapes = containerShapes(each, viewState.annotation?.heightIn(each) ?? 0, messages);
+        const shapes = containerShapes(each, messages);
         return shapes.length === 0 ? [] : { key: `containers/${each.machine.name}`, shapes };
       }),
     ];

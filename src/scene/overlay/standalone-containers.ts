@@ -36,8 +36,7 @@ export function containersHeight({ machine, box, detail }: Placed): number {
 /** Drops the task id from the name of a swarm's container: `web.1` for `web.1.ID`. */
 const shortName = (name: string): string => name.replace(/\.[a-z0-9]{25}$/, '');
 
-/** @param taken the height above the footer that a diagram uses. */
-export function containerShapes(placed: Placed, taken: number, messages: OverlayMessages): Shape[] {
+export function containerShapes(placed: Placed, messages: OverlayMessages): Shape[] {
   const { machine, box, detail } = placed;
   const names = (machine.containers ?? []).map(({ name }) => shortName(name)).sort();
   if (detail === 'speck' || detail === 'bar') return [];
@@ -47,7 +46,7 @@ export function containerShapes(placed: Placed, taken: number, messages: Overlay
     return tiles(names, { x: box.x + box.width * 0.58, y: box.y + 22, width, height: TILE });
   }
   const height = containersHeight(placed);
-  const y = box.y + box.height - footerHeight(placed) - taken - TILE - GAP / 2;
+  const y = box.y + box.height - footerHeight(placed) - TILE - GAP / 2;
   const row = { x: box.x + 14, y, width: box.width - 28, height: TILE };
   const heading = fitText(messages.containers(swarmRoleOf(machine), names.length), row.width);
   return [

@@ -1,8 +1,3 @@
-export interface ApiRequestData {
-  /** The latest requests, newest first. A kubectl command counts as one. */
-  readonly requests: readonly ApiRequestView[];
-}
-
 export interface ApiRequestView {
   readonly at: number;
   /** `kubectl`, `curl`. */

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
+import { readApiRequests } from './api-request.ts';
+import type { ApiRequestView, Grant } from './api-request-data.ts';
 import { DiagramHarness } from './testing.ts';
-import type { ApiRequestData, ApiRequestView, Grant } from './types.ts';
 
 let world: DiagramHarness;
 const asRobot = '--as=system:serviceaccount:default:robot';
@@ -18,8 +19,8 @@ beforeAll(() => {
   );
 }, 60_000);
 
-const latest = async (): Promise<ApiRequestView> =>
-  (await world.latest<ApiRequestData>('api-request'))!.requests[0]!;
+const latest = (target?: string): ApiRequestView =>
+  readApiRequests(target === undefined ? undefined : world.subjectOf(target), world.engine)[0]!;
 
 function grantSummary({ binding, role, rules, otherNamespace, isRoleMissing }: Grant): string {
   const misses = (rules[0] ?? []).filter(({ matches }) => !matches).map(({ name }) => name);
@@ -84,14 +85,14 @@ test.each([
   [fromPod(token), 'list pods service-account:robot allowed read>reader() 200'],
   [fromPod(''), 'list pods none:anonymous denied 403'],
   [fromPod('-H "Authorization: Bearer wrong"'), 'list pods token: 401'],
-])('explains %s', async (command, expected) => {
+])('explains %s', (command, expected) => {
   world.run(command);
-  expect(summaryOf(await latest())).toBe(expected);
+  expect(summaryOf(latest())).toBe(expected);
 });
 
-test('names the plugins that changed an object, and the fields', async () => {
+test('names the plugins that changed an object, and the fields', () => {
   world.run('kubectl run plain --image=nginx');
-  const { admission, action } = await latest();
+  const { admission, action } = latest();
   expect(action.name).toBe('plain');
   expect(admission?.changes).toContainEqual({
     plugin: 'DefaultTolerationSeconds',
@@ -99,18 +100,13 @@ test('names the plugins that changed an object, and the fields', async () => {
   });
 });
 
-test('a selection shows the requests of its own users, with the rules of their time', async () => {
+test('a selection shows the requests of its own users, with the rules of their time', () => {
   world.run(fromPod(token), 'kubectl delete role reader');
   for (const target of ['ServiceAccount/robot', 'RoleBinding/read', 'Pod/app']) {
-    const data = await world.dataOf<ApiRequestData>('api-request', target);
-    expect(summaryOf(data!.requests[0]!)).toBe(
+    expect(summaryOf(latest(target))).toBe(
       'list pods service-account:robot allowed read>reader() 200',
     );
   }
-  expect(await world.dataOf('api-request', 'ServiceAccount/idle')).toBeUndefined();
-  const server = await world.dataOf<ApiRequestData>(
-    'api-request',
-    'component/control-plane/kube-apiserver',
-  );
-  expect(server?.requests[0]?.action.verb).toBe('delete');
+  expect(latest('ServiceAccount/idle')).toBeUndefined();
+  expect(latest('component/control-plane/kube-apiserver').action.verb).toBe('delete');
 });

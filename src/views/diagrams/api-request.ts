@@ -1,4 +1,4 @@
-/** Builds the diagram of an API request from the API server's reports. */
+/** Reads what happened to API requests from the API server's reports. */
 import type { ApiObject } from '../../api/object.ts';
 import type { RoleBinding } from '../../api/types.gen.ts';
 import { reasons } from '../../host/net/http.ts';
@@ -10,18 +10,11 @@ import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { Observer } from '../observer/observer.ts';
 import type {
   Admission,
-  ApiRequestData,
   ApiRequestView,
   Authentication,
   Authorization,
 } from './api-request-data.ts';
-import {
-  type DiagramBuilder,
-  type DiagramSource,
-  type DiagramSubject,
-  podsOf,
-  userStartOf,
-} from './builder.ts';
+import { type DiagramSource, type DiagramSubject, podsOf, userStartOf } from './builder.ts';
 import { explainAuthorization, subjectIn } from './rbac-grants.ts';
 import { programLabel } from '../acting-program.ts';
 
@@ -37,18 +30,15 @@ interface Reported {
   readonly rbac: ClusterState;
 }
 
-export const apiRequest: DiagramBuilder<ApiRequestData> = {
-  appliesTo: (subject, source) =>
-    /^(ServiceAccount|Role|RoleBinding|kube-apiserver)$/.test(subject.kind) ||
-    requestsOf(subject, source).length > 0,
-
-  build(subject, source) {
-    const requests = requestsOf(subject, source)
-      .slice(0, maxShown)
-      .map((request) => viewOf(request, source.observer));
-    return requests.length === 0 ? undefined : { requests };
-  },
-};
+/** Returns the latest requests, newest first. A kubectl command counts as one. */
+export const readApiRequests = (
+  subject: DiagramSubject | undefined,
+  source: DiagramSource,
+  count = maxShown,
+): ApiRequestView[] =>
+  requestsOf(subject, source)
+    .slice(0, count)
+    .map((request) => viewOf(request, source.observer));
 
 /** Returns the requests that concern a subject, newest first; of a kubectl command, only the main one. */
 function requestsOf(subject: DiagramSubject | undefined, source: DiagramSource): Reported[] {

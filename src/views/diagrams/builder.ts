@@ -1,11 +1,13 @@
-/** The interface of a diagram's builder, and the look-ups that builders share. */
+/** The interface of a diagram's form, and the look-ups that these forms share. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
+import type { Group } from '../../lib/picture/picture.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { Observer } from '../observer/observer.ts';
-import type { ChartChoice, PodSummary } from './types.ts';
+import type { FormContext } from '../pictures/form.ts';
+import type { DiagramExtras } from './types.ts';
 
-/** The parts of an engine that a builder may read. */
+/** The parts of an engine that a diagram may read. */
 export type DiagramSource = ObservedWorld;
 
 /** An object, or a machine, which has the kind `machine` and no object. */
@@ -15,23 +17,27 @@ export interface DiagramSubject {
   readonly object?: ApiObject;
 }
 
-/** Builds one kind of diagram. It gets only subjects of the kinds in `diagramSubjects`. */
-export interface DiagramBuilder<Data> {
+/** A form of the tab "Diagram". It draws with the picture kit, and gets only subjects of the kinds in `diagramSubjects`. */
+export interface DiagramForm {
   /** Whether it can draw a step's subject that does not exist. That has no `object`. */
   readonly acceptsMissingSubject?: true;
   /** Whether selecting the subject offers this diagram. */
   appliesTo(subject: DiagramSubject, source: DiagramSource): boolean;
   /** Whether it explains the subject's current problem, and so comes before the others. */
   isFirstFor?(subject: DiagramSubject, source: DiagramSource): boolean;
-  /**
-   * Returns plain data, or undefined if there is nothing to draw yet.
-   * @param subject undefined for the latest of its kind.
-   */
-  build(
-    subject: DiagramSubject | undefined,
-    source: DiagramSource,
-    choice?: ChartChoice,
-  ): Data | undefined | Promise<Data | undefined>;
+  /** Returns undefined if there is nothing to draw yet. */
+  draw(context: DiagramContext): DiagramDrawing | undefined | Promise<DiagramDrawing | undefined>;
+}
+
+export interface DiagramContext extends FormContext {
+  /** Undefined for the latest of its kind. */
+  readonly subject: DiagramSubject | undefined;
+  /** The key of the chosen option. It may come from a link. */
+  readonly option: string | undefined;
+}
+
+export interface DiagramDrawing extends DiagramExtras {
+  readonly root: Group;
 }
 
 /** Returns a Pod itself, or the Pods that an object owns directly or indirectly, by name. */
@@ -61,9 +67,4 @@ export function latestOf<T extends ApiObject>(
   return [...cluster.of<T>(kind).values()].findLast(
     (object) => object.metadata.namespace?.startsWith('kube-') !== true && isWanted(object),
   );
-}
-
-export function podSummary(pod: Pod, observer: Observer): PodSummary {
-  const { uid, name, status, ready, look, node = '' } = observer.podViewOf(pod);
-  return { uid, name, status, ready, look, node };
 }

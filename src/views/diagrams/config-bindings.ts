@@ -1,9 +1,13 @@
 /** Finds the variables and files through which a container gets the keys of ConfigMaps and Secrets. */
 import type { Container, KeyToPath, Pod, Volume } from '../../api/types.gen.ts';
 import { normalizePath } from '../../host/index.ts';
-import type { ConfigUse } from './config-data.ts';
 
-export interface ConfigBinding extends Pick<ConfigUse, 'container' | 'via' | 'name' | 'key'> {
+export interface ConfigBinding {
+  readonly container: string;
+  readonly via: 'env' | 'file' | 'subPath';
+  /** The variable's name, or the file's path. */
+  readonly name: string;
+  readonly key: string;
   /** `ConfigMap/shop` or `Secret/login`. */
   readonly source: string;
 }

@@ -1,32 +1,47 @@
-/** Builds the diagram of a ConfigMap or Secret: its stored values, and those in each container. */
+/** Draws a ConfigMap or Secret: its stored values, and those in each container. */
 import type { ApiObject } from '../../api/object.ts';
 import type { ConfigMap, Pod, Secret } from '../../api/types.gen.ts';
 import { decodeBase64 } from '../../lib/formats/base64.ts';
+import { box, chain, row, text } from '../../lib/picture/items.ts';
+import { list, moreText } from '../../lib/picture/list.ts';
+import type { Group, Text } from '../../lib/picture/picture.ts';
+import { say } from '../../lib/picture/words/diagrams.ts';
 import type { Observer } from '../observer/observer.ts';
-import { byName, type DiagramBuilder, type DiagramSource } from './builder.ts';
-import { latestOf, podsOf, podSummary } from './builder.ts';
+import { objectCard, podCard } from '../pictures/cards.ts';
+import { byName, type DiagramForm, type DiagramSource, latestOf, podsOf } from './builder.ts';
 import { bindingsOf, type ConfigBinding } from './config-bindings.ts';
-import type { ConfigConsumer, ConfigData, ConfigUse } from './config-data.ts';
+import { ageText, cut, line } from './items.ts';
 
 type Config = ConfigMap | Secret;
 type Values = ReadonlyMap<string, string>;
 
 const maxKeys = 3;
-const maxConsumers = 3;
 /** Only this many Pods are read, since each needs a query to its machine. */
 const maxReadPods = 20;
 /** The length of an excerpt, and how much of it comes before the first difference. */
-const excerptLength = 80;
+const excerptLength = 48;
 const leadLength = 16;
 
-/** A binding, with its whole value. */
-interface SeenValue extends ConfigBinding, Pick<ConfigUse, 'state' | 'value'> {}
+const tones = {
+  current: 'ready',
+  outdated: 'warning',
+  unset: 'warning',
+  stopped: 'quiet',
+} as const;
 
-export const config: DiagramBuilder<ConfigData> = {
+/** One key as one container sees it, with its whole value. */
+interface SeenValue extends ConfigBinding {
+  readonly state: keyof typeof tones;
+  readonly value: string | undefined;
+}
+
+type ValueText = (key: string, value: string | undefined) => Text;
+
+export const config: DiagramForm = {
   appliesTo: ({ object }, { observer }) => configOf(object, observer) !== undefined,
 
-  async build(subject, source) {
-    const { observer } = source;
+  async draw(context) {
+    const { subject, observer, world } = context;
     const isUsers = ({ metadata }: ApiObject) => metadata.name !== 'kube-root-ca.crt';
     const object = subject ? subject.object : latestOf('ConfigMap', observer, isUsers);
     const stored = configOf(object, observer);
@@ -37,37 +52,84 @@ export const config: DiagramBuilder<ConfigData> = {
         : podsOf(object, observer);
     const pods = candidates.filter((pod) => bindingsTo(stored, pod, observer).length > 0);
     const seen = await Promise.all(
-      pods.slice(0, maxReadPods).map((pod) => readValues(stored, pod, source)),
+      pods.slice(0, maxReadPods).map((pod) => readValues(stored, pod, world)),
     );
     const [current = new Map<string, string>(), ...earlier] = versionsOf(stored, observer);
     const all = seen.flat();
     const keys = keysToShow(current, earlier[0], all);
-    const excerptOf = (key: string, value: string | undefined): string | undefined => {
-      if (value === undefined || stored.kind === 'Secret') return undefined;
+    const valueText: ValueText = (key, value) => {
+      if (value === undefined || stored.kind === 'Secret') return text('value', '••••••');
       const inContainers = all.filter((each) => each.key === key).map((each) => each.value);
       const others = [...inContainers, ...earlier.map((version) => version.get(key))];
-      return excerpt(value, current.get(key) ?? '', others);
+      return cut(
+        'value',
+        excerpt(value, current.get(key) ?? '', others) || '""',
+        excerptLength + 4,
+      );
     };
-    const consumers = groupConsumers(pods, seen, observer, (values) =>
-      values
-        .filter(({ key }) => keys.includes(key))
-        .map(({ source: _, ...use }) => ({ ...use, value: excerptOf(use.key, use.value) })),
-    );
     const entries = keys
       .filter((key) => current.has(key))
-      .map((key) => ({ key, value: excerptOf(key, current.get(key)) }));
+      .map((key) => line([cut('name', key, 28), valueText(key, current.get(key))]));
+    const change = observer.causes
+      .get(stored.metadata.uid)
+      ?.findLast(({ what }) => what === 'update');
+    const source = objectCard(
+      stored,
+      context,
+      [
+        ...entries,
+        current.size === 0
+          ? text('caption', say('noKeys'))
+          : moreText(current.size - entries.length),
+        change &&
+          row([text('caption', say('changed')), ageText(world.now - change.at)], {
+            priority: 'low',
+          }),
+      ],
+      { id: 'stored', keepsSize: true },
+    );
+    const uses = seen.map((values) => values.filter(({ key }) => keys.includes(key)));
+    const cards = list(
+      groupConsumers(pods, uses),
+      ({ pod, values, same }) =>
+        podCard(pod, context, [
+          ...useRows(values, valueText),
+          same > 0 && text('caption', say('samePods', same)),
+        ]),
+      { id: 'pods', columns: 1, places: 3, after: [moreText(pods.length - seen.length)] },
+    );
+    const unused = box('outline', [text('caption', say('unused'))], {
+      id: 'pods',
+      keepsSize: true,
+    });
+    const old = uses.flat().filter(({ state }) => state === 'outdated');
     return {
-      kind: stored.kind === 'Secret' ? 'Secret' : 'ConfigMap',
-      name: stored.metadata.name,
-      changedAt: observer.causes.get(stored.metadata.uid)?.findLast(({ what }) => what === 'update')
-        ?.at,
-      entries,
-      moreKeys: current.size - entries.length,
-      consumers,
-      morePods: consumers.reduce((left, { samePods }) => left - 1 - samePods, pods.length),
+      root: chain(
+        pods.length > 0
+          ? [source, { style: 'path' }, cards]
+          : [source, { style: 'possible' }, unused],
+      ),
+      notes: [...new Set(old.map(({ via }) => via))].map((via) => say(`update-${via}`)),
     };
   },
 };
+
+function useRows(values: readonly SeenValue[], valueText: ValueText): Group[] {
+  const hasSeveral = new Set(values.map(({ container }) => container)).size > 1;
+  return values.map(({ container, via, name, key, value, state }) =>
+    line([
+      row([
+        hasSeveral && cut('caption', `${container} ·`, 20),
+        text('caption', say(`via-${via}`), { priority: 'high' }),
+        cut('name', name, 40),
+      ]),
+      row([
+        (state === 'current' || state === 'outdated') && valueText(key, value),
+        text('caption', say(state), { tone: tones[state] }),
+      ]),
+    ]),
+  );
+}
 
 /** Returns a ConfigMap or Secret itself, or the last written one that an object's Pods use. */
 function configOf(object: ApiObject | undefined, observer: Observer): Config | undefined {
@@ -126,7 +188,7 @@ async function readValues(stored: Config, pod: Pod, source: DiagramSource): Prom
     const { isRunning = false, value } = read?.[i] ?? {};
     const wanted = versions[0]?.get(binding.key);
     if (value === undefined) {
-      const state = isRunning ? 'missing' : 'stopped';
+      const state = isRunning ? 'unset' : 'stopped';
       const isRemoved = wanted === undefined && versions.some((each) => each.has(binding.key));
       return isRemoved ? [] : [{ ...binding, value, state }];
     }
@@ -166,19 +228,13 @@ function excerpt(value: string, stored: string, others: readonly (string | undef
 }
 
 /** Merges the Pods of one owner that see the same values. */
-function groupConsumers(
-  pods: readonly Pod[],
-  seen: readonly (readonly SeenValue[])[],
-  observer: Observer,
-  usesOf: (values: readonly SeenValue[]) => ConfigUse[],
-): ConfigConsumer[] {
-  const groups = new Map<string, ConfigConsumer>();
-  for (const [i, values] of seen.entries()) {
-    const pod = pods[i] as Pod;
-    const uses = usesOf(values);
-    const key = JSON.stringify([(pod.metadata.ownerReferences?.[0] ?? pod.metadata).uid, uses]);
-    const group = groups.get(key) ?? { ...podSummary(pod, observer), samePods: -1, uses };
-    groups.set(key, { ...group, samePods: group.samePods + 1 });
+function groupConsumers(pods: readonly Pod[], seen: readonly (readonly SeenValue[])[]) {
+  const groups = new Map<string, { pod: Pod; values: readonly SeenValue[]; same: number }>();
+  for (const [index, values] of seen.entries()) {
+    const pod = pods[index] as Pod;
+    const key = JSON.stringify([(pod.metadata.ownerReferences?.[0] ?? pod.metadata).uid, values]);
+    const group = groups.get(key) ?? { pod, values, same: -1 };
+    groups.set(key, { ...group, same: group.same + 1 });
   }
-  return [...groups.values()].slice(0, maxConsumers);
+  return [...groups.values()];
 }

@@ -1,16 +1,17 @@
 import type { DiagramKind } from '../../lesson/lesson.ts';
-import { apiRequest } from './api-request.ts';
-import type { DiagramBuilder } from './builder.ts';
+import type { DiagramForm } from './builder.ts';
 import { config } from './config.ts';
+import { apiRequest } from './draw-api-request.ts';
+import { requestPath } from './draw-request-path.ts';
 import { imageLayers } from './image-layers.ts';
 import { machine } from './machine.ts';
-import { requestPath } from './request-path.ts';
 import { scheduling } from './scheduling.ts';
-import { statechart } from './statechart.ts';
 import { volume } from './volume.ts';
 
-/** The builders. A selection shows the first diagram that applies to it. */
-export const builders: Readonly<Record<DiagramKind, DiagramBuilder<unknown>>> = {
+export type DiagramFormName = Exclude<DiagramKind, 'statechart'>;
+
+/** A selection shows the first that applies to it. */
+export const diagramForms: Readonly<Record<DiagramFormName, DiagramForm>> = {
   machine,
   volume,
   config,
@@ -18,5 +19,4 @@ export const builders: Readonly<Record<DiagramKind, DiagramBuilder<unknown>>> = 
   'request-path': requestPath,
   'api-request': apiRequest,
   scheduling,
-  statechart,
 };

@@ -9,10 +9,15 @@ import { standaloneContainersOf } from '../../host/runtime/standalone.ts';
 import { systemdOf } from '../../host/systemd/index.ts';
 import type { ConfigBinding } from './config-bindings.ts';
 import type { MachineData, RunningContainer } from './machine-data.ts';
-import type { DirectoryListing } from './volume-data.ts';
 
 const maxFiles = 3;
 const maxContainers = 3;
+
+export interface DirectoryListing {
+  /** The last written entries. A directory's name ends in a slash. */
+  readonly files: readonly { readonly name: string; readonly lastLine: string }[];
+  readonly moreFiles: number;
+}
 
 export interface ConfigValue {
   readonly isRunning: boolean;

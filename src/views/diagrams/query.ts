@@ -1,55 +1,78 @@
 /** Chooses the diagram for the selection or the lesson's step, and builds it. */
 import { diagramSubjects, type ResolvedDiagram } from '../../lesson/diagram-subjects.ts';
-import type { DiagramKind } from '../../lesson/lesson.ts';
+import { say } from '../../lib/picture/words/diagrams.ts';
 import { inCluster } from '../observed-world.ts';
 import { contextOf } from '../queries/current-context.ts';
 import type { DiagramSource, DiagramSubject } from './builder.ts';
-import { builders } from './index.ts';
+import { type DiagramFormName, diagramForms } from './index.ts';
+import { statechartOf } from './statechart.ts';
 import type { ChartChoice, DiagramRequest, DiagramView } from './types.ts';
 
 /** Returns the selection's diagram, else the step's, else undefined. */
 export async function queryDiagram(
   whole: DiagramSource,
-  { selected, preferred, chart }: DiagramRequest,
+  request: DiagramRequest,
 ): Promise<DiagramView | undefined> {
-  const { now } = whole;
+  const { selected, preferred, chart, option } = request;
   const step = whole.lesson?.diagram;
   const subject = selected === undefined ? undefined : subjectOf(selected, whole);
-  const engine = sourceFor(subject, whole, chart);
-  if (preferred === 'statechart') {
-    const data = await builders.statechart.build(subject, engine, chart);
-    return { kind: preferred, kinds: [preferred], now, data };
-  }
-  const kinds = subject === undefined ? [] : kindsFor(subject, engine);
-  const first = subject && kinds.find((each) => builders[each].isFirstFor?.(subject, engine));
-  const kind = [preferred, step?.show, first, ...kinds].find(
-    (each) => each && kinds.includes(each),
+  const source = sourceFor(subject, whole, chart);
+  if (preferred === 'statechart') return chartView(subject, source, chart);
+  const kinds = subject === undefined ? [] : kindsFor(subject, source);
+  const first = subject && kinds.find((each) => diagramForms[each].isFirstFor?.(subject, source));
+  const [kind] = [preferred, step?.show, first, ...kinds].flatMap((wanted) =>
+    kinds.filter((each) => each === wanted),
   );
-  if (kind !== undefined) {
-    const data = await builders[kind].build(subject, engine);
-    return { kind, kinds, now, data };
-  }
-  if (step === undefined) return undefined;
-  const data = await buildForStep(step, whole, chart);
-  return { kind: step.show, kinds: [step.show], now, data };
+  if (kind !== undefined) return { ...(await drawDiagram(kind, subject, source, option)), kinds };
+  return step && viewOfStep(step, whole, request);
 }
 
-function buildForStep(
+async function viewOfStep(
   { show, needsSubject, subject, named, chart }: ResolvedDiagram,
-  source: DiagramSource,
-  choice: ChartChoice | undefined,
-) {
-  const builder = builders[show];
-  if (!needsSubject) return builder.build(undefined, sourceFor(undefined, source));
-  const existing = subject && subjectOf(subject.uid ?? `${subject.kind}/${subject.name}`, source);
-  const found = existing ?? (builder.acceptsMissingSubject && named);
-  if (found === undefined || !diagramSubjects[show].includes(found.kind)) return undefined;
+  whole: DiagramSource,
+  { chart: choice, option }: DiagramRequest,
+): Promise<DiagramView> {
+  const existing = subject && subjectOf(subject.uid ?? `${subject.kind}/${subject.name}`, whole);
+  const mayBeMissing = show === 'statechart' || diagramForms[show].acceptsMissingSubject;
+  const found = existing ?? (mayBeMissing ? named : undefined);
+  if (needsSubject && !diagramSubjects[show].includes(found?.kind ?? ''))
+    return { kind: show, kinds: [show] };
+  const source = sourceFor(found, whole);
+  if (show !== 'statechart') return drawDiagram(show, found, source, option);
   // A lesson is about the learner's own requests.
-  return builder.build(found, sourceFor(found, source), {
-    isOwnOnly: true,
-    ...choice,
-    chart: choice?.chart ?? chart,
+  return chartView(found, source, { isOwnOnly: true, ...choice, chart: choice?.chart ?? chart });
+}
+
+const chartView = async (...given: Parameters<typeof statechartOf>): Promise<DiagramView> => ({
+  kind: 'statechart',
+  kinds: ['statechart'],
+  data: await statechartOf(...given),
+});
+
+export async function drawDiagram(
+  kind: DiagramFormName,
+  subject: DiagramSubject | undefined,
+  world: DiagramSource,
+  option?: string,
+): Promise<DiagramView> {
+  const { observer, now } = world;
+  const drawing = await diagramForms[kind].draw({
+    subject,
+    option,
+    world,
+    observer,
+    objects: subject?.object ? [subject.object] : [],
+    machines: [],
+    fields: new Set(),
+    path: undefined,
+    changes: observer.changeLog.since(now, observer.clusterName),
+    outlines: [],
+    hidesCauses: false,
   });
+  if (drawing === undefined) return { kind, kinds: [kind] };
+  const { root, ...extras } = drawing;
+  const picture = { title: say(`title-${kind}`), arrangements: [{ root, links: [] }], moments: [] };
+  return { kind, kinds: [kind], picture, ...extras };
 }
 
 /** Returns a source with only the subject's cluster; without one, that of the current context. */
@@ -67,7 +90,7 @@ function sourceFor(
   return inCluster(source, cluster);
 }
 
-function subjectOf(key: string, { observer }: DiagramSource): DiagramSubject | undefined {
+export function subjectOf(key: string, { observer }: DiagramSource): DiagramSubject | undefined {
   const [type, name = '', part] = key.split('/');
   if (type === 'component' && part !== undefined) return { kind: part, name };
   if (type === 'component' || type === 'controller') return { kind: type, name };
@@ -78,8 +101,8 @@ function subjectOf(key: string, { observer }: DiagramSource): DiagramSubject | u
   return object && { kind: object.kind, name: object.metadata.name, object };
 }
 
-const kindsFor = (subject: DiagramSubject, source: DiagramSource): DiagramKind[] =>
-  (Object.keys(builders) as DiagramKind[]).filter(
+const kindsFor = (subject: DiagramSubject, source: DiagramSource): DiagramFormName[] =>
+  (Object.keys(diagramForms) as DiagramFormName[]).filter(
     (kind) =>
-      diagramSubjects[kind].includes(subject.kind) && builders[kind].appliesTo(subject, source),
+      diagramSubjects[kind].includes(subject.kind) && diagramForms[kind].appliesTo(subject, source),
   );

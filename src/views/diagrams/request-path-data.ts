@@ -1,10 +1,5 @@
 import type { Diagnosis } from '../diagnosis/diagnosis.ts';
 
-export interface RequestPathData {
-  /** The latest requests, newest first. */
-  readonly requests: readonly RequestPath[];
-}
-
 export interface RequestPath {
   readonly at: number;
   /** `GET web/path`, `nc → 10.96.3.7:5432` or `DNS web`. */

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
+import { readRequestPaths } from './request-path.ts';
+import type { PathStep, RequestPath } from './request-path-data.ts';
 import { DiagramHarness } from './testing.ts';
-import type { PathStep, RequestPath, RequestPathData } from './types.ts';
 
 let world: DiagramHarness;
 const github = 'https://raw.githubusercontent.com';
@@ -74,7 +75,7 @@ function summaryOf(step: PathStep): string {
 }
 
 async function latest(): Promise<RequestPath> {
-  return (await world.latest<RequestPathData>('request-path'))!.requests[0]!;
+  return (await readRequestPaths(undefined, world.engine))[0]!;
 }
 
 async function summary(): Promise<string> {
@@ -94,7 +95,7 @@ const clusterIp = "$(kubectl get svc web -o jsonpath='{.spec.clusterIP}')";
 const toController = 'laptop network NodePort(ingress-nginx) source ingress-nginx';
 
 test('probes and the traffic of the cluster are not shown', async () => {
-  expect(await world.latest('request-path')).toBeUndefined();
+  expect(await readRequestPaths(undefined, world.engine)).toEqual([]);
 });
 
 test.each([
@@ -189,8 +190,7 @@ test('counts an error response as a failure', async () => {
 test('counts the Pods that answered, and keeps each request as it was', async () => {
   world.run(inPod(`sh -c 'for i in $(seq 12); do curl pair; done'`), inPod('curl web'));
   world.run('kubectl label pod a b app-', 'sleep 2', inPod('curl pair'));
-  const { requests = [] } =
-    (await world.dataOf<RequestPathData>('request-path', 'Service/pair')) ?? {};
+  const requests = await readRequestPaths(world.subjectOf('Service/pair')?.object, world.engine);
   expect(requests.map(({ result }) => result.type)).toEqual([
     'refused',
     ...Array(4).fill('answered'),

@@ -1,7 +1,7 @@
-/** Builds the diagram of the latest requests that a Service, an Ingress or a Pod took part in. */
+/** Reads the latest requests that a Service, an Ingress or a Pod took part in. */
 import type { ApiObject } from '../../api/object.ts';
-import { type DiagramBuilder, type DiagramSource, userStartOf } from './builder.ts';
-import type { RequestPath, RequestPathData } from './request-path-data.ts';
+import { type DiagramSource, userStartOf } from './builder.ts';
+import type { RequestPath } from './request-path-data.ts';
 import { PathDescription, titleOf } from './request-path/describe.ts';
 import { problemSteps } from './request-path/problem.ts';
 import { resultOf } from './request-path/result.ts';
@@ -10,24 +10,26 @@ import { httpRequestOf, type TracedRequest } from './request-path/tracker.ts';
 /** The number of requests that the user can step back through. */
 const maxShown = 5;
 
-export const requestPath: DiagramBuilder<RequestPathData> = {
-  appliesTo: ({ kind, object }, source) =>
-    kind === 'Service' || kind === 'Ingress' || requestsOf(object, source, 1).length > 0,
+export const hasRequests = (subject: ApiObject | undefined, source: DiagramSource): boolean =>
+  requestsOf(subject, source, 1).length > 0;
 
-  async build(subject, source) {
-    const { now } = source;
-    const requests: RequestPath[] = [];
-    for (const { request, siblings, path } of requestsOf(subject?.object, source, maxShown))
-      requests.push({
-        at: request.at,
-        title: titleOf(request),
-        steps: [...path.steps, ...(await problemSteps(path, source))],
-        result: resultOf(request, now),
-        tally: tallyOf(request, siblings, now),
-      });
-    return requests.length === 0 ? undefined : { requests };
-  },
-};
+/** Returns them newest first. Without a subject, returns those of all clients. */
+export async function readRequestPaths(
+  subject: ApiObject | undefined,
+  source: DiagramSource,
+): Promise<RequestPath[]> {
+  const { now } = source;
+  const requests: RequestPath[] = [];
+  for (const { request, siblings, path } of requestsOf(subject, source, maxShown))
+    requests.push({
+      at: request.at,
+      title: titleOf(request),
+      steps: [...path.steps, ...(await problemSteps(path, source))],
+      result: resultOf(request, now),
+      tally: tallyOf(request, siblings, now),
+    });
+  return requests;
+}
 
 /** The paths of requests that have been answered, which no longer change. */
 const finished = new WeakMap<TracedRequest, PathDescription>();

@@ -1,7 +1,7 @@
 /** Builds the diagram of a statechart. The machines report its instances: see `statechart/reader.ts`. */
 import { kubeletComponent, schedulerComponent } from '../../lib/holds.ts';
 import { charts } from '../../world/chart-list.ts';
-import type { DiagramBuilder, DiagramSource } from './builder.ts';
+import type { DiagramSource, DiagramSubject } from './builder.ts';
 import type {
   ChartChoice,
   ChartInstanceView,
@@ -22,16 +22,14 @@ const componentByChart: Readonly<Record<string, string>> = {
 /** The order of controllers that are equally busy. */
 const commonControllers = ['deployment-controller', 'replicaset-controller', 'job-controller'];
 
-export const statechart: DiagramBuilder<StatechartData> = {
-  acceptsMissingSubject: true,
-  // A selection has its charts in the inspector.
-  appliesTo: () => false,
-
-  build(subject, source, choice = {}) {
-    const owner = (subject && chartOwnerOf(subject, source.observer)) ?? choice.owner;
-    return owner && buildStatechart(owner, choice, source);
-  },
-};
+export async function statechartOf(
+  subject: DiagramSubject | undefined,
+  source: DiagramSource,
+  choice: ChartChoice = {},
+): Promise<StatechartData | undefined> {
+  const owner = (subject && chartOwnerOf(subject, source.observer)) ?? choice.owner;
+  return owner && buildStatechart(owner, choice, source);
+}
 
 async function buildStatechart(
   owner: ChartOwner,

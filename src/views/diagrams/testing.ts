@@ -1,11 +1,10 @@
-/** A test harness for diagrams: one world that runs commands and answers the page's query. */
-import type { DiagramKind } from '../../lesson/lesson.ts';
+/** A test harness for diagrams: one world that runs commands. */
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import { type WorldDefinition, worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
-import { builders } from './index.ts';
-import { queryDiagram } from './query.ts';
+import type { DiagramSubject } from './builder.ts';
+import { subjectOf } from './query.ts';
 import { finish } from '../../lib/work.ts';
 import { ScriptedUser } from '../../session/scripted-user.ts';
 
@@ -44,11 +43,6 @@ export class DiagramHarness {
     this.advance(1_000);
   }
 
-  /** Returns the latest diagram of a kind, as a step without a subject shows it. */
-  async latest<Data>(kind: DiagramKind): Promise<Data | undefined> {
-    return (await builders[kind]?.build(undefined, this.engine)) as Data | undefined;
-  }
-
   /** Applies a manifest that is written on one line, without single quotes. */
   apply(manifest: string): void {
     this.run(`echo '${manifest.replaceAll(/\s+/g, ' ')}' | kubectl apply -f -`);
@@ -61,9 +55,8 @@ export class DiagramHarness {
     return all.find(({ metadata }) => metadata.name === name)?.metadata.uid ?? target;
   }
 
-  /** Returns a diagram's data for a selection, or undefined if that diagram does not apply. */
-  async dataOf<Data>(kind: DiagramKind, target: string): Promise<Data | undefined> {
-    const view = await queryDiagram(this.engine, { selected: this.keyOf(target), preferred: kind });
-    return view?.kind === kind ? (view.data as Data | undefined) : undefined;
+  /** Returns the subject that selecting a target gives. */
+  subjectOf(target: string): DiagramSubject | undefined {
+    return subjectOf(this.keyOf(target), this.engine);
   }
 }

@@ -1,8 +1,9 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { Pod } from '../../api/types.gen.ts';
+import { itemsIn } from '../../lib/picture/items.ts';
 import { queryDiagram } from '../diagrams/query.ts';
 import { DiagramHarness } from '../diagrams/testing.ts';
-import type { RequestPathData, SchedulingData, StatechartData, ViewUpdate } from '../views.ts';
+import type { ViewUpdate } from '../views.ts';
 import { completeAt } from '../queries/console-queries.ts';
 import { followContext } from '../queries/current-context.ts';
 import { inspect } from '../queries/inspect.ts';
@@ -24,12 +25,8 @@ function snapshot(): ViewUpdate {
 const uidIn = (cluster: string, kind: string, name: string): string =>
   world.engine.observer.cluster.forCluster(cluster).find(kind, name, 'default')!.metadata.uid;
 
-async function diagramOf<Data>(
-  selected: string,
-  preferred: 'scheduling' | 'request-path' | 'statechart',
-) {
-  return (await queryDiagram(world.engine, { selected, preferred }))?.data as Data | undefined;
-}
+const diagramOf = (selected: string, preferred: 'scheduling' | 'request-path' | 'statechart') =>
+  queryDiagram(world.engine, { selected, preferred });
 
 // Both clusters get a Pod and a Service of the same name. Only member2 has a Service without Pods.
 beforeAll(() => {
@@ -78,22 +75,25 @@ it.each(['member1', 'member2'])(
   'explains the Pod of %s from that cluster alone',
   async (cluster) => {
     const uid = uidIn(cluster, 'Pod', 'web');
-    expect((await diagramOf<SchedulingData>(uid, 'scheduling'))?.chosen).toBe(`${cluster}-worker`);
+    const items = itemsIn((await diagramOf(uid, 'scheduling'))!.picture!.arrangements[0]!.root);
+    expect(items.filter(({ tone }) => tone === 'accent')).toMatchObject([
+      { key: `machine/${cluster}-worker` },
+    ]);
     const found = await inspect(world.engine, { type: 'object', uid });
     const other = cluster === 'member1' ? 'member2' : 'member1';
     expect(JSON.stringify(found)).toContain(`${cluster}-worker`);
     expect(JSON.stringify(found)).not.toContain(other);
-    const chart = await diagramOf<StatechartData>(uid, 'statechart');
+    const chart = (await diagramOf(uid, 'statechart'))?.data;
     expect(chart?.instances.map(({ machine }) => machine)).toEqual([`${cluster}-control-plane`]);
   },
 );
 
 it('follows a request to the Service of the node that it was sent to', async () => {
   world.run('curl -s 192.168.56.21:30080');
-  const pathsOf = (cluster: string) =>
-    diagramOf<RequestPathData>(uidIn(cluster, 'Service', 'web'), 'request-path');
-  expect((await pathsOf('member2'))?.requests).toHaveLength(1);
-  expect(await pathsOf('member1')).toBeUndefined();
+  const pathsOf = (cluster: string) => diagramOf(uidIn(cluster, 'Service', 'web'), 'request-path');
+  // It has a request, and no earlier ones.
+  expect((await pathsOf('member2'))?.options?.names).toEqual([]);
+  expect((await pathsOf('member1'))?.picture).toBeUndefined();
 });
 
 it('offers a node of the cluster whose ClusterIP was visited', async () => {

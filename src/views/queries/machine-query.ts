@@ -12,8 +12,10 @@ import {
   readConfigValues,
   readDirectory,
   readLayers,
+  type DirectoryListing,
 } from '../diagrams/machine-readers.ts';
-import type { ChartScope, DirectoryListing, MachineData } from '../diagrams/types.ts';
+import type { MachineData } from '../diagrams/machine-data.ts';
+import type { ChartScope } from '../diagrams/types.ts';
 import { type ChartReading, readChart, readQueueActivity } from '../diagrams/statechart/reader.ts';
 import {
   type EngineName,

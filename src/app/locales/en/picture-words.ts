@@ -1,6 +1,7 @@
 import { messages as common } from './picture-all-forms.ts';
 import { messages as cloud } from './picture-cloud.ts';
 import { messages as compare } from './picture-compare.ts';
+import { messages as diagrams } from './picture-diagrams.ts';
 import { messages as exchange } from './picture-exchange.ts';
 import { messages as files } from './picture-files.ts';
 import { messages as labels } from './picture-labels.ts';
@@ -21,6 +22,7 @@ import { messages as trust } from './picture-trust.ts';
 export const messages = {
   common,
   compare,
+  diagrams,
   objects,
   placement,
   pod,

@@ -16,10 +16,9 @@
   const query = new LiveQuery({
     about: () => typeof view !== 'string' && !isCloseUp && view,
     async ask(director, { kind, subject, option }): Promise<OpenDiagram | undefined> {
-      const { diagrams } = await import('../../workspace/diagrams/index.ts');
       const selected = keyOfSubject(subject, world.model);
-      const found = await director.diagram({ selected, preferred: kind as DiagramKind });
-      return found && { view: found, option, isLegend: diagrams[found.kind].isLegend === true };
+      const found = await director.diagram({ selected, preferred: kind as DiagramKind, option });
+      return found && { view: found, option };
     },
     intervalMs: 250,
   });

@@ -3,10 +3,10 @@ import type { Picture } from '../../../lib/picture/picture.ts';
 import type { DiagramView } from '../../../worker/protocol.ts';
 import { sleep } from '../../learning/lesson/actions/perform.ts';
 import { world } from '../../state/world.svelte.ts';
-import { diagrams } from '../../workspace/diagrams/index.ts';
 
 export type StepPicture =
   | { readonly closeUp: Picture }
+  /** A statechart. */
   | { readonly diagram: DiagramView }
   /** The node view, as SVG. */
   | { readonly nodes: string };
@@ -22,8 +22,8 @@ export async function takeSubject(): Promise<StepPicture | undefined> {
     return view && { closeUp: view.picture };
   }
   const diagram = show === 'diagram' ? await world.director?.diagram({}) : undefined;
-  // A legend only explains a drawing on the nodes.
-  return diagram?.data === undefined || diagrams[diagram.kind].isLegend ? undefined : { diagram };
+  if (diagram?.picture) return { closeUp: diagram.picture };
+  return diagram?.data && { diagram };
 }
 
 /** Copies the node view that is drawn in `stage`, so that it scales to any paper width. */

@@ -95,6 +95,9 @@
       partsAt('bottom').length === 0,
   );
 
+  /** The height of a diagram's title and of a sentence below it, in a picture's pixels. */
+  const DIAGRAM_FRAME = 40;
+
   const projected = $derived.by(() => {
     const picture = shownPicture.closeUp?.view?.picture;
     return picture && projectedPicture(picture, dictionary.current);
@@ -105,7 +108,22 @@
       ? { ...open, view: { ...open.view, picture: projected.picture } }
       : open;
   });
-  const pictureHeight = $derived(presenter?.view === 'close-up' ? (projected?.height ?? 0) : 0);
+  const projectedDiagram = $derived.by(() => {
+    const picture = presenter?.diagram?.view.picture;
+    return picture && projectedPicture(picture, dictionary.current);
+  });
+  const diagram = $derived.by(() => {
+    const open = presenter?.diagram;
+    return open && projectedDiagram
+      ? { ...open, view: { ...open.view, picture: projectedDiagram.picture } }
+      : open;
+  });
+  const pictureHeight = $derived.by(() => {
+    if (presenter?.view === 'close-up') return projected?.height ?? 0;
+    return presenter?.view === 'diagram' && projectedDiagram
+      ? projectedDiagram.height + DIAGRAM_FRAME
+      : 0;
+  });
 
   function fitRows(): void {
     if (!consoleBox || consoleWidth === 0) return;
@@ -196,7 +214,7 @@
       <MainPane
         bind:this={mainPane}
         view={presenter?.view ?? 'nodes'}
-        diagram={presenter?.diagram}
+        {diagram}
         {closeUp}
         browserWidth={presenter?.isBrowserBeside ? '30vw' : ''}
         isReadOnly

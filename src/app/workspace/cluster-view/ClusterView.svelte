@@ -21,7 +21,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import { Camera, SCALE_MAX, transformToFit } from './camera.ts';
   import { cpuSigns, withCpuSigns } from './cpu-signs.svelte.ts';
-  import { annotated, cued } from './cued.svelte.ts';
+  import { cued } from './cued.svelte.ts';
   import { hintFor } from './hint.ts';
   import { cloudView } from './lazy-cloud.svelte.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
@@ -128,7 +128,7 @@
       clustersView.moduleFor(world.model) ??
       cloudView.moduleFor(world.model);
     // While Pods come and go, the layout does not switch back and forth.
-    const context = [world.resets, annotated.annotation === undefined, ...expanded].join();
+    const context = [world.resets, ...expanded].join();
     const kept =
       isPlaced && context === lastContext && isChanging(world.model) ? frame?.choice : undefined;
     lastContext = context;
@@ -139,7 +139,7 @@
         versionColours(),
       ),
       { ...room, scale: k / unit, view },
-      { ...viewState, kept, messages: sceneMessages(), annotation: annotated.annotation },
+      { ...viewState, kept, messages: sceneMessages() },
     );
     hasManyPods = isCrowd;
     visited = frame.services.length + frame.cards.length > 0 ? frame : undefined;
@@ -253,11 +253,6 @@
     void [settings.theme, settings.isMotionReduced];
     renderer?.restyle();
     requestDraw();
-  });
-
-  $effect(() => {
-    void annotated.annotation;
-    drawn = '';
   });
 
   // The demo has another font size.

@@ -1,5 +1,3 @@
-import type { Annotation } from '../../../scene/frame.ts';
-
 class Cued {
   /** The keys of the objects that a lesson's cue highlights. */
   keys = $state.raw<readonly string[]>([]);
@@ -9,15 +7,3 @@ class Cued {
 }
 
 export const cued = new Cued();
-
-let annotation = $state.raw<Annotation>();
-
-/** The open diagram's drawing on the nodes. */
-export const annotated = {
-  get annotation(): Annotation | undefined {
-    return annotation;
-  },
-  set annotation(next) {
-    annotation = next;
-  },
-};

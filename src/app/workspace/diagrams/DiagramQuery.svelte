@@ -7,8 +7,8 @@
   import { panes } from '../layout/panes.svelte.ts';
   import { chartChoices } from '../statecharts/choices.svelte.ts';
   import { choices } from './choices.svelte.ts';
-  import { diagrams } from './index.ts';
   import { shownDiagram } from './shown.svelte.ts';
+  import { titleOf } from './words.ts';
 
   const isOpen = $derived(panes.main === 'diagram');
   const query = new LiveQuery({
@@ -16,6 +16,7 @@
       request: {
         selected: selection.selected,
         preferred: choices.preferred,
+        option: choices.option,
         chart: chartChoices.of(undefined),
       },
       step: panes.step,
@@ -54,8 +55,7 @@
       view,
       isStale,
       option: choices.option,
-      title: diagrams[view.kind].messages.current.title,
-      isLegend: diagrams[view.kind].isLegend === true,
+      title: titleOf(view.kind),
     };
   });
 </script>

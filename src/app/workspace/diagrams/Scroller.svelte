@@ -14,13 +14,6 @@
   let height = $state(0);
   let contentHeight = $state(0);
   let top = $state(0);
-
-  /** Runs a function that resizes the content several times, and restores the scroll position. */
-  export function keepPosition(resize: () => void): void {
-    const { scrollTop } = viewport;
-    resize();
-    if (viewport.scrollTop !== scrollTop) viewport.scrollTop = scrollTop;
-  }
 </script>
 
 <div class="scroller">

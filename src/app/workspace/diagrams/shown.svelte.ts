@@ -7,8 +7,6 @@ export interface OpenDiagram {
   /** Whether it is from before the last seek. */
   readonly isStale?: boolean;
   readonly title?: string;
-  /** Whether it only explains a drawing on the nodes, which then stay in view. */
-  readonly isLegend?: boolean;
 }
 
 class ShownDiagram {

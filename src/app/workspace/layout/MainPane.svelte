@@ -59,8 +59,6 @@
     );
   });
 
-  const hasLegend = $derived(view === 'diagram' && diagram?.isLegend === true);
-
   export const lookAt = (keys: readonly string[]): void => nodeView.lookAt(keys);
   export const zoomTo = (key: string): void => nodeView.zoomTo(key);
   export const showAll = (): void => nodeView.showAll();
@@ -68,7 +66,7 @@
 
 <div class="main-pane" data-view={view} bind:this={pane}>
   <!-- It stays mounted, so that it keeps its camera. -->
-  <div class="view" hidden={view !== 'nodes' && !hasLegend}>
+  <div class="view" hidden={view !== 'nodes'}>
     <ClusterView bind:this={nodeView} isIdle={view === 'close-up'} {onmenu} />
   </div>
   {#if view === 'diagram' || view === 'application' || view === 'events'}
@@ -80,6 +78,7 @@
               option={diagram.option}
               isStale={diagram.isStale === true}
               {isReadOnly}
+              {onmenu}
             />{/if}
         {/await}
       {:else if view === 'application'}

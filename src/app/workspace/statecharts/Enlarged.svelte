@@ -29,7 +29,7 @@
 
   onDestroy(() => (shownDiagram.enlarged = undefined));
   $effect(() => {
-    const view = { kind: 'statechart', kinds: ['statechart'], now: 0, data } as const;
+    const view = { kind: 'statechart', kinds: ['statechart'], data } as const;
     shownDiagram.enlarged = { view, option: undefined };
   });
 </script>

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { explainLastCommand } from '../../command-help/explain.ts';
-import { requestPath } from '../../diagrams/request-path.ts';
+import { readRequestPaths } from '../../diagrams/request-path.ts';
 import { explainRequest } from '../../failed-request/explain-request.ts';
 import { diagnoseAddress } from '../diagnose-address.ts';
 import type { Diagnosis } from '../diagnosis.ts';
@@ -69,7 +69,7 @@ test.each([
   const browser = textValues((await diagnoseAddress(world, url)).diagnosis);
   run(`curl -m 1 ${url}`);
   const note = (await explainLastCommand(world, 'console', true))?.problems[0];
-  const step = (await requestPath.build(undefined, world))?.requests[0]?.steps.at(-1);
+  const step = (await readRequestPaths(undefined, world))[0]?.steps.at(-1);
   expect.soft(browser).toMatchObject({ is });
   expect
     .soft({
