@@ -129,11 +129,11 @@ export class Progress {
     );
   }
 
-  /** Returns the time from a step's start to that of the next, once that has begun. */
+  /** Returns the time from a step's start until it was solved or left, once the next has begun. */
   periodOf(id: string): { readonly from: Ms; readonly to: Ms } | undefined {
     const index = this.steps.findIndex(({ step }) => step.id === id);
     const [step, next] = index < 0 ? [] : this.steps.slice(index);
-    return step && next && { from: step.begunAt, to: next.begunAt };
+    return step && next && { from: step.begunAt, to: step.solvedAt ?? next.begunAt };
   }
 
   /** When the current step was solved. */

@@ -18,7 +18,16 @@ export function withStrip(
   context: FormContext,
 ): Arrangement {
   const items = itemsIn(root);
-  const all = othersBeside(new Set(items.flatMap(({ key }) => key ?? [])));
+  // Lanes show the subject by its history, or by its Pods.
+  const keys = items.flatMap((item) =>
+    item.type === 'lanes'
+      ? [
+          ...item.runs.flatMap(({ lanes }) => lanes.flatMap(({ key }) => key ?? [])),
+          ...context.objects.map(({ metadata }) => metadata.uid),
+        ]
+      : (item.key ?? []),
+  );
+  const all = othersBeside(new Set(keys));
   const outlines = context.outlines.filter(
     (outline) => !items.some(({ id }) => id === idOf(outline)),
   );

@@ -194,7 +194,9 @@ export class LaneLayout {
       const [x, width, y] = [xOf(at), widthOf(label), yOf(value)];
       const fitsStep = x + width + 4 <= xOf(values[index + 1]?.at ?? to);
       if (!fitsStep && !order.includes(index)) continue;
-      const left = this.track.row.place([Math.min(x + 4, right - width)], width, start, right);
+      // A sign may stand where the value changes.
+      const lefts = [4, 12].map((distance) => Math.min(x + distance, right - width));
+      const left = this.track.row.place(lefts, width, start, right);
       if (left === undefined) continue;
       const offset = y - plotHeight / 2 + (y > plotHeight / 2 ? -9 : 9);
       this.track.drawings.push((middle) =>

@@ -70,16 +70,28 @@ export function timeAxisOf(runs: readonly Run[], left: number, right: number): T
     typicalWidth / (noticeable[Math.floor(noticeable.length / 2)]?.length ?? Infinity),
   );
 
+  // A measured gap is the picture's point, so it may take most of the width.
+  const isMeasured = ({ to, length }: (typeof waits)[number]): boolean =>
+    runs.some(({ gaps, zero }) =>
+      gaps.some((gap) => gap.from - zero <= to - length && to <= gap.to - zero),
+    );
+
   const choices = [];
   let rest = end - start;
-  for (const [count, { length }] of longest.entries()) {
+  for (const [count, wait] of longest.entries()) {
+    const { length } = wait;
     if (count * foldWidth > width * 0.6) break;
     const even = (width - count * foldWidth) / rest;
     const scale = count === 0 ? even : Math.min(even, Math.max(largestScale, 2 * forGaps));
     const each = count === 0 ? 0 : (width - scale * rest) / count;
     // A fold must be much shorter than the wait would be.
     if ((longest[count - 1]?.length ?? Infinity) * scale > 2.5 * each)
-      choices.push({ count, scale, each, isBalanced: length <= rest * largestShare });
+      choices.push({
+        count,
+        scale,
+        each,
+        isBalanced: length <= rest * largestShare || isMeasured(wait),
+      });
     rest -= length;
   }
   const best = Math.max(...choices.map(({ scale }) => scale));
