@@ -49,11 +49,7 @@ steps:
         when: 'nodes.exists(n, n.spec.unschedulable && machines[n.metadata.name].isOn)'
     wait: 90s
   - id: wait-or-act
-    subject:
-      show: placement
-      of: deploy/web
-      fields: [taints, tolerations]
-      numbers: [tainted, deleted, replaced]
+    subject: {show: lanes, of: deploy/web, fields: [pods, node, toleration], numbers: [tainted, deleted, created]}
     diagnosis: on-request
     predict:
       id: what-becomes-of-them
@@ -126,11 +122,7 @@ steps:
     wait: 60s
   - id: your-turn
     edition: 2
-    subject:
-      show: placement
-      of: deploy/shop
-      fields: [taints, tolerations]
-      numbers: [failed, tainted, expired]
+    subject: {show: lanes, of: deploy/shop, path: recent, fields: [pods, node, node-grace, toleration], numbers: [silent, tainted, deleted]}
     setup:
       apply: [shop.yaml]
       run:

@@ -58,7 +58,7 @@ steps:
       - {id: apply-unchanged}
     wait: 25s
   - id: make-it-a-sidecar
-    subject: {show: pod, of: pod/report, fields: [phase], numbers: [exited, sidecar-stopped]}
+    subject: {show: lanes, of: pod/report, path: recent, fields: [pods, containers], numbers: [exited, signalled]}
     open: report.yaml
     goals:
       - id: pod-completed

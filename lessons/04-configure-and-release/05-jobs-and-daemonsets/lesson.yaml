@@ -11,7 +11,7 @@ world: {name: three-nodes, seed: 1, version: 1.37, random: by-purpose}
 setup: {files: [resize.yaml]}
 steps:
   - id: run-a-job
-    subject: {of: job/resize, fields: [spec.completions, spec.parallelism, status.succeeded, pods], numbers: []}
+    subject: {show: lanes, of: job/resize, fields: [pods, gaps]}
     open: resize.yaml
     goals:
       - {id: job-complete, assert: {kind: Job, metadata: {name: resize}, status: {succeeded: 4}}}
@@ -19,10 +19,7 @@ steps:
       - {id: apply-first}
     wait: 25s
   - id: a-job-fails
-    subject:
-      of: job/import
-      fields: [spec.backoffLimit, status.failed, 'status.conditions[Failed].reason', pods]
-      numbers: []
+    subject: {show: lanes, of: job/import, fields: [pods, back-off]}
     setup: {files: [import.yaml], run: ['kubectl delete job resize --ignore-not-found']}
     open: import.yaml
     predict:

@@ -18,14 +18,7 @@ names:
   address: 'po["cassandra-1"].status.podIP'
 steps:
   - id: start-the-members
-    subject:
-      show: compare
-      of: [pod/cassandra-0, pod/cassandra-1]
-      fields: []
-      rows:
-        - [{of: sts/cassandra, field: spec.replicas}, {of: sts/cassandra, field: spec.volumeClaimTemplates.metadata.name, label: volumeClaimTemplates}]
-        - - {field: spec.volumes.persistentVolumeClaim.claimName, label: PersistentVolumeClaim}
-          - {field: spec.volumes.persistentVolumeClaim.claimName, label: PersistentVolumeClaim}
+    subject: {show: lanes, of: sts/cassandra, fields: [pods, order]}
     open: cassandra.yaml
     goals:
       - {id: two-members, outline: sts/cassandra, cel: 'sts["cassandra"].status.readyReplicas == 2'}

@@ -21,7 +21,7 @@ names:
   dead: 'machines.filter(m, !machines[m].isOn)'
 steps:
   - id: a-dead-leader
-    subject: nodes
+    subject: {show: lanes, of: nodes, fields: [commands, etcd, election]}
     diagnosis: on-request
     predict:
       id: who-leads
@@ -50,7 +50,7 @@ steps:
       - {id: a-moment}
     wait: 5s
   - id: the-last-one
-    subject: nodes
+    subject: {show: lanes, of: nodes, fields: [commands, etcd]}
     diagnosis: on-request
     predict:
       id: all-alone
@@ -67,7 +67,7 @@ steps:
       - {id: plug-first}
     wait: 5s
   - id: a-majority
-    subject: nodes
+    subject: {show: lanes, of: nodes, fields: [commands, etcd, election]}
     goals:
       - {id: somebody-leads, cel: 'machines.exists(m, machines[m].raft.role == "leader") && members >= 2'}
     hints:

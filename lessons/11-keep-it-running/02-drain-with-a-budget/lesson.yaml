@@ -21,7 +21,7 @@ setup:
   visitors: {to: svc/web, rate: 5}
 steps:
   - id: plain-drain
-    subject: {show: traffic, of: [svc/web, machine/worker-1, machine/worker-2], fields: [node], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web], fields: [pods, node, requests, outage]}
     predict:
       id: what-a-drain-does
       done: 'pods.exists(p, has(p.metadata.deletionTimestamp))'
@@ -41,7 +41,7 @@ steps:
       - {id: watch-the-pods}
     wait: 30s
   - id: with-a-budget
-    subject: {show: traffic, of: [svc/web, pdb, machine/worker-1, machine/worker-2], fields: [node, budget], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web, pdb], path: recent, fields: [pods, requests], before: plain-drain}
     setup:
       run:
         - 'kubectl uncordon worker-2'
@@ -69,7 +69,7 @@ steps:
       answer: waits
     wait: 30s
   - id: delete-the-pods
-    subject: {show: traffic, of: [svc/web, pdb], fields: [budget], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web, pdb], fields: [commands, pods, requests, outage]}
     setup: {run: ['kubectl uncordon worker-2']}
     predict:
       id: does-it-protect

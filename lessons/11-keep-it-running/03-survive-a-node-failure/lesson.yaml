@@ -22,7 +22,7 @@ setup:
   visitors: {to: svc/web, rate: 4}
 steps:
   - id: all-on-one-node
-    subject: {show: traffic, of: [svc/web, pdb, machine/worker-1, machine/worker-2], fields: [node, budget], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web], path: recent, fields: [commands, pods, node, endpoints, requests, node-grace]}
     diagnosis: on-request
     predict:
       id: after-a-minute
@@ -68,7 +68,7 @@ steps:
           !has(c.nodeTaintsPolicy) || c.nodeTaintsPolicy != "Honor"))
     wait: 30s
   - id: fail-again
-    subject: {show: traffic, of: [svc/web, machine/worker-1, machine/worker-2], fields: [node, times], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web], fields: [commands, pods, node, requests, node-grace]}
     diagnosis: on-request
     predict:
       id: first-half-minute

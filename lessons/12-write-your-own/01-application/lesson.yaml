@@ -31,7 +31,7 @@ steps:
       - {id: build-first}
     wait: 15s
   - id: release-a-change
-    subject: {show: exchange, of: deploy/hello, path: stop, fields: [objects]}
+    subject: {show: lanes, of: [deploy/hello, svc/hello], fields: [commands, pods, requests, grace]}
     setup: {run: [{wait: 2s}], visitors: {to: svc/hello, rate: 4}}
     open: hello/app.js
     predict:
