@@ -3,7 +3,6 @@ import type { OverlayWords } from '../../../lib/picture/words/overlay.ts';
 
 export const messages: Wording<OverlayWords> = {
   title: 'Pod network',
-  node: 'node',
   noPods: 'no Pods',
   network: 'node network',
   internet: 'internet',

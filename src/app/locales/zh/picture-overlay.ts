@@ -3,7 +3,6 @@ import type { OverlayWords } from '../../../lib/picture/words/overlay.ts';
 
 export const messages: Wording<OverlayWords> = {
   title: 'Pod 网络',
-  node: '节点',
   noPods: '没有 Pod',
   network: '节点网络',
   internet: '互联网',

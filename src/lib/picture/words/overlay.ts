@@ -2,7 +2,6 @@ import { phrasesOf } from '../phrase.ts';
 
 export interface OverlayWords {
   title: [];
-  node: [];
   noPods: [];
   network: [];
   internet: [];

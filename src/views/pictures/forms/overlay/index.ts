@@ -8,8 +8,6 @@ import { arrangeIdle, arrangePacket } from './arrange.ts';
 import { drawDevices } from './devices/index.ts';
 import { idleSides, isOnPodNetwork, latestRequest, type PacketFacts, readPacket } from './facts.ts';
 
-const widths = ['wide', 'medium', 'narrow'] as const;
-
 function momentsOf({ exchange, near, far, receiver }: PacketFacts): Moment[] {
   const { at, start, packet, replyDrop } = exchange;
   const stops = [...near.leg.stops, ...(far?.leg?.stops ?? [])].slice(1);
@@ -42,16 +40,9 @@ export const overlay: Form = {
   },
   draw(context) {
     if (context.path === 'devices') return drawDevices(context);
-    const styles = widths.map((width) => ({ context, width }));
     const request = latestRequest(context);
-    if (request === undefined) {
-      const sides = idleSides(context);
-      return { arrangements: styles.map((style) => arrangeIdle(sides, style)), moments: [] };
-    }
-    const facts = readPacket(request, context);
-    return {
-      arrangements: styles.map((style) => arrangePacket(facts, style)),
-      moments: momentsOf(facts),
-    };
+    const facts = request && readPacket(request, context);
+    const root = facts ? arrangePacket(facts, context) : arrangeIdle(idleSides(context), context);
+    return { arrangements: [{ root, links: [] }], moments: facts ? momentsOf(facts) : [] };
   },
 };

@@ -1,13 +1,13 @@
 /** Arranges a way: down through one column of devices and up through another, with the entries between them. */
-import { box, column, grid, type Items, row, text } from '../../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Link } from '../../../../../lib/picture/picture.ts';
+import { column, foldable, grid, type Items, row, text } from '../../../../../lib/picture/items.ts';
+import type { Group, Link } from '../../../../../lib/picture/picture.ts';
 import { say } from '../../../../../lib/picture/words/overlay.ts';
+import { nodeCard } from '../../../cards.ts';
 import { shortName, shorten } from '../../../object-items.ts';
+import { stack } from '../items.ts';
 import { entryBox, replyEndOf, type Scene, stationBox, toneOf } from './boxes.ts';
+import { briefEntries } from './entries.ts';
 import type { Station } from './way.ts';
-
-const linkRoom = 21;
-const narrowLinkRoom = 19;
 
 /** The stations of each machine. One outside the cluster stands for its devices. */
 function legsOf(way: readonly Station[]): Station[][] {
@@ -20,40 +20,17 @@ function legsOf(way: readonly Station[]): Station[][] {
   return legs;
 }
 
-function nodeBox(machine: string, items: Items): Group {
-  const title = row([text('caption', say('node')), text('name', shorten(machine, 18))]);
-  return box('machine', [title, ...items], {
-    id: `machine/${machine}`,
-    key: `machine/${machine}`,
-    names: [machine],
+const nodeBox = (machine: string, rows: Items): Group =>
+  nodeCard(machine, rows, {
     tone: 'node',
-    gap: 3,
-    padding: [10, 6],
     verticalAlign: 'start',
     grows: true,
+    gap: 3,
+    padding: 'slim',
   });
-}
-
-/** Spreads stations over the whole height. */
-const stack = (stations: readonly Station[], scene: Scene): Group =>
-  column(
-    [
-      ...stations.flatMap((station, index) => [
-        index > 0 &&
-          column([], { grows: true, minHeight: scene.isNarrow ? narrowLinkRoom : linkRoom }),
-        stationBox(station, scene),
-      ]),
-      stations.length === 1 && column([], { grows: true }),
-    ],
-    { gap: 0, grows: true, verticalAlign: 'start' },
-  );
 
 /** Returns the links between neighbouring stations. `wire` is the first station after the wire. */
-function wayLinks(
-  { way, replyWay, drop, context }: Scene,
-  wire: Station | undefined,
-  hasLabels: boolean,
-): Link[] {
+function wayLinks({ way, replyWay, drop, context }: Scene, wire: Station | undefined): Link[] {
   const hasPacket = way.some(({ hops }) => hops.length > 0);
   return way.slice(1).flatMap((to, index): Link[] => {
     const from = way[index] as Station;
@@ -64,7 +41,7 @@ function wayLinks(
     const axis = isWire ? 'x' : 'y';
     const isPair = context.fields.has('index') && (from.pod ?? to.pod) !== undefined;
     const label = isWire
-      ? text('caption', say('network'), { tone: 'node' })
+      ? text('caption', say('network'), { tone: 'node', priority: 'low' })
       : isPair
         ? text('caption', say('vethPair'), { names: ['veth-pair'] })
         : undefined;
@@ -75,7 +52,7 @@ function wayLinks(
       style: isPassed ? 'path' : 'relation',
       axis,
       isBroken: isPassed && to.hops.length === 0,
-      label: hasLabels ? label : undefined,
+      label,
     };
     if (!replyWay.has(from) || !replyWay.has(to)) return [forth];
     const [start, end] = isWire ? ['far-foot', 'near-foot'] : [replyEndOf(to), replyEndOf(from)];
@@ -83,22 +60,25 @@ function wayLinks(
   });
 }
 
-/** @param length the number of characters that fit a line of an entry. */
-export function arrangeDevices(scene: Scene, length: number, isRoomy: boolean): Arrangement {
+function devicesBesideEntries(scene: Scene): Group {
   const { way, entries, context } = scene;
   const legs = legsOf(way);
   const origin = context.observer.nodeOn(way[0]?.machine ?? '') ? undefined : legs.shift()?.[0];
   const [near = [], far] = legs.slice(-2);
   const machine = near[0]?.machine ?? '';
-  const cards = column(
-    [
-      ...entries.map((entry, index) => entryBox(entry, index, scene, length)),
-      entries.length === 1 && column([]),
-    ],
-    { gap: 8, minWidth: isRoomy ? 200 : 0 },
-  );
+  const stackOf = (stations: readonly Station[]): Group =>
+    stack(
+      stations.map((each) => stationBox(each, scene)),
+      [],
+    );
+  const cards =
+    entries.length > 0
+      ? column([...entries.map((entry, index) => entryBox(entry, index, scene)), column([])], {
+          gap: 8,
+        })
+      : column([], { minWidth: 160, priority: 'low' });
   const links = [
-    ...wayLinks(scene, far?.[0], isRoomy || entries.length > 0),
+    ...wayLinks(scene, far?.[0]),
     ...entries.flatMap(({ station, field }, index): Link | [] =>
       station
         ? { from: `entry-${index}`, to: station.id, style: 'relation', axis: 'x', addedIn: field }
@@ -108,12 +88,12 @@ export function arrangeDevices(scene: Scene, length: number, isRoomy: boolean): 
   const turn = near.findIndex(({ device }) => device?.kind === 'bridge');
   if (!far && near[0]?.pod && near.at(-1)?.pod && turn > 0) {
     const sides = row(
-      [stack(near.slice(0, turn), scene), cards, stack(near.slice(turn + 1).toReversed(), scene)],
-      { gap: entries.length > 0 ? 22 : 4 },
+      [stackOf(near.slice(0, turn)), cards, stackOf(near.slice(turn + 1).toReversed())],
+      { gap: 'wide' },
     );
     const bridge = stationBox(near[turn] as Station, scene);
     return {
-      root: nodeBox(machine, [column([sides, bridge], { gap: linkRoom + 4 })]),
+      ...nodeBox(machine, [stack([sides, bridge], [])]),
       // The bridge is as wide as the node, so a reply's arrows cannot meet it at one end.
       links: links.map((link) => {
         const [from = '', to = ''] = [link.from, link.to].map((id) =>
@@ -124,42 +104,26 @@ export function arrangeDevices(scene: Scene, length: number, isRoomy: boolean): 
     };
   }
   const foot = (id: string): Group => column([], { id });
-  const left = column(
-    [
-      origin && stationBox(origin, scene),
-      nodeBox(machine, [stack(near, scene), foot('near-foot')]),
-    ],
-    { gap: linkRoom },
-  );
+  const nearNode = nodeBox(machine, [stackOf(near), foot('near-foot')]);
+  const left = origin ? column([stationBox(origin, scene), nearNode], { gap: 22 }) : nearNode;
   const right =
-    far && nodeBox(far[0]?.machine ?? '', [stack(far.toReversed(), scene), foot('far-foot')]);
-  const middle = column([{ ...cards, grows: true }, far && column([], { minHeight: 46 })]);
-  return { root: row([left, middle, right], { gap: 20 }), links };
+    far && nodeBox(far[0]?.machine ?? '', [stackOf(far.toReversed()), foot('far-foot')]);
+  const middle = column([{ ...cards, grows: true }, far && column([], { minHeight: 40 })]);
+  return row([left, middle, right], { gap: 'wide', links });
 }
 
-/** For a small room, while there are no entries: the devices of each node in one column. */
-export function arrangeColumns(whole: Scene): Arrangement {
-  const scene = { ...whole, isNarrow: true };
-  const [near = [], far] = legsOf(scene.way).slice(-2);
-  const nodes = (far ? [near, far.toReversed()] : [near]).map((stations) =>
-    nodeBox(stations[0]?.machine ?? '', [stack(stations, scene)]),
-  );
-  return { root: row(nodes, { gap: 6 }), links: wayLinks(scene, far?.[0], far === undefined) };
-}
-
-function stationName(station: Station, scene: Scene, isNarrow: boolean): Group {
+function stationName(station: Station, scene: Scene): Group {
   const { pod, name, id } = station;
-  const words = pod
-    ? shortName(pod, isNarrow ? 10 : 16)
-    : name.replace(/^(veth)(\w{2})\w+/, isNarrow ? '$1…' : '$1$2…');
+  const words = pod ? shortName(pod, 10) : name.replace(/^veth\w+/, 'veth…');
   return row([text('value', words, { tone: toneOf(station, scene) })], {
     id,
     key: pod?.metadata.uid,
   });
 }
 
-/** For a small room: the way as one line for each machine, above the entries. */
-export function arrangeList(scene: Scene, length: number, hasWay = true): Arrangement {
+/** The way as one line for each machine, above the entries. */
+function wayAboveEntries(whole: Scene): Group {
+  const scene = { ...whole, entries: briefEntries(whole.entries) };
   const lines = legsOf(scene.way).flatMap((leg) => [
     text('name', shorten(leg[0]?.machine ?? '', 13), { tone: 'node' }),
     row(
@@ -167,17 +131,20 @@ export function arrangeList(scene: Scene, length: number, hasWay = true): Arrang
         .filter(({ pod, name }) => pod ?? name)
         .flatMap((station, index) => [
           index > 0 && text('caption', '›'),
-          stationName(station, scene, length < 50),
+          stationName(station, scene),
         ]),
       { gap: 4, align: 'start' },
     ),
   ]);
-  const cards = scene.entries.map((entry, index) => entryBox(entry, index, scene, length));
-  return {
-    root: column(
-      [hasWay && grid(2, lines, { gap: [10, 0], align: 'start', padding: [0, 5] }), ...cards],
-      { gap: 4 },
-    ),
-    links: [],
-  };
+  const cards = scene.entries.map((entry, index) => entryBox(entry, index, scene));
+  const priority = cards.length > 0 ? 'high' : undefined;
+  return column([
+    grid(2, lines, { gap: [10, 0], align: 'start', padding: [0, 5], priority }),
+    ...cards,
+  ]);
 }
+
+export const arrangeDevices = (scene: Scene): Group =>
+  scene.way.length > 0
+    ? foldable('medium', devicesBesideEntries(scene), wayAboveEntries(scene))
+    : wayAboveEntries(scene);

@@ -1,11 +1,21 @@
 /** Draws the stations of a way, and the entries that a packet used. */
-import { box, column, grid, type Items, row, text } from '../../../../../lib/picture/items.ts';
+import {
+  box,
+  column,
+  foldable,
+  grid,
+  type Items,
+  row,
+  text,
+} from '../../../../../lib/picture/items.ts';
 import type { Group, Text, Tone } from '../../../../../lib/picture/picture.ts';
 import { say } from '../../../../../lib/picture/words/overlay.ts';
 import { linkName } from '../../../../../shell/commands/net/ip/format.ts';
 import type { Hop } from '../../../../diagrams/request-path/tracker.ts';
+import { podCard } from '../../../cards.ts';
 import type { FormContext } from '../../../form.ts';
-import { heading, shorten } from '../../../object-items.ts';
+import { shorten } from '../../../object-items.ts';
+import { addressOf } from '../items.ts';
 import type { Entry, Line } from './entries.ts';
 import type { Station } from './way.ts';
 
@@ -20,11 +30,7 @@ export interface Scene {
   readonly drop?: { readonly station: Station | undefined; readonly isReply: boolean } | undefined;
   /** Whether the packet got no reply, for a cause that is hidden. */
   readonly isUnanswered?: boolean;
-  readonly isNarrow?: boolean;
 }
-
-const addressOf = ({ machine }: Station, { context }: Scene): string =>
-  context.observer.definition.machines.find(({ name }) => name === machine)?.ip ?? '';
 
 export function toneOf(station: Station, { way, drop }: Scene): Tone | undefined {
   if (station === drop?.station) return 'failed';
@@ -58,7 +64,7 @@ function deviceLines(station: Station, scene: Scene): Items {
   );
   return [
     row([
-      device?.kind === 'bridge' && text('caption', say('bridge')),
+      device?.kind === 'bridge' && text('caption', say('bridge'), { priority: 'low' }),
       text('name', hasIndex ? `${device.index}: ${linkName(device)}` : name || 'eth0'),
       ip !== undefined && text('value', ip, { tone: name === 'eth0' ? 'node' : 'network' }),
     ]),
@@ -72,25 +78,29 @@ export const replyEndOf = ({ id }: Station): string => `${id}/reply`;
 
 export function stationBox(station: Station, scene: Scene): Group {
   const { id, name, pod, machine } = station;
-  const lines =
-    pod || name !== ''
-      ? [pod && heading(pod, 16), ...deviceLines(station, scene)]
-      : [
-          row([
-            text('name', shorten(machine, 14)),
-            text('value', addressOf(station, scene), { tone: 'node' }),
-          ]),
-        ];
-  const replyEnd = column([], { id: replyEndOf(station), minWidth: 2 });
-  return row([column(lines, { gap: 0, grows: true, padding: [0, pod ? 5 : 3] }), replyEnd], {
+  const address = text('value', addressOf(machine, scene.context) ?? '', { tone: 'node' });
+  const card = pod
+    ? podCard(pod, scene.context, deviceLines(station, scene))
+    : name === ''
+      ? box('machine', [row([text('name', shorten(machine, 14)), address])], {
+          key: `machine/${machine}`,
+          names: [machine],
+        })
+      : box('card', deviceLines(station, scene), { names: [name] });
+  const items = [
+    column(card.items, { gap: 0, grows: true }),
+    column([], { id: replyEndOf(station), minWidth: 2 }),
+  ];
+  return {
+    ...card,
     id,
-    key: pod?.metadata.uid ?? (name === '' ? `machine/${machine}` : undefined),
-    names: [pod?.metadata.name ?? (name || machine)],
-    frame: pod ? 'pod' : name === '' ? 'machine' : 'card',
-    tone: toneOf(station, scene) ?? (pod && 'ready'),
-    padding: [scene.isNarrow && !pod ? 5 : 14, 0],
+    items,
+    columns: 2,
     gap: 4,
-  });
+    // The reply's end must be clear of a wider neighbour's corner.
+    padding: [14, 3],
+    tone: toneOf(station, scene) ?? card.tone,
+  };
 }
 
 /** Breaks a line between its words. Continued lines are shorter, for their indent. */
@@ -127,8 +137,10 @@ function lineBox({ text: whole, marked, isUnmatched }: Line, length: number, ton
 /** The room of a label such as "after MASQUERADE", in characters. */
 const labelLength = 15;
 
-/** @param length the number of characters that fit a line. */
-export function entryBox(entry: Entry, index: number, scene: Scene, length: number): Group {
+/** The characters of an entry's line: usually, and when room is short. */
+const lineLengths = [64, 47] as const;
+
+export function entryBox(entry: Entry, index: number, scene: Scene): Group {
   const { field, title, place, lines } = entry;
   const isDrop = field === 'drop';
   const tone = isDrop ? 'failed' : field === 'reply' ? 'ready' : undefined;
@@ -145,14 +157,15 @@ export function entryBox(entry: Entry, index: number, scene: Scene, length: numb
     ],
     { gap: 10, align: 'start' },
   );
-  const cells = lines.flatMap((line) => [
-    line.label !== undefined && text('caption', line.label),
-    lineBox(
-      line,
-      length - (hasLabels ? labelLength / (field === 'conntrack' ? 2 : 1) : 0),
-      isDrop ? 'failed' : 'accent',
-    ),
-  ]);
+  const labelRoom = hasLabels ? labelLength / (field === 'conntrack' ? 2 : 1) : 0;
+  const cells = lines.flatMap((line) => {
+    const broken = (length: number): Group =>
+      lineBox(line, length - labelRoom, isDrop ? 'failed' : 'accent');
+    return [
+      line.label !== undefined && text('caption', line.label),
+      foldable('low', broken(lineLengths[0]), broken(lineLengths[1])),
+    ];
+  });
   return box('card', [head, grid(hasLabels ? 2 : 1, cells, { gap: [10, -1], align: 'start' })], {
     id: `entry-${index}`,
     badge: isFirst ? field : undefined,

@@ -5,9 +5,9 @@ import type { Exchange, TracedRequest } from '../../../../diagrams/request-path/
 import type { Drawing, FormContext } from '../../../form.ts';
 import { replyDropReason } from '../drop-reason.ts';
 import { exchangeOf, latestDropped, latestRequest, readPacket } from '../facts.ts';
-import { arrangeColumns, arrangeDevices, arrangeList } from './arrange.ts';
+import { arrangeDevices } from './arrange.ts';
 import type { Scene } from './boxes.ts';
-import { briefEntries, dropEntry, entriesOf, firstOfEachField, packetEntry } from './entries.ts';
+import { dropEntry, entriesOf, firstOfEachField, packetEntry } from './entries.ts';
 import { queryDevices, type Station, usualWay, wayOf } from './way.ts';
 
 /** Returns the stations that the reply passed. It has no hop at a Pod's eth0 but at its socket. */
@@ -77,26 +77,11 @@ export async function drawDevices(context: FormContext): Promise<Drawing> {
   const dropped = context.fields.has('drop') ? latestDropped(context) : undefined;
   const request = dropped ?? latestRequest(context);
   const scene = await sceneOf(request, context);
-  if (scene.way.length + scene.entries.length === 0)
-    return {
-      arrangements: [{ root: column([text('caption', say('noPods'))]), links: [] }],
-      moments: [],
-    };
-  const brief = { ...scene, entries: briefEntries(scene.entries) };
-  const hasOnlyDevices =
-    scene.entries.length + scene.replyWay.size === 0 &&
-    scene.way.every(({ machine }) => context.observer.nodeOn(machine));
+  const isEmpty = scene.way.length + scene.entries.length === 0;
+  const root = isEmpty ? column([text('caption', say('noPods'))]) : arrangeDevices(scene);
   const at = request ? exchangeOf(request).at : 0;
   return {
-    arrangements: [
-      ...(scene.way.length > 0
-        ? [64, 54, 44].map((length) => arrangeDevices(scene, length, length > 44))
-        : []),
-      ...(hasOnlyDevices ? [arrangeColumns(scene)] : []),
-      arrangeList(scene, 70),
-      arrangeList(brief, 47),
-      arrangeList(brief, 47, scene.entries.length === 0),
-    ],
+    arrangements: [{ root, links: [] }],
     moments: firstOfEachField(scene.entries).map(({ field, sentence }) => ({
       id: field,
       at,
