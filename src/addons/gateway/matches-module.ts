@@ -13,6 +13,7 @@ import {
 import { namedLocation } from '../../images/nginx/locate.ts';
 import { defaultStatusPage } from '../../images/nginx/pages.ts';
 import { type NginxExtension, type NginxRequest, hostOf } from '../../images/nginx/request.ts';
+import { reportRoute } from '../../images/nginx/route-report.ts';
 import type { RequestRedirect, UrlRewrite } from './api/types.ts';
 import { type MatchEntry, matchesPath } from './configuration.ts';
 import { matchesRequest, withoutFinalSlash } from './servers.ts';
@@ -37,11 +38,17 @@ export class MatchesModule implements NginxExtension {
     context.scope = withAddedHeaders(context);
     const { requestRedirect: redirect, urlRewrite, match } = entry;
     const target = replacePath(request.path, match.path.value, (redirect ?? urlRewrite)?.path);
+    // The names of locations and upstreams join an object's namespace and name with `_`.
+    const [namespace = '', name = ''] = entry.location.slice(1).split('_');
+    const report = (service?: string): void =>
+      reportRoute(context, { namespace, name, path: match.path.value, service });
     if (redirect !== undefined) {
+      report();
       const Location = redirectOrigin(context, redirect) + target;
       return defaultStatusPage(context, redirect.statusCode, { Location });
     }
     const upstream = chooseUpstream(context, entry);
+    report(upstream?.split('_')[1]);
     if (upstream === undefined) return defaultStatusPage(context, 500);
     if (!context.configuration.upstreams.has(upstream)) return defaultStatusPage(context, 503);
     variables.set('backend', upstream);

@@ -17,6 +17,7 @@ import {
   expandNginxVariables,
 } from '../../images/nginx/request.ts';
 import { backendService } from '../../images/nginx/proxy.ts';
+import { reportRoute } from '../../images/nginx/route-report.ts';
 import { cachedByDirectives } from '../../images/nginx/syntax.ts';
 import { chooseEndpoints } from './balancer.ts';
 import { type ControllerConfig, listOf } from './config-map.ts';
@@ -26,6 +27,8 @@ const argsOf = cachedByDirectives((directives) => directives.flatMap(({ args }) 
 const headersOf = cachedByDirectives((directives) =>
   argsOf(directives).map((line) => line.split(/: *(.*)/)),
 );
+
+const routeVariables = ['namespace', 'ingress_name', 'location_path', 'service_name'];
 
 export class LuaModule implements NginxExtension {
   readonly directives = 'hslj + more_set_headers more_clear_headers\nl 1o rewrite_by_lua_file\n';
@@ -38,12 +41,18 @@ export class LuaModule implements NginxExtension {
     if (directiveArgs(context.scope, 'rewrite_by_lua_file') === undefined) return undefined;
     this.setVariables(context);
     const { variables, request } = context;
-    const isOn = (name: string) => variables.get(name) === 'true';
+    const [namespace = '', name = '', path = '', chosen] = routeVariables.map((each) =>
+      variables.get(each),
+    );
+    if (name !== '') reportRoute(context, { namespace, name, path, service: chosen });
+    const isOn = (key: string) => variables.get(key) === 'true';
     if (isOn('ssl_redirect') && variables.get('pass_access_scheme') === 'http') {
       const host = variables.get('best_http_host')?.split(':')[0];
       const port = isOn('use_port_in_redirects') ? `:${this.httpsPort}` : '';
-      const path = isOn('preserve_trailing_slash') ? request.path : request.path.replace(/\/$/, '');
-      const Location = `https://${host}${port}${path}`;
+      const target = isOn('preserve_trailing_slash')
+        ? request.path
+        : request.path.replace(/\/$/, '');
+      const Location = `https://${host}${port}${target}`;
       return defaultStatusPage(context, Number(this.config['http-redirect-code']), { Location });
     }
     if (this.backendOf(context) !== undefined) return undefined;

@@ -7,6 +7,7 @@ import type { Pod } from '../../../api/types.gen.ts';
 import { type DnsQuery, isDnsAnswer, isDnsQuery } from '../../../host/net/dns.ts';
 import { type HttpRequest, isHttpRequest } from '../../../host/net/http.ts';
 import type { HopDetail } from '../../../host/net/packet.ts';
+import type { ChosenRoute, RouteReport } from '../../../images/nginx/route-report.ts';
 import type { ClientMessage } from '../../../k8s/client/wire.ts';
 import type { TraceEntry } from '../../../kernel/index.ts';
 import type { PacketDrop } from '../../../lib/traffic/visitors.ts';
@@ -52,6 +53,8 @@ export interface Exchange {
   replyDrop?: PacketDrop | undefined;
   /** The first packet that the receiver sent back. It keeps its drop if a later one arrives. */
   firstReply?: TracedPacket;
+  /** The rule that the receiver reported, if it is a proxy. */
+  route?: ChosenRoute;
   /** How it ended without a reply. */
   end?: 'reset' | 'closed';
   /** The requests that the receiver sent before it replied. */
@@ -130,6 +133,7 @@ export class RequestTracker {
   take({ at, record }: TraceEntry): void {
     if (record.type === 'hop') this.hop(at, record as unknown as Hop);
     else if (record.type === 'drop') this.drop(record['id'] as number, record as never);
+    else if (record.type === 'chosen-route') this.routed(record as RouteReport);
     else if (record.type === 'write' && routingKinds.test((record['object'] as ApiObject).kind))
       this.snapshot = undefined;
   }
@@ -201,6 +205,14 @@ export class RequestTracker {
       (each) => each !== exchange && isOpen(each),
     );
     remember(this.serving, clientKey(hop), [...others.slice(-max.upstream), exchange]);
+  }
+
+  private routed({ client, proxyIp, route }: RouteReport): void {
+    for (const exchange of [...this.serving.values()].flat()) {
+      const { src, dst = '' } = exchange.arrival?.hop ?? {};
+      if (isOpen(exchange) && src === client && dst.startsWith(`${proxyIp}:`))
+        exchange.route = route;
+    }
   }
 
   private replied(at: number, hop: Hop): void {
