@@ -25,7 +25,7 @@ const cases: readonly Case[] = [
     of: ['Pod/client', 'Service/web'],
     fields: ['search', 'services'],
     shows:
-      /web\.shop[^]*\.shop\.svc\.cluster\.local\W+✕ not found\W+\.svc\.cluster\.local\W+✓ 10\./,
+      /web\.shop[^]*\.shop\.svc\.cluster\.local\W+✕ not found\W+\.svc\.cluster\.local\W+✓ 10\.[^]*2\. The first try found nothing/,
   },
   {
     name: 'that a node replaced the sender',
@@ -33,7 +33,7 @@ const cases: readonly Case[] = [
     run: ['curl -s worker-2:30080'],
     of: ['Service/web', 'Pod/near', 'Pod/far'],
     fields: ['sender'],
-    shows: /replaces the sender/,
+    shows: /replaces the sender[^]*2\. worker-2 replaced the sender's address/,
   },
   {
     name: 'the rule that a request matched',
@@ -45,7 +45,19 @@ const cases: readonly Case[] = [
     ],
     of: ['Service/web'],
     fields: ['received'],
-    shows: /✓ 200[^]*Ingress web[^]*received\W+\/index.html/,
+    shows:
+      /✓ 200[^]*Ingress web[^]*received\W+\/index.html[^]*2\. It matched the rule for \/\.\n3\. .*Service web/,
+  },
+  {
+    name: 'the rule that the controller chose, also a pattern without a Service',
+    form: 'routes',
+    run: [
+      `kubectl create ingress lost --class=nginx --rule='/old(/|$)*=gone:80' --annotation=nginx.ingress.kubernetes.io/use-regex=true --dry-run=client -o yaml | sed s/Prefix/ImplementationSpecific/ | kubectl apply -f -; sleep 10`,
+      `${exec}wget -qO- ingress-nginx-controller.ingress-nginx/old/page`,
+    ],
+    of: ['Service/web', 'Ingress/lost'],
+    fields: [],
+    shows: /2\. It matched the rule for \/old\(\/\|\$\)\.\n3\. .*status 503/,
   },
   {
     name: 'a policy that nothing enforces',

@@ -19,14 +19,13 @@ const savedCount = (): number =>
 test('shows the rule before any request', async () => {
   expect(await print()).toMatchInlineSnapshot(`
     "Service web, ClusterIP 10.97.1.36 virtual: on no Pod or node, nodePort 30080 → port 8080 → targetPort 80
-      node worker-1
+    node worker-1
       any Pod
       forwarding rule, to 10.97.1.36:8080, → one of 2 endpoints
-    answers
     Pod far, 10.244.2.3:80
-    0
+    0 answers
     Pod near, 10.244.1.3:80
-    0
+    0 answers
     Service web → forwarding rule: kube-proxy writes
     any Pod can lead to forwarding rule
     forwarding rule can lead to Pod far
@@ -41,21 +40,20 @@ test('shows a ping beside a request', async () => {
   request('web:8080');
   expect(await print()).toMatchInlineSnapshot(`
     "Service web, ClusterIP 10.97.1.36 virtual: on no Pod or node, nodePort 30080 → port 8080 → targetPort 80
-      node worker-1
+    node worker-1
       Pod client
       forwarding rule, (was to 10.97.1.36:8080), to 10.244.1.3:80
       Pod client
       same rule: only port 8080, ✕ no port, no answer
-    answers
     Pod far, 10.244.2.3:80
-    0
+    0 answers
     Pod near, 10.244.1.3:80
-    1
+    1 answer
     Service web → forwarding rule: kube-proxy writes
     Pod client → forwarding rule: wget
+    Pod client → same rule: only port 8080: ping
     forwarding rule can lead to Pod far
     forwarding rule → Pod near
-    Pod client → same rule: only port 8080: ping
     1. The ping from client matched no rule, and got no answer.
     2. client sent a request to 10.97.1.36:8080.
     3. A rule on the node changed its destination to 10.244.1.3:80.
@@ -87,11 +85,10 @@ test('puts the rule of a node port on the node that was called', async () => {
     browser
     node control-plane
       forwarding rule, (was to 192.168.56.10:30080), to 10.244.2.3:80
-    answers
     Pod far, 10.244.2.3:80
-    45
+    45 answers
     Pod near, 10.244.1.3:80
-    48
+    48 answers
     Service web → forwarding rule: kube-proxy writes
     browser → node control-plane
     forwarding rule → Pod far
@@ -113,7 +110,7 @@ test('shows a wrong targetPort, unless the learner is to find it', async () => {
   const name = 'a-service-with-a-long-name-and-a-wrong-port';
   expose(name, '--port=81');
   request(`${name}:81`);
-  expect(await print(name)).toMatch(/listens on 80\n0, ✕ 1 failed/);
+  expect(await print(name)).toMatch(/listens on 80\n0 answers, ✕ 1 failed/);
   expect(await print(name, true)).not.toContain('listens on');
 });
 
@@ -122,12 +119,11 @@ test('shows a Service without endpoints', async () => {
   request('empty');
   expect(await print('empty')).toMatchInlineSnapshot(`
     "Service empty, ClusterIP 10.98.15.133 virtual: on no Pod or node, selector app=none, port 80 → targetPort 80
-      node worker-1
+    node worker-1
       Pod client
       forwarding rule, to 10.98.15.133:80, ✕ no endpoints
     no Pods
-    reached no Pod
-    ✕ 1 failed
+    reached no Pod ✕ 1 failed
     Service empty → forwarding rule: kube-proxy writes
     Pod client → forwarding rule: wget
     1. client sent a request to 10.98.15.133:80.
@@ -142,11 +138,10 @@ test('draws no rule for a headless or an ExternalName Service', async () => {
   expect(await print('direct')).toMatchInlineSnapshot(`
     "Service direct, headless: no ClusterIP, port 80
     Pod client
-    answers
     Pod far, 10.244.2.3:80, targetPort 80
-    0
+    0 answers
     Pod near, 10.244.1.3:80, targetPort 80
-    1
+    1 answer
     Service direct → Pod client: Pod IPs
     Pod client can lead to Pod far
     Pod client → Pod near
@@ -160,6 +155,13 @@ test('draws no rule for a headless or an ExternalName Service', async () => {
   `);
 });
 
+test('says that requests shared a connection, only if they did', async () => {
+  world.run("curl -s 'worker-1:30080/?[1-5]' > /dev/null");
+  expect(await print()).toMatch(/5 requests over, 1 connection[^]*once per connection/);
+  world.run('for i in 1 2; do curl -s -o /dev/null worker-1:30080; done');
+  expect(await print()).not.toContain('connection');
+});
+
 test('folds many Pods, and keeps the unready one', async () => {
   world.run(
     'kubectl create deployment many --image=nginx --replicas=9',
@@ -168,7 +170,7 @@ test('folds many Pods, and keeps the unready one', async () => {
   );
   expose('many', '--port=80 --selector=app=many');
   request('many');
-  expect(await print('many')).toMatch(/Pod unready, .*Image[^]*\+5 more/);
+  expect(await print('many')).toMatch(/Pod unready, .*Image[^]*\+6 more/);
 });
 
 test('shows a missing and a stale rule while kube-proxy is stopped', async () => {

@@ -10,6 +10,8 @@ export interface ListOptions<T> extends Omit<GroupOptions, 'priority' | 'brief'>
   readonly fewest?: number | undefined;
   /** See `sampleOf`. By default, what has a number comes first, then what failed, then what changed. */
   readonly sortOf?: ((thing: T) => number) | undefined;
+  /** Draws the cell that stands for the others, if that is more than their number. */
+  readonly more?: ((hidden: readonly T[]) => Item) | undefined;
   /** Cells after the list, which always stay. */
   readonly after?: Items | undefined;
 }
@@ -28,7 +30,7 @@ export const moreText = (count: number): Text | false =>
 export function list<T>(
   things: readonly T[],
   draw: (thing: T) => Item,
-  { places = 8, fewest = 1, sortOf, after = [], columns, ...options }: ListOptions<T> = {},
+  { places = 8, fewest = 1, sortOf, more, after = [], columns, ...options }: ListOptions<T> = {},
 ): Group {
   const drawn = new Map<T, Item>();
   const itemOf = (thing: T): Item =>
@@ -36,9 +38,9 @@ export function list<T>(
 
   function withPlaces(count: number, [next, ...later]: typeof shares): Group {
     const shown = sampleOf(things, count, sortOf ?? ((thing) => sortOfItem(itemOf(thing))));
-    const cells = [...shown.map(itemOf), moreText(things.length - shown.length), ...after].filter(
-      Boolean,
-    );
+    const hidden = things.filter((thing) => !shown.includes(thing));
+    const others = more && hidden.length > 0 ? more(hidden) : moreText(hidden.length);
+    const cells = [...shown.map(itemOf), others, ...after].filter(Boolean);
     const rows = Math.ceil(cells.length / (columns ?? cells.length));
     const group = grid(Math.ceil(cells.length / rows) || 1, cells, { wraps: 'rows', ...options });
     // To count one thing takes as much room as to draw it.

@@ -18,6 +18,8 @@ import { heading, idOf, partOf, podState, shorten } from './object-items.ts';
 export interface CardOptions extends GroupOptions {
   /** Items in the row of its name. */
   readonly beside?: Items | undefined;
+  /** Rows before its name, for those that arrows reach from above. */
+  readonly above?: Items | undefined;
   /** Replaces its kind and name, such as `web ×3` for several Pods. */
   readonly title?: Item | undefined;
 }
@@ -25,12 +27,12 @@ export interface CardOptions extends GroupOptions {
 function titled(
   name: Group,
   rows: Items,
-  { beside = [], title = name, ...options }: CardOptions,
+  { beside = [], above = [], title = name, ...options }: CardOptions,
 ): Group {
   const { align } = options;
   const start = align ? { ...title, keepsSize: true } : title;
   const first = beside.some(Boolean) ? row([start, ...beside], { wraps: 'whole', align }) : start;
-  return box('card', [first, ...rows], options);
+  return box('card', [...above, first, ...rows], options);
 }
 
 export const objectCard = (

@@ -1,19 +1,36 @@
 import type { FormKeys } from '../subject.ts';
 
-const withFields = (defaultFields: readonly string[], others: readonly string[]): FormKeys => ({
+const withFields = (
+  defaultFields: readonly string[],
+  others: readonly string[],
+  moments: readonly string[],
+): FormKeys => ({
   fields: [...defaultFields, ...others],
   defaultFields,
   paths: [],
-  moments: [],
+  moments,
 });
 
-export const dns = withFields(['services'], ['search', 'server', 'corefile']);
-export const outside = withFields(['external'], ['policy', 'sender', 'pools']);
+export const dns = withFields(
+  ['services'],
+  ['search', 'server', 'corefile'],
+  ['changed', 'sent', 'searched', 'answered', 'failed'],
+);
+export const outside = withFields(
+  ['external'],
+  ['policy', 'sender', 'pools'],
+  ['changed', 'sent', 'forwarded', 'answered', 'failed'],
+);
 export const routes = withFields(
   ['status'],
   ['class', 'ports', 'tls', 'received', 'allowed', 'count', 'grants'],
+  ['changed', 'sent', 'matched', 'forwarded', 'answered', 'failed'],
 );
-export const policy = withFields([], ['enforcer', 'port', 'dns', 'verdict']);
+export const policy = withFields(
+  [],
+  ['enforcer', 'port', 'dns', 'verdict'],
+  ['sent', 'answered', 'failed'],
+);
 export const traffic = withFields(
   [],
   [
@@ -33,4 +50,5 @@ export const traffic = withFields(
     'rate',
     'load-test',
   ],
+  ['changed', 'failed', 'endpoints'],
 );

@@ -76,6 +76,20 @@ export interface NetworkWords {
   perSecond: [count: number];
   rate: [count: number];
   loadTest: [];
+  changed: [kind: string, name: string];
+  asked: [pod: string, name: string];
+  searched: [count: number];
+  resolved: [name: string, addresses: string];
+  unknownName: [name: string];
+  unansweredName: [name: string];
+  forwarded: [node: string, pod: string];
+  forwardedAsOwn: [node: string, pod: string];
+  requested: [address: string];
+  matched: [path: string];
+  proxied: [service: string];
+  responded: [status: number];
+  firstFailure: [];
+  reached: [pod: string];
 }
 
 export const say = phrasesOf<NetworkWords>('network');

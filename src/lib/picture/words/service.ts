@@ -15,7 +15,6 @@ export interface ServiceWords {
   browser: [];
   visitors: [];
   anyPod: [];
-  node: [];
   anyNode: [];
   noNodePort: [];
   port: [];
@@ -30,7 +29,6 @@ export interface ServiceWords {
   noRule: [];
   onlyPort: [port: number];
   noPort: [];
-  answers: [];
   failures: [count: number];
   formerPods: [];
   noPodReached: [];
@@ -51,6 +49,11 @@ export interface ServiceWords {
   failedAt: [pod: string];
   failed: [];
   pinged: [caller: string];
+  answers: [count: number];
+  requests: [count: number];
+  oneConnection: [];
+  choosesPod: [];
+  perConnection: [];
 }
 
 export const say = phrasesOf<ServiceWords>('service');

@@ -19,7 +19,7 @@ import { say as service } from '../../../../lib/picture/words/service.ts';
 import { nodeHoursIn, nodeHoursText } from '../../../provider-views.ts';
 import { partOf } from '../../object-items.ts';
 import { namedOf, stepStartOf, verdictText } from '../network/shared.ts';
-import { sumOf } from '../network/traffic-pods.ts';
+import { sumOf } from '../service/tallies.ts';
 import type { BalancerFacts, HpaFacts } from './facts.ts';
 import { changedText } from './moments.ts';
 import type { Sheet } from './sheet.ts';

@@ -1,25 +1,28 @@
 /** Draws the way from the laptop through each worker to a Service's Pods. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Node, Pod, Service } from '../../../../api/types.gen.ts';
-import { box, changedValue, column, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
-import { say as common } from '../../../../lib/picture/words/all-forms.ts';
+import { box, changedValue, column, foldable, row, text } from '../../../../lib/picture/items.ts';
+import { list, moreText } from '../../../../lib/picture/list.ts';
+import type { Group, Link, Moment } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/network.ts';
+import { say as sayService } from '../../../../lib/picture/words/service.ts';
 import { podsOf } from '../../../diagrams/builder.ts';
 import { resultOf } from '../../../diagrams/request-path/result.ts';
 import { ipOf, serviceAt } from '../../../diagrams/request-path/services.ts';
 import type { Exchange } from '../../../diagrams/request-path/tracker.ts';
-import type { Form, FormContext } from '../../form.ts';
-import { outlineCard, podCard } from '../../cards.ts';
-import { heading, partOf } from '../../object-items.ts';
-import { nodeHeading } from '../service/caller-items.ts';
+import { objectCard, outlineCard, podCard, serviceCard } from '../../cards.ts';
+import type { FormContext } from '../../form.ts';
+import { partOf } from '../../object-items.ts';
+import { specChangedAt } from '../service/facts.ts';
 import {
   allOf,
+  changeMoment,
   missingBox,
   namedOf,
-  onlyInLessons,
+  networkForm,
+  nodeBelow,
+  requestMoments,
   requestsOfStep,
-  tight,
   verdictText,
   wayOf,
 } from './shared.ts';
@@ -55,191 +58,223 @@ function visitsOf(service: Service | undefined, context: FormContext): Visit[] {
   });
 }
 
-function serviceBox(service: Service | undefined, context: FormContext, isNarrow: boolean): Group {
-  const { fields, changes, outlines } = context;
-  if (service === undefined)
-    return outlineCard(outlines.find(({ kind }) => kind === 'Service') ?? { kind: 'Service' });
-  const addressOf = (each: Service | undefined): string | undefined =>
-    each?.status?.loadBalancer?.ingress?.[0]?.ip;
-  const [address, before] = [addressOf(service), changes.before(service)];
-  const hasAddress = fields.has('external') && service.spec.type === 'LoadBalancer';
-  return box(
-    'virtual',
-    [
-      heading(service),
-      !isNarrow && text('value', `type: ${service.spec.type}`, { field: { path: 'spec.type' } }),
-      hasAddress &&
-        (isNarrow ? column : row)([
-          text('caption', 'EXTERNAL-IP'),
-          text('name', address ?? '<pending>', { tone: address ? 'network' : 'warning' }),
-        ]),
-      fields.has('policy') &&
-        column([
-          text('caption', 'externalTrafficPolicy'),
-          changedValue(text('name', policyOf(service) ?? ''), policyOf(before), 'changed'),
-        ]),
-    ],
-    { ...partOf(service, context), ...tight, tone: 'network', keepsSize: true },
-  );
-}
-
-/** MetalLB's pools and advertisements. */
-function poolsBox(context: FormContext): Group {
-  const cards = ['IPAddressPool', 'L2Advertisement'].flatMap((kind) => {
-    const all = allOf<Pool>(kind, context).slice(0, 2);
-    if (all.length === 0) return { ...missingBox(kind, say('missing', kind)), ...tight };
-    return all.map((each) =>
-      box(
-        'card',
-        [
-          heading(each),
-          ...(each.spec?.addresses ?? []).slice(0, 2).map((one) => text('caption', one)),
-        ],
-        { ...partOf(each, context), ...tight },
-      ),
-    );
-  });
-  return column(cards, { gap: 5, keepsSize: true });
-}
-
-function laptopBox(latest: Visit | undefined, { observer }: FormContext): Group {
-  const address = observer.definition.machines.find(({ role }) => role === 'workstation')?.ip;
-  const isExternal = latest !== undefined && !latest.isByNodePort;
-  return box(
-    'machine',
-    [
-      row([text('title', say('laptop')), text('value', address ?? '', { tone: 'node' })]),
-      isExternal && text('caption', say('calls', ipOf(latest.call.start.dst))),
-      isExternal && latest.node === undefined && verdictText(false, say('nobodyAnswers')),
-    ],
-    { id: 'laptop', ...tight, keepsSize: true },
-  );
-}
-
 interface Facts {
   readonly context: FormContext;
   readonly service: Service | undefined;
-  /** The latest through each node. */
+  /** The latest through each node, oldest first. */
   readonly visits: readonly Visit[];
 }
 
-function podOnNode(pod: Pod, { visits, context }: Facts): Group {
-  const visit = visits.findLast(({ call }) => call.arrival?.pod?.metadata.uid === pod.metadata.uid);
-  const sender = context.fields.has('sender') && visit?.call.arrival?.hop.src;
-  const lines = sender
-    ? [text('caption', say('seesSender')), text('focus', ipOf(sender), { tone: 'accent' })]
-    : [];
-  const isOff = context.observer.machines.get(context.observer.machineOf(pod))?.isOn === false;
-  return podCard(pod, context, lines, {
-    ...tight,
-    keepsSize: true,
-    ...(isOff && { tone: 'quiet' }),
+/** Only the last visit has moments. */
+const momentOf = (visit: Visit | undefined, { visits }: Facts, id: string): string | undefined =>
+  visit && visit === visits.at(-1) ? id : undefined;
+
+function subjectCard({ service, context }: Facts): Group {
+  const { fields, changes, outlines } = context;
+  if (service === undefined)
+    return outlineCard(outlines.find(({ kind }) => kind === 'Service') ?? { kind: 'Service' });
+  const address = service.status?.loadBalancer?.ingress?.[0]?.ip;
+  const rows = [
+    text('value', `type: ${service.spec.type}`, {
+      field: { path: 'spec.type' },
+      priority: 'medium',
+    }),
+    fields.has('external') &&
+      service.spec.type === 'LoadBalancer' &&
+      row(
+        [
+          text('caption', 'EXTERNAL-IP'),
+          text('name', address ?? '<pending>', { tone: address ? 'network' : 'warning' }),
+        ],
+        { wraps: 'whole' },
+      ),
+    fields.has('policy') && text('caption', 'externalTrafficPolicy'),
+    fields.has('policy') &&
+      changedValue(
+        text('name', policyOf(service) ?? ''),
+        policyOf(changes.before(service)),
+        'changed',
+      ),
+  ];
+  return serviceCard(service, context, rows, { tone: 'network' });
+}
+
+/** MetalLB's pools and advertisements, or that nothing gives the Service an address. */
+function balancerCards({ service, context }: Facts): Group[] {
+  const isPending =
+    service?.spec.type === 'LoadBalancer' && !service.status?.loadBalancer?.ingress?.length;
+  if (!context.fields.has('pools'))
+    return isPending && context.fields.has('external')
+      ? [missingBox('balancer', say('noLoadBalancer'))]
+      : [];
+  const draw = (pool: Pool): Group =>
+    objectCard(
+      pool,
+      context,
+      (pool.spec?.addresses ?? []).slice(0, 2).map((one) => text('caption', one)),
+    );
+  return ['IPAddressPool', 'L2Advertisement'].map((kind) => {
+    const all = allOf<Pool>(kind, context);
+    return all.length > 0
+      ? list(all, draw, { columns: 1, places: 2 })
+      : missingBox(kind, say('missing', kind));
   });
 }
 
-function nodeBox(name: string, pods: readonly Pod[], facts: Facts): Group {
+function laptopCard({ visits, context: { observer } }: Facts): Group {
+  const address = observer.definition.machines.find(({ role }) => role === 'workstation')?.ip;
+  const latest = visits.at(-1);
+  const isExternal = latest !== undefined && !latest.isByNodePort;
+  const rows = [
+    row([text('title', say('laptop')), text('value', address ?? '', { tone: 'node' })]),
+    isExternal && text('caption', say('calls', ipOf(latest.call.start.dst)), { addedIn: 'sent' }),
+    latest &&
+      !latest.node && {
+        ...verdictText(false, say('nobodyAnswers')),
+        badge: 'failed',
+        addedIn: 'failed',
+      },
+  ];
+  return box('machine', rows, { id: 'laptop', badge: 'sent', keepsSize: true });
+}
+
+const visitTo = ({ metadata }: Pod, { visits }: Facts): Visit | undefined =>
+  visits.findLast(({ call }) => call.arrival?.pod?.metadata.uid === metadata.uid);
+
+function receiverCard(pod: Pod, facts: Facts): Group {
+  const { context } = facts;
+  const visit = visitTo(pod, facts);
+  const moment = momentOf(visit, facts, visit?.isAnswered ? 'answered' : 'failed');
+  const sender = context.fields.has('sender') && visit?.call.arrival?.hop.src;
+  const rows = sender
+    ? [
+        text('caption', say('seesSender'), { addedIn: moment }),
+        text('focus', ipOf(sender), { tone: 'accent', addedIn: moment }),
+      ]
+    : [];
+  const { id } = partOf(pod, context);
+  const isOn = (node = ''): boolean => context.observer.machines.get(node)?.isOn !== false;
+  const links = facts.visits
+    .filter((each) => each.call.arrival?.pod?.metadata.uid === pod.metadata.uid && isOn(each.node))
+    .map((each): Link => ({
+      from: `entry/${each.node}`,
+      to: id,
+      axis: pod.spec.nodeName === each.node ? 'y' : 'x',
+      ...wayOf(each.isAnswered, momentOf(each, facts, 'forwarded')),
+    }));
+  const tone = !isOn(pod.spec.nodeName) && { tone: 'quiet' as const };
+  return podCard(pod, context, rows, { badge: moment, links, keepsSize: true, ...tone });
+}
+
+const hasReplacedSender = ({ start, arrival }: Exchange): boolean =>
+  arrival !== undefined && ipOf(start.src) !== ipOf(arrival.hop.src);
+
+/** The port or the address at which requests enter a node. */
+function entryCard(name: string, facts: Facts): Group {
   const { service, visits, context } = facts;
   const visit = visits.find(({ node }) => node === name);
-  const { start, arrival } = visit?.call ?? {};
   const nodePort = service?.spec.ports?.[0]?.nodePort;
   const isOn = context.observer.machines.get(name)?.isOn !== false;
-  const isReplaced = start && arrival && ipOf(start.src) !== ipOf(arrival.hop.src);
   const isExternal = visit?.isByNodePort === false;
-  const entry = box(
-    'card',
-    [
-      isExternal
-        ? text('name', ipOf(start?.dst ?? ''), {
-            tone: 'network',
-            removedIn: isOn ? undefined : 'off',
-          })
-        : text('value', nodePort ? `nodePort ${nodePort}` : say('missing', 'nodePort'), {
-            names: ['node-port'],
-          }),
-      isExternal && isOn && text('caption', say('announces')),
-      isOn && visit && !visit.isAnswered && verdictText(false, say('dropped')),
-      isReplaced &&
-        context.fields.has('sender') &&
-        text('caption', say('replacesSender'), { tone: 'accent', names: ['source-nat'] }),
-    ],
-    { id: `entry/${name}`, ...tight, keepsSize: true },
-  );
-  const [first] = pods;
-  const below = column([
-    first ? podOnNode(first, facts) : text('caption', say('noPodHere')),
-    pods.length > 1 && text('caption', common('more', pods.length - 1)),
-    row([nodeHeading(name), !isOn && text('caption', say('poweredOff'), { tone: 'failed' })]),
-  ]);
-  return box('machine', [column([entry], { grows: true, verticalAlign: 'start' }), below], {
-    id: `machine/${name}`,
-    key: `machine/${name}`,
-    names: [name],
-    tone: isOn ? undefined : 'failed',
-    padding: [10, 8],
-    gap: 26,
-    minWidth: 160,
+  const addedIn = momentOf(visit, facts, visit?.call.arrival ? 'forwarded' : 'failed');
+  const isRefusedByRule = visit?.call.packet.hops
+    .at(-1)
+    ?.detail?.comment?.endsWith('no local endpoints');
+  const rows = [
+    isExternal
+      ? text('name', ipOf(visit.call.start.dst), {
+          tone: 'network',
+          removedIn: isOn ? undefined : 'off',
+        })
+      : text('value', nodePort ? `nodePort ${nodePort}` : say('missing', 'nodePort'), {
+          names: ['node-port'],
+        }),
+    isExternal && isOn && text('caption', say('announces')),
+    isOn &&
+      visit &&
+      !visit.isAnswered &&
+      text('caption', say('dropped'), { tone: 'failed', addedIn }),
+    isRefusedByRule &&
+      !context.hidesCauses &&
+      text('caption', sayService('noLocalEndpoints'), { tone: 'failed', addedIn }),
+    visit &&
+      hasReplacedSender(visit.call) &&
+      context.fields.has('sender') &&
+      text('caption', say('replacesSender'), { tone: 'accent', names: ['source-nat'], addedIn }),
+  ];
+  const id = `entry/${name}`;
+  const link: Link = {
+    from: 'laptop',
+    to: id,
+    axis: 'y',
+    ...wayOf(visit && true, momentOf(visit, facts, 'sent')),
+  };
+  return box('card', rows, {
+    id,
+    badge: addedIn,
+    links: service && isOn ? [link] : [],
+    keepsSize: true,
   });
 }
 
-function linksOf(node: string, drawn: ReadonlySet<string>, facts: Facts): Link[] {
-  const { service, visits, context } = facts;
-  if (!service || context.observer.machines.get(node)?.isOn === false) return [];
-  const visit = visits.find((each) => each.node === node);
-  const pod = visit?.call.arrival?.pod;
-  const entry = `entry/${node}`;
-  const first: Link = { from: 'laptop', to: entry, axis: 'y', ...wayOf(visit && true) };
-  if (!pod || !drawn.has(pod.metadata.uid)) return [first];
-  const axis = pod.spec.nodeName === node ? 'y' : 'x';
-  return [first, { from: entry, to: partOf(pod, context).id, axis, ...wayOf(visit.isAnswered) }];
+function workerCard(name: string, facts: Facts): Group {
+  const { context } = facts;
+  const lastVisit = (pod: Pod): number => visitTo(pod, facts)?.call.at ?? 0;
+  const [first, ...others] = context.objects
+    .flatMap((each) => podsOf(each, context.observer))
+    .filter(({ spec }) => spec.nodeName === name)
+    .toSorted((a, b) => lastVisit(b) - lastVisit(a));
+  const entry = column([entryCard(name, facts)], { grows: true, verticalAlign: 'start' });
+  const pod = first ? receiverCard(first, facts) : text('caption', say('noPodHere'));
+  return nodeBelow(
+    name,
+    [column([entry, pod], { gap: 27, grows: true }), moreText(others.length)],
+    context,
+  );
 }
 
-function arrange(context: FormContext, width: 'wide' | 'medium' | 'narrow'): Arrangement {
-  const { observer, fields } = context;
+function visitMoments(visit: Visit | undefined): Moment[] {
+  if (!visit) return [];
+  const { call, node = '', isAnswered } = visit;
+  const pod = call.arrival?.pod?.metadata.name;
+  return requestMoments(call.at, {
+    sent: sayService('sent', call.start.machine, call.start.dst),
+    forwarded: pod && say(hasReplacedSender(call) ? 'forwardedAsOwn' : 'forwarded', node, pod),
+    answered: isAnswered && pod && sayService('answered', pod),
+    failed: !isAnswered && (pod ? sayService('failedAt', pod) : sayService('failed')),
+  });
+}
+
+export const outside = networkForm(say('outsideTitle'), (context) => {
   const [service] = namedOf<Service>('Service', context);
   const all = visitsOf(service, context);
   const visits = all.filter((each) => each === all.findLast(({ node }) => node === each.node));
   const facts = { context, service, visits };
-  const isVisited = ({ metadata }: Pod): number =>
-    Number(visits.some(({ call }) => call.arrival?.pod?.metadata.uid === metadata.uid));
-  const pods = context.objects
-    .flatMap((each) => podsOf(each, observer))
-    .toSorted((a, b) => isVisited(b) - isVisited(a));
+  const isEntry = (name: string): boolean => visits.some(({ node }) => node === name);
   const workers = allOf<Node>('Node', context)
-    .filter(({ metadata }) => !('node-role.kubernetes.io/control-plane' in (metadata.labels ?? {})))
-    .slice(0, 3)
-    .map(({ metadata: { name } }) => ({
-      name,
-      own: pods.filter(({ spec }) => spec.nodeName === name),
-    }));
-  const drawn = new Set(workers.flatMap(({ own }) => own[0]?.metadata.uid ?? []));
-  const laptop = laptopBox(all.at(-1), context);
+    .filter(
+      ({ metadata: { name, labels = {} } }) =>
+        isEntry(name) || !('node-role.kubernetes.io/control-plane' in labels),
+    )
+    .map(({ metadata }) => metadata.name)
+    .filter((name, index) => index < 3 || isEntry(name));
   const nodes = row(
-    workers.map(({ name, own }) => nodeBox(name, own, facts)),
-    { gap: 12 },
+    workers.map((name) => workerCard(name, facts)),
+    { gap: 'wide' },
   );
-  const isPending =
-    fields.has('external') &&
-    !fields.has('pools') &&
-    service?.spec.type === 'LoadBalancer' &&
-    !service.status?.loadBalancer?.ingress?.length;
-  const settings = [
-    serviceBox(service, context, width === 'narrow'),
-    width !== 'narrow' && fields.has('pools') && poolsBox(context),
-    width !== 'narrow' && isPending && missingBox('balancer', say('noLoadBalancer')),
-  ];
-  const links = workers.flatMap(({ name }) => linksOf(name, drawn, facts));
-  const way = column([laptop, nodes], { gap: 34 });
-  if (width === 'wide')
-    return { root: row([column(settings, { keepsSize: true }), way], { gap: 12 }), links };
-  const top = row([column(settings, { gap: 5 }), laptop], { verticalAlign: 'end', gap: 8 });
-  return { root: column([top, nodes], { gap: 28 }), links };
-}
-
-export const outside: Form = {
-  title: say('outsideTitle'),
-  appliesTo: onlyInLessons,
-  draw: (context) => ({
-    arrangements: (['wide', 'medium', 'narrow'] as const).map((width) => arrange(context, width)),
-    moments: [],
-  }),
-};
+  const [subject, laptop] = [subjectCard(facts), laptopCard(facts)];
+  const above = (top: Group): Group => column([top, nodes], { gap: 'links' });
+  return {
+    root: foldable(
+      'medium',
+      row([column([subject, ...balancerCards(facts)], { keepsSize: true }), above(laptop)], {
+        gap: 'wide',
+      }),
+      above(row([subject, laptop], { verticalAlign: 'end' })),
+    ),
+    moments: [
+      ...changeMoment(service, service && specChangedAt(service, context)),
+      ...visitMoments(visits.at(-1)),
+    ],
+  };
+});

@@ -7,24 +7,26 @@ import type {
   NetworkPolicyPeer,
   Pod,
 } from '../../../../api/types.gen.ts';
-import { box, column, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
+import { box, column, type Items, row, text } from '../../../../lib/picture/items.ts';
+import { list } from '../../../../lib/picture/list.ts';
+import type { Group, Item, Moment, Tone } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/network.ts';
+import { say as sayService } from '../../../../lib/picture/words/service.ts';
 import { podsOf } from '../../../diagrams/builder.ts';
 import { resultOf } from '../../../diagrams/request-path/result.ts';
 import { ipOf } from '../../../diagrams/request-path/services.ts';
-import type { TracedRequest } from '../../../diagrams/request-path/tracker.ts';
+import type { Exchange, TracedRequest } from '../../../diagrams/request-path/tracker.ts';
 import type { ConnectionReading } from '../../connection-reader.ts';
-import type { Form, FormContext } from '../../form.ts';
-import { outlineCard } from '../../cards.ts';
-import { heading, labelPair, partOf, shortLabel, shortName } from '../../object-items.ts';
+import type { FormContext } from '../../form.ts';
+import { objectCard, outlineCard, podCard } from '../../cards.ts';
+import { labelPair, partOf, shortLabel } from '../../object-items.ts';
 import {
   allOf,
   missingBox,
   namedOf,
-  onlyInLessons,
+  networkForm,
+  requestMoments,
   requestsOfStep,
-  tight,
   verdictText,
   wayOf,
 } from './shared.ts';
@@ -33,6 +35,8 @@ interface Client {
   readonly pod: Pod;
   /** Undefined if it has not tried. */
   readonly hasPassed: boolean | undefined;
+  /** Its latest request to the server. */
+  readonly call: Exchange | undefined;
 }
 
 interface Facts {
@@ -93,20 +97,21 @@ async function readFacts(context: FormContext): Promise<Facts> {
   const requests = currentRequests(context);
   const sentBy = ({ metadata }: Pod): TracedRequest[] =>
     requests.filter(({ pod }) => pod?.metadata.uid === metadata.uid);
-  async function hasPassed(pod: Pod): Promise<boolean | undefined> {
-    if (fields.has('verdict'))
-      return server && pod.status?.podIP && portOf(server, context)
-        ? (await askNodes(pod, server, context)).every((node) => node?.isAccepted !== false)
-        : undefined;
+  async function clientOf(pod: Pod): Promise<Client> {
     const call = sentBy(pod).findLast((each) =>
       each.call?.packet.hops.some(({ dst }) => ipOf(dst) === server?.status?.podIP),
     )?.call;
-    return call && call.arrival !== undefined;
+    if (!fields.has('verdict')) return { pod, call, hasPassed: call && call.arrival !== undefined };
+    const nodes =
+      server && pod.status?.podIP && portOf(server, context)
+        ? await askNodes(pod, server, context)
+        : undefined;
+    const hasPassed = nodes?.every((node) => node?.isAccepted !== false);
+    // A request to another port may have had another result.
+    return { pod, hasPassed, call: hasPassed === (call?.arrival !== undefined) ? call : undefined };
   }
   const clients = await Promise.all(
-    others
-      .flatMap((each) => podsOf(each, observer).slice(0, 1))
-      .map(async (pod) => ({ pod, hasPassed: await hasPassed(pod) })),
+    others.flatMap((each) => podsOf(each, observer).slice(0, 1)).map(clientOf),
   );
   const lookups = clients
     .flatMap(({ pod }) => sentBy(pod))
@@ -152,101 +157,112 @@ function policyBox(policy: NetworkPolicy, context: FormContext): Group {
     });
   });
   const selects = row([text('caption', say('protects')), selectorItem(policy.spec.podSelector)]);
-  return box('card', [heading(policy), selects, ...lines], {
-    ...partOf(policy, context),
-    ...tight,
-    gap: 2,
-  });
+  return objectCard(policy, context, [selects, ...lines]);
 }
 
-function policiesBox({ context, enforcer }: Facts, isBrief: boolean): Group {
+function policiesBox({ context, enforcer }: Facts): Group {
   const cards = [
     ...namedOf<NetworkPolicy>('NetworkPolicy', context).map((each) => policyBox(each, context)),
     ...context.outlines
       .filter(({ kind }) => kind === 'NetworkPolicy')
       .map((one) => outlineCard(one)),
   ];
-  const items = [
-    ...(cards.length > 0
-      ? cards.slice(isBrief ? -1 : 0)
-      : [missingBox('none', say('missing', 'NetworkPolicy'))]),
+  const rows = [
+    // The last policy is the one that the step is about.
+    ...cards.map((card) => (card === cards.at(-1) ? card : { ...card, priority: 'high' as const })),
+    cards.length === 0 && missingBox('none', say('missing', 'NetworkPolicy')),
     context.fields.has('enforcer') &&
       verdictText(!!enforcer, enforcer ? say('enforcedBy', enforcer) : say('notEnforced')),
   ];
-  return box('area', items, { id: 'policies', padding: [7, 7], gap: 5, keepsSize: true });
+  return box('area', rows, { id: 'policies', padding: [7, 7], keepsSize: true });
 }
 
-function podItem(pod: Pod, context: FormContext, more: Item | false, isBrief: boolean): Group {
+function peerCard(pod: Pod, context: FormContext, rows: Items): Group {
   const { namespace = '', labels = {} } = pod.metadata;
   const [label] = Object.entries(labels);
-  const items = [
-    text('name', shortName(pod, 14)),
-    !isBrief && label && labelPair(...label),
-    !isBrief && namespace !== 'default' && text('caption', say('inNamespace', namespace)),
-    more,
-  ];
-  return box('pod', items, { ...partOf(pod, context), padding: [8, 3], gap: 0 });
+  const place =
+    namespace !== 'default' && text('caption', say('inNamespace', namespace), { priority: 'high' });
+  const facts = row([label && { ...labelPair(...label), priority: 'high' }, place], {
+    wraps: 'whole',
+  });
+  return podCard(pod, context, [facts, ...rows], {
+    padding: 'slim',
+    gap: 1,
+    tone: undefined,
+    state: false,
+  });
 }
 
-function arrange(facts: Facts, axis: 'x' | 'y', isBrief = false): Arrangement {
-  const { context, server, clients, hasResolved } = facts;
+function connectionMoments(client: Client | undefined, server: Pod | undefined): Moment[] {
+  if (!client?.call || !server) return [];
+  const { pod, call, hasPassed } = client;
+  return requestMoments(call.at, {
+    sent: sayService('sent', pod.metadata.name, call.start.dst),
+    answered: hasPassed && say('reached', server.metadata.name),
+    failed: !hasPassed && sayService('failedAt', server.metadata.name),
+  });
+}
+
+export const policy = networkForm(say('policyTitle'), async (context) => {
+  const facts = await readFacts(context);
+  const { server, clients, hasResolved } = facts;
   const { fields } = context;
-  const port = fields.has('port') ? portOf(server, context) : undefined;
-  const resultText = (hasPassed: boolean | undefined): Item | false =>
-    hasPassed !== undefined && verdictText(hasPassed, say(hasPassed ? 'allowed' : 'blocked'));
+  const latest = clients
+    .filter(({ call }) => call)
+    .toSorted((a, b) => (a.call?.at ?? 0) - (b.call?.at ?? 0))
+    .at(-1);
+  const resultText = (
+    hasPassed: boolean | undefined,
+    passed: 'allowed' | 'answered' = 'allowed',
+  ): Item | false =>
+    hasPassed !== undefined && verdictText(hasPassed, say(hasPassed ? passed : 'blocked'));
   // With the DNS, each destination has its own result.
   const hasDns = fields.has('dns');
-  const hasArrived = clients.some(({ hasPassed }) => hasPassed) || undefined;
+  function clientCard(client: Client): Group {
+    const { pod, hasPassed } = client;
+    const result =
+      !hasDns &&
+      clients.length < 3 &&
+      resultText(hasPassed, fields.has('verdict') ? 'allowed' : 'answered');
+    const [sent, ending] = client === latest ? ['sent', hasPassed ? undefined : 'failed'] : [];
+    const tone: Tone | undefined =
+      hasPassed === undefined ? undefined : hasPassed ? 'ready' : 'failed';
+    const card = peerCard(pod, context, [result]);
+    const way = { ...wayOf(hasPassed, sent), badge: ending, tone: hasPassed ? undefined : tone };
+    return {
+      ...card,
+      badge: sent,
+      tone: hasDns ? undefined : tone,
+      links: [{ from: card.id ?? '', to: 'policies', ...way }],
+    };
+  }
+  const port = fields.has('port') ? portOf(server, context) : undefined;
   const serverLine = hasDns
     ? resultText(clients[0]?.hasPassed)
     : port !== undefined && text('caption', say('listensOn', String(port)), { tone: 'network' });
-  const passed = fields.has('verdict') ? 'allowed' : 'answered';
-  const left = clients.map(({ pod, hasPassed }): Group => ({
-    ...podItem(
-      pod,
-      context,
-      !hasDns &&
-        clients.length < 3 &&
-        hasPassed !== undefined &&
-        verdictText(hasPassed, say(hasPassed ? passed : 'blocked')),
-      isBrief,
-    ),
-    ...(!hasDns && hasPassed !== undefined && ({ tone: hasPassed ? 'ready' : 'failed' } as const)),
-  }));
-  const right = [
-    server && podItem(server, context, serverLine, isBrief),
+  const arrival = wayOf(
+    clients.some(({ hasPassed }) => hasPassed) || undefined,
+    latest?.hasPassed ? 'answered' : undefined,
+  );
+  const receivers = [
+    server && {
+      ...peerCard(server, context, [serverLine]),
+      badge: 'answered',
+      links: [{ from: 'policies', to: partOf(server, context).id, ...arrival }],
+    },
     hasDns &&
       box('pod', [text('title', say('clusterDns')), resultText(hasResolved)], {
         id: 'dns',
-        ...tight,
+        links: [{ from: 'policies', to: 'dns', ...wayOf(hasResolved) }],
       }),
   ];
-  const links: Link[] = clients.map(({ pod, hasPassed }) => ({
-    from: partOf(pod, context).id,
-    to: 'policies',
-    axis,
-    ...wayOf(hasPassed),
-    tone: hasPassed === false ? 'failed' : undefined,
-  }));
-  if (server)
-    links.push({ from: 'policies', to: partOf(server, context).id, axis, ...wayOf(hasArrived) });
-  if (hasDns) links.push({ from: 'policies', to: 'dns', axis, ...wayOf(hasResolved) });
-  const [along, across] = axis === 'x' ? [row, column] : [column, row];
-  const side = { gap: 6, keepsSize: true };
+  const side = { wraps: 'whole', keepsSize: true } as const;
+  const callers = list(clients, clientCard, { ...side, columns: 1, fewest: 2 });
   return {
-    root: along([across(left, side), policiesBox(facts, isBrief), across(right, side)], {
-      gap: axis === 'x' ? 46 : 22,
+    root: row([callers, policiesBox(facts), column(receivers, side)], {
+      gap: 'links',
+      wraps: 'whole',
     }),
-    links,
+    moments: connectionMoments(latest, server),
   };
-}
-
-export const policy: Form = {
-  title: say('policyTitle'),
-  appliesTo: onlyInLessons,
-  async draw(context) {
-    const facts = await readFacts(context);
-    const arrangements = [arrange(facts, 'x'), arrange(facts, 'y'), arrange(facts, 'y', true)];
-    return { arrangements, moments: [] };
-  },
-};
+});

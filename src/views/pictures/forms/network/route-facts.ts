@@ -4,9 +4,8 @@ import { gatewayLabel } from '../../../../addons/gateway/provisioner.ts';
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Ingress, Pod, Service } from '../../../../api/types.gen.ts';
 import { isHttpRequest } from '../../../../host/net/http.ts';
+import type { ChosenRoute } from '../../../../images/nginx/route-report.ts';
 import { isIngressController } from '../../../../trace/ingress-controller.ts';
-import type { PathStep } from '../../../diagrams/request-path-data.ts';
-import { PathDescription } from '../../../diagrams/request-path/describe.ts';
 import { statusOf } from '../../../diagrams/request-path/result.ts';
 import { httpRequestOf } from '../../../diagrams/request-path/tracker.ts';
 import type { FormContext } from '../../form.ts';
@@ -15,6 +14,7 @@ import { allOf, namedOf, requestsOfStep } from './shared.ts';
 export interface RouteRule {
   readonly host: string;
   readonly path: string;
+  readonly serviceName: string | undefined;
   readonly service: Service | undefined;
   /** Set if the rule has several backends. */
   readonly weight?: number | undefined;
@@ -30,12 +30,13 @@ export interface RouteFacts {
 }
 
 export interface ProxiedRequest {
+  readonly at: number;
   readonly host: string;
   readonly path: string;
   readonly isEncrypted: boolean;
   readonly status: number | undefined;
   /** The rule that the proxy chose. */
-  readonly step: Extract<PathStep, { type: 'ingress' }> | undefined;
+  readonly route: ChosenRoute | undefined;
   /** The path of the plain HTTP request that the proxy sent on. */
   readonly forwardedPath: string | undefined;
 }
@@ -60,6 +61,7 @@ function ingressFacts(ingress: Ingress, context: FormContext): RouteFacts {
     (http?.paths ?? []).map(({ path = '/', backend }) => ({
       host,
       path,
+      serviceName: backend.service?.name,
       service: cluster.find<Service>(
         'Service',
         backend.service?.name ?? '',
@@ -85,6 +87,7 @@ function httpRouteFacts(route: Route, { observer: { cluster } }: FormContext): R
       backendRefs.map(({ name, namespace = route.metadata.namespace, weight }) => ({
         host,
         path: matches[0]?.path.value ?? '/',
+        serviceName: name,
         service: cluster.find<Service>('Service', name, namespace),
         weight: backendRefs.length > 1 ? weight : undefined,
       })),
@@ -117,13 +120,12 @@ export function latestProxied(context: FormContext): ProxiedRequest | undefined 
   const { path = '/', headers } = httpRequestOf(call.message) ?? {};
   const forwarded = call.upstream.at(-1)?.call?.message;
   return {
+    at: call.at,
     path,
     host: (headers?.['host'] ?? '').replace(/:\d+$/, ''),
     isEncrypted: !isHttpRequest(call.message),
     status: statusOf(call),
-    step: new PathDescription(request, context.observer).steps.find(
-      (each) => each.type === 'ingress',
-    ),
+    route: call.route,
     forwardedPath: isHttpRequest(forwarded) ? forwarded.path : undefined,
   };
 }

@@ -5,13 +5,14 @@ import type { Ingress, Pod, Service } from '../../../../api/types.gen.ts';
 import { box, changedValue, column, row, text } from '../../../../lib/picture/items.ts';
 import type { Group } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/network.ts';
+import { objectCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
-import { heading, partOf, podState } from '../../object-items.ts';
+import { podState } from '../../object-items.ts';
 import { isBehind } from '../service/backends.ts';
 import { type Condition, controllerOf, type RouteFacts } from './route-facts.ts';
-import { allOf, missingBox, namespaceText, tight, verdictText } from './shared.ts';
+import { allOf, missingBox, namespaceText, verdictText } from './shared.ts';
 
-const options = { ...tight, id: 'proxy', keepsSize: true };
+const options = { id: 'proxy', keepsSize: true };
 
 function controllerBox(pod: Pod, routes: readonly RouteFacts[], context: FormContext): Group {
   const { fields, observer } = context;
@@ -30,7 +31,7 @@ function controllerBox(pod: Pod, routes: readonly RouteFacts[], context: FormCon
     .find(Boolean)?.metadata.uid;
   const items = [
     text('title', say('controller'), { names: ['ingress-controller'] }),
-    ports.length > 0 && text('caption', 'Pod ingress-nginx'),
+    ports.length > 0 && text('caption', 'Pod ingress-nginx', { priority: 'medium' }),
     ingressClass && text('caption', say('className', ingressClass.metadata.name)),
     ...ports.map(({ name, nodePort }) => text('value', `${name} nodePort ${nodePort}`)),
     secret !== undefined &&
@@ -55,12 +56,11 @@ function gatewayBox(gateway: Gateway, context: FormContext): Group {
     ),
   ];
   const items = [
-    heading(gateway),
     namespaceText(gateway),
     listener && !allowed && text('value', `${listener.protocol} :${listener.port}`),
     ...(allowed || []),
   ];
-  return box('card', items, { ...partOf(gateway, context), ...options, tone: 'network' });
+  return objectCard(gateway, context, items, { ...options, tone: 'network' });
 }
 
 function classBox(gatewayClass: ApiObject, context: FormContext): Group {
@@ -70,11 +70,10 @@ function classBox(gatewayClass: ApiObject, context: FormContext): Group {
   };
   const isAccepted = status?.conditions?.find(({ type }) => type === 'Accepted')?.status === 'True';
   const items = [
-    heading(gatewayClass),
     text('caption', spec.controllerName.replace(/^.*\//, '')),
     verdictText(isAccepted, say(isAccepted ? 'accepted' : 'notAccepted')),
   ];
-  return box('card', items, { ...partOf(gatewayClass, context), ...tight });
+  return objectCard(gatewayClass, context, items);
 }
 
 /** Returns the proxy's box, and whether the proxy exists. */

@@ -1,21 +1,16 @@
 /** Draws the Pods that served a step's visitors, with their settings and their results. */
-import { isPodReady } from '../../../../api/kinds/pod/queries.ts';
+import { isPodActive, isPodReady } from '../../../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
-import { box, row, text } from '../../../../lib/picture/items.ts';
+import { row, text } from '../../../../lib/picture/items.ts';
 import type { Group, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/network.ts';
+import { podCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
 import { lastActionAt } from '../../last-action.ts';
-import { isDeleted, partOf, podState, shortImage, shortName } from '../../object-items.ts';
-import { noTally, type Tally } from '../service/tallies.ts';
+import { isDeleted, podState, shortImage, shortName } from '../../object-items.ts';
+import { sumOf, type Tally } from '../service/tallies.ts';
 import { restartsOf, stepStartOf, verdictText } from './shared.ts';
-
-export const sumOf = (tallies: Iterable<Tally>): Tally =>
-  [...tallies].reduce(
-    (a, b) => ({ answered: a.answered + b.answered, failed: a.failed + b.failed }),
-    noTally,
-  );
 
 function stateText(pod: Pod, context: FormContext): Text | false {
   const { tone, word } = podState(pod, context);
@@ -86,20 +81,18 @@ export function groupAlike(pods: readonly Pod[], context: FormContext): PodGroup
   return [...groups.values()];
 }
 
-export function groupBox(
+/** @param from the id of the Service, if it selects these Pods. */
+export function groupCard(
   pods: PodGroup,
   tallies: ReadonlyMap<string, Tally>,
+  from: string | undefined,
   context: FormContext,
 ): Group {
   const [pod] = pods;
   const { answered, failed } = sumOf(
     pods.flatMap(({ metadata }) => tallies.get(metadata.uid) ?? []),
   );
-  const owner = shortName(pod).replace(/….*/, '');
-  const items = [
-    pods.length > 1
-      ? row([text('name', owner.replace(/-$/, '')), text('caption', say('pods', pods.length))])
-      : text('name', shortName(pod, 15)),
+  const rows = [
     context.fields.has('times') &&
       context.changes.hasCreated(pod.metadata.uid) &&
       text('caption', common('added')),
@@ -109,10 +102,18 @@ export function groupBox(
       failed > 0 && text('name', `✕ ${failed}`, { tone: 'failed' }),
     ]),
   ];
-  return box('pod', items, {
-    ...partOf(pod, context),
-    tone: podState(pod, context).tone,
-    padding: [8, 5],
-    gap: 0,
+  const owner = shortName(pod).replace(/-?….*/, '');
+  const title = row([text('name', owner), text('caption', say('pods', pods.length))], {
+    wraps: 'whole',
   });
+  const card = podCard(pod, context, rows, {
+    state: false,
+    gap: 1,
+    title: pods.length > 1 ? title : undefined,
+  });
+  const isServing = isPodActive(pod) && isPodReady(pod) && !isDeleted(pod, context);
+  return {
+    ...card,
+    links: from && isServing ? [{ from, to: card.id ?? '', style: 'possible', axis: 'y' }] : [],
+  };
 }

@@ -1,5 +1,5 @@
 /** Draws what a Service's visitors got during a step, and which Pods served or failed them. */
-import { isPodActive, isPodReady } from '../../../../api/kinds/pod/queries.ts';
+import { isPodActive } from '../../../../api/kinds/pod/queries.ts';
 import type { ApiObject } from '../../../../api/object.ts';
 import type {
   Deployment,
@@ -8,29 +8,40 @@ import type {
   PodDisruptionBudget,
   Service,
 } from '../../../../api/types.gen.ts';
-import { box, changedValue, column, row, text } from '../../../../lib/picture/items.ts';
-import type { Arrangement, Group, Item, Link } from '../../../../lib/picture/picture.ts';
+import {
+  box,
+  chain,
+  changedValue,
+  column,
+  foldable,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
+import { moreText } from '../../../../lib/picture/list.ts';
+import type { Group, Item } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/network.ts';
 import { say as sayService } from '../../../../lib/picture/words/service.ts';
 import { byName } from '../../../diagrams/builder.ts';
-import type { Form, FormContext } from '../../form.ts';
-import { heading, isDeleted, partOf, shorten } from '../../object-items.ts';
+import { serviceCard } from '../../cards.ts';
+import type { FormContext } from '../../form.ts';
+import { isDeleted, partOf, shorten } from '../../object-items.ts';
+import { momentAt } from '../../shown-moments.ts';
 import { isBehind } from '../service/backends.ts';
 import type { ServiceTraffic } from '../service/call-log.ts';
-import { nodeHeading } from '../service/caller-items.ts';
+import { endpointsOf, specChangedAt } from '../service/facts.ts';
+import { sumOf } from '../service/tallies.ts';
 import {
   allOf,
+  changeMoment,
   missingBox,
   namedOf,
-  onlyInLessons,
+  networkForm,
+  nodeBelow,
   readyCountOf,
   stepStartOf,
-  tight,
   verdictText,
 } from './shared.ts';
-import { groupAlike, groupBox, type PodGroup, sumOf } from './traffic-pods.ts';
-
-const card = { ...tight, keepsSize: true };
+import { groupAlike, groupCard, type PodGroup } from './traffic-pods.ts';
 
 const trafficOf = ({ metadata }: Service, context: FormContext, since = context.since) =>
   context.observer.serviceCalls.trafficOf(metadata.uid, context.world.now, since);
@@ -65,30 +76,36 @@ function visitorsBox(service: Service, traffic: ServiceTraffic, context: FormCon
       context.fields.has('rate') &&
       text('caption', say('rate', rate), { tone: 'accent' }),
     verdictText(true, say('answers', answered)),
-    text('title', sayService('failures', failed), { tone: failed > 0 ? 'failed' : 'quiet' }),
+    text('title', sayService('failures', failed), {
+      tone: failed > 0 ? 'failed' : 'quiet',
+      badge: 'failed',
+    }),
     failed > 0 &&
       context.fields.has('times') &&
       text('caption', say('failuresLasted', Math.ceil((last - first) / 1000))),
   ];
-  return box('card', items, { id: 'visitors', ...card });
+  return box('card', items, { id: 'visitors', keepsSize: true });
 }
 
-function serviceBox(service: Service, context: FormContext): Group {
+function readyCard(service: Service, context: FormContext, badge?: string): Group {
   const ready = readyCountOf(service, context);
   const unserved = trafficOf(service, context).tallies.get('')?.failed ?? 0;
   const items = [
-    heading(service),
-    text('caption', say('readyPods', ready), { tone: ready === 0 ? 'failed' : undefined }),
+    text('caption', say('readyPods', ready), { tone: ready === 0 ? 'failed' : undefined, badge }),
     unserved > 0 && verdictText(false, say('noEndpoint', unserved)),
   ];
-  return box('virtual', items, { ...partOf(service, context), ...card, tone: 'network' });
+  return serviceCard(service, context, items, { keepsSize: true, tone: 'network' });
 }
 
 /** The objects that are meant to protect the Pods. */
 function safeguardBoxes(context: FormContext): Group[] {
   const { fields, changes } = context;
   const boxOf = (object: ApiObject, title: string, line: Item): Group =>
-    box('card', [text('caption', title), line], { ...partOf(object, context), ...card });
+    box('card', [text('caption', title), line], {
+      ...partOf(object, context),
+      wraps: 'whole',
+      keepsSize: true,
+    });
   const budgets = namedOf<PodDisruptionBudget>('PodDisruptionBudget', context).map((each) => {
     const field = each.spec?.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
     return boxOf(each, each.kind, text('name', `${field}: ${each.spec?.[field]}`));
@@ -117,111 +134,73 @@ function safeguardBoxes(context: FormContext): Group[] {
   ];
 }
 
-function nodeBox(name: string, boxes: readonly Group[], { observer }: FormContext): Group {
-  const isOn = observer.machines.get(name)?.isOn !== false;
-  const state = isOn
-    ? observer.nodeOn(name)?.spec?.unschedulable &&
-      text('caption', say('cordoned'), { tone: 'warning' })
-    : text('caption', say('poweredOff'), { tone: 'failed' });
-  const pods = boxes.length > 0 ? row(boxes, { gap: 6 }) : text('caption', say('noPodHere'));
-  return box('machine', [pods, row([nodeHeading(name), state])], {
-    id: `machine/${name}`,
-    key: `machine/${name}`,
-    names: [name],
-    tone: isOn ? undefined : 'failed',
-    padding: [8, 7],
-    gap: 4,
-  });
-}
-
-interface Size {
-  readonly isGrouped?: boolean;
-  /** Whether the safeguards are below the Pods. */
-  readonly isStacked?: boolean;
-  /** Whether it leaves out the Pods that are being deleted, or are gone. */
-  readonly isCurrent?: boolean;
-  /** Whether it draws only the visitors and the Services. */
-  readonly isBrief?: boolean;
-}
-
-const sizes: readonly Size[] = [
-  {},
-  { isStacked: true },
-  { isGrouped: true },
-  { isGrouped: true, isStacked: true },
-  { isGrouped: true, isCurrent: true },
-  { isGrouped: true, isCurrent: true, isStacked: true },
-  { isBrief: true, isStacked: true },
-];
-
-function arrange(service: Service, context: FormContext, size: Size): Arrangement {
+/** The Pods, on their nodes if the subject asks for that. When room is short, those that are alike share a card. */
+function podsArea(services: readonly [Service, ...Service[]], context: FormContext): Group {
   const { fields, changes, machines } = context;
-  const others = fields.has('dependencies') ? namedOf<Service>('Service', context).slice(1) : [];
-  const drawn = fields.has('node') ? [service, ...others] : [service];
-  const tallies = new Map(drawn.flatMap((each) => [...trafficOf(each, context).tallies]));
+  const [service] = services;
+  const tallies = new Map(services.flatMap((each) => [...trafficOf(each, context).tallies]));
   const pods = [...changes.deleted.toSorted(byName), ...allOf('Pod', context)]
-    .filter((each): each is Pod => each.kind === 'Pod' && !size.isBrief)
-    .filter((pod) => drawn.some((each) => isBehind(each, pod)))
-    .filter((pod) => !size.isCurrent || (isPodActive(pod) && !isDeleted(pod, context)));
-  const groups = size.isGrouped ? groupAlike(pods, context) : pods.map((pod): PodGroup => [pod]);
-  const boxesOf = (some: readonly PodGroup[]): Group[] =>
-    some.map((each) => groupBox(each, tallies, context));
-  const nodeOf = ([pod]: PodGroup): string => (fields.has('node') && pod.spec.nodeName) || '';
-  const places = [...new Set([...(size.isBrief ? [] : machines), ...groups.map(nodeOf)])]
-    .toSorted()
-    .map((name) => {
-      const boxes = boxesOf(groups.filter((each) => nodeOf(each) === name));
-      return name ? nodeBox(name, boxes, context) : row(boxes, { gap: 8 });
-    });
-  const { id } = partOf(service, context);
-  const links: Link[] = [
-    { from: 'visitors', to: id, style: 'path', axis: 'x' },
-    ...groups
-      .filter(([pod]) => isPodActive(pod) && isPodReady(pod) && isBehind(service, pod))
-      .filter(([pod]) => !isDeleted(pod, context))
-      .map(([pod]): Link => ({
-        from: id,
-        to: partOf(pod, context).id,
-        style: 'possible',
-        axis: 'y',
-      })),
-  ];
-  const safeguards = safeguardBoxes(context);
-  const dependencies = others.map((each) => serviceBox(each, context));
-  if (!fields.has('node') && pods.length > 0)
-    for (const { id: to = '' } of dependencies)
-      links.push({ from: 'pods', to, style: 'dashed', axis: 'x' });
-  const top = [
-    visitorsBox(service, trafficOf(service, context), context),
-    serviceBox(service, context),
-  ];
-  const beside = size.isStacked ? [] : safeguards;
-  const below = size.isStacked ? safeguards : [];
-  const backends = row(places, { id: 'pods', gap: 10, keepsSize: true });
-  const root = column(
-    [
-      row([...top, ...beside], { gap: 30 }),
-      column(
-        [
-          row([backends, ...(fields.has('node') ? [] : dependencies)], { gap: 26 }),
-          below.length > 0 && row(below),
-        ],
-        { gap: 8 },
-      ),
-    ],
-    { gap: 34 },
-  );
-  return { root, links };
+    .filter((each): each is Pod => each.kind === 'Pod')
+    .filter((pod) => services.some((each) => isBehind(each, pod)));
+  const nodeOf = ({ spec }: Pod): string => (fields.has('node') && spec.nodeName) || '';
+  const cardOf = (group: PodGroup): Group =>
+    groupCard(
+      group,
+      tallies,
+      isBehind(service, group[0]) ? partOf(service, context).id : undefined,
+      context,
+    );
+  const isCurrent = ([pod]: PodGroup): boolean => isPodActive(pod) && !isDeleted(pod, context);
+  const places = [...new Set([...machines, ...pods.map(nodeOf)])].toSorted().map((node) => {
+    const own = pods.filter((pod) => nodeOf(pod) === node);
+    const groups = groupAlike(own, context);
+    const [main] = groups.toSorted((a, b) => Number(isCurrent(b)) - Number(isCurrent(a)));
+    const fewest = column([main && cardOf(main), moreText(own.length - (main?.length ?? 0))]);
+    const cards = foldable(
+      'low',
+      row(own.map((pod) => cardOf([pod]))),
+      foldable('high', row(groups.map(cardOf)), fewest),
+    );
+    return node
+      ? nodeBelow(node, [own.length > 0 ? cards : text('caption', say('noPodHere'))], context)
+      : cards;
+  });
+  return row(places, { id: 'pods', keepsSize: true });
 }
 
-export const traffic: Form = {
-  title: say('trafficTitle'),
-  appliesTo: onlyInLessons,
-  draw(context) {
-    const [service] = namedOf<Service>('Service', context);
-    const arrangements = service
-      ? sizes.map((size) => arrange(service, context, size))
-      : [{ root: missingBox('service', say('missing', 'Service')), links: [] }];
-    return { arrangements, moments: [] };
-  },
-};
+export const traffic = networkForm(say('trafficTitle'), (context) => {
+  const { fields } = context;
+  const [service, ...rest] = namedOf<Service>('Service', context);
+  if (!service) return { root: missingBox('service', say('missing', 'Service')), moments: [] };
+  const others = fields.has('dependencies') ? rest : [];
+  const seen = trafficOf(service, context);
+  const pods = podsArea([service, ...(fields.has('node') ? others : [])], context);
+  const dependencies = (fields.has('node') ? [] : others).map((each): Group => {
+    const card = readyCard(each, context);
+    return { ...card, links: [{ from: 'pods', to: card.id ?? '', style: 'dashed', axis: 'x' }] };
+  });
+  const front = chain(
+    [
+      visitorsBox(service, seen, context),
+      { style: 'path' },
+      readyCard(service, context, 'endpoints'),
+    ],
+    { wraps: undefined, keepsSize: true },
+  );
+  const back = row([pods, dependencies.length > 0 && column(dependencies)], { gap: 'links' });
+  const safeguards = safeguardBoxes(context);
+  const { now, changedAt } = endpointsOf(service, service.spec.ports?.[0], context);
+  const [autoscaler] = namedOf('HorizontalPodAutoscaler', context);
+  return {
+    root: foldable(
+      'low',
+      column([row([front, ...safeguards], { gap: 'wide' }), back], { gap: 'links' }),
+      column([column([front, back], { gap: 'links' }), ...safeguards]),
+    ),
+    moments: [
+      ...changeMoment(autoscaler, autoscaler && specChangedAt(autoscaler, context)),
+      ...momentAt('failed', seen.failedBetween?.[0], say('firstFailure')),
+      ...momentAt('endpoints', changedAt, sayService('found', now.length)),
+    ],
+  };
+});

@@ -1,62 +1,61 @@
 /** Draws the Pods behind a Service, their counts and the links to them. */
 import type { Pod } from '../../../../api/types.gen.ts';
 import { findPort } from '../../../../k8s/controllers/endpoints/backends.ts';
-import { box, column, grid, type Items, row, space, text } from '../../../../lib/picture/items.ts';
+import {
+  box,
+  briefText,
+  column,
+  foldable,
+  type Items,
+  row,
+  text,
+} from '../../../../lib/picture/items.ts';
+import { list } from '../../../../lib/picture/list.ts';
+import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Group, Item, Link, Text } from '../../../../lib/picture/picture.ts';
 import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
-import { heading, labelPair, partOf, podState, shortName } from '../../object-items.ts';
+import { podCard } from '../../cards.ts';
+import { labelPair } from '../../object-items.ts';
 import type { Backend } from './backends.ts';
 import type { ServiceCall } from './call.ts';
 import { type ServiceFacts, wasEndpoint } from './facts.ts';
-import { portTexts, type Width } from './service-box.ts';
-import { noTally, type Tally } from './tallies.ts';
+import { portTexts } from './service-card.ts';
+import { noTally, sumOf } from './tallies.ts';
 
-/** Returns at most `limit` backends in their order. The chosen and the failing ones are kept first. */
-export function shownBackends(
-  { backends, chosen, tallies, context }: ServiceFacts,
-  limit: number,
-): Backend[] {
-  function rank(backend: Backend): number {
-    if (backend === chosen) return 0;
-    if (backend.pod && context.objects.includes(backend.pod)) return 1;
-    return backend.port === undefined || tallies.get(backend.receiver)?.failed ? 2 : 3;
-  }
-  const kept = new Set(backends.toSorted((a, b) => rank(a) - rank(b)).slice(0, limit));
-  return backends.filter((each) => kept.has(each));
+/** Orders backends for folding: the chosen one, those that the subject names, failing ones, and the rest. */
+export function sortOfBackend(
+  backend: Backend,
+  { chosen, tallies, context }: ServiceFacts,
+): number {
+  if (backend === chosen) return 0;
+  if (backend.pod && context.objects.includes(backend.pod)) return 1;
+  return backend.port === undefined || tallies.get(backend.receiver)?.failed ? 2 : 3;
 }
 
 export function outcomeText({ outcome, status }: ServiceCall): Text | undefined {
   if (outcome === 'waiting') return undefined;
   if (outcome === 'answered')
     return text('caption', say('hasAnswered'), { tone: 'ready', addedIn: 'answered' });
-  return text('caption', outcome === 'error' ? `✕ HTTP ${status}` : say(outcome), {
-    tone: 'failed',
-    addedIn: 'failed',
-  });
+  const words = outcome === 'error' ? `✕ HTTP ${status}` : say(outcome);
+  return text('caption', words, { tone: 'failed', addedIn: 'failed' });
 }
 
 /** Returns the reason why a Pod cannot answer, although it may be ready. */
-function faultOf(pod: Pod, port: string | undefined, facts: ServiceFacts): Text | undefined {
+function faultOf(pod: Pod, port: string | undefined, facts: ServiceFacts): Phrase | undefined {
   const { observer, hidesCauses } = facts.context;
   if (hidesCauses) return undefined;
   const { isOn = true, isCableCut = false } = observer.machines.get(observer.machineOf(pod)) ?? {};
-  if (!isOn || isCableCut)
-    return text('caption', say(isOn ? 'cableCut' : 'nodeOff'), { tone: 'failed' });
-  if (
-    !port &&
-    typeof facts.port?.targetPort === 'string' &&
-    findPort(pod, facts.port) === undefined
-  )
-    return text('caption', say('noNamedPort', facts.port.targetPort), { tone: 'failed' });
+  if (!isOn || isCableCut) return say(isOn ? 'cableCut' : 'nodeOff');
+  const target = facts.port?.targetPort;
+  if (!port && facts.port && typeof target === 'string' && findPort(pod, facts.port) === undefined)
+    return say('noNamedPort', target);
   const runtime = observer.runtime.get(pod.metadata.uid);
   // A stand-in answers on any port.
   const open = runtime?.hasFallback ? [] : (runtime?.listening ?? []);
   const isWrong =
     port && facts.port?.protocol === 'TCP' && open.length > 0 && !open.includes(Number(port));
-  return isWrong
-    ? text('caption', say('listensOn', open.slice(0, 3).join(', ')), { tone: 'failed' })
-    : undefined;
+  return isWrong ? say('listensOn', open.slice(0, 3).join(', ')) : undefined;
 }
 
 /** Returns the labels that the selector asks about, or else the Pod's first. */
@@ -68,163 +67,111 @@ function labelsOf({ metadata: { labels = {} } }: Pod, { service }: ServiceFacts)
   );
 }
 
-export function backendBox(backend: Backend, facts: ServiceFacts, width: Width): Group {
+export function backendCard(backend: Backend, link: Link | undefined, facts: ServiceFacts): Group {
   const { id, pod, ip, port } = backend;
-  const { context, call, chosen, rule } = facts;
+  const { context, chosen, rule } = facts;
   const { fields, path } = context;
-  const badge =
-    backend === chosen ? (call?.outcome === 'answered' ? 'answered' : 'failed') : undefined;
+  const call = backend === chosen ? facts.call : undefined;
+  const badge = call && (call.outcome === 'answered' ? 'answered' : 'failed');
+  const options = { id, badge, links: link && [link], grows: true };
+  const outcome = call && !fields.has('count') && outcomeText(call);
   const address =
     ip !== undefined &&
-    text('value', port && width !== 'narrow' ? `${ip}:${port}` : ip, {
+    briefText('value', port ? `${ip}:${port}` : ip, ip, {
       names: port ? [ip, 'endpoint'] : [ip],
       tone: 'network',
+      priority: 'medium',
     });
-  if (pod === undefined) return box('card', [address], { id, badge });
-  const { tone, word } = podState(pod, context);
-  const items: Items = [
-    width === 'narrow' ? text('name', shortName(pod, 13)) : heading(pod),
+  if (pod === undefined) return box('card', [address, outcome], options);
+  const fault = faultOf(pod, port, facts);
+  const rows = [
     fields.has('address') && address,
     ...(fields.has('selector') ? labelsOf(pod, facts) : []),
     fields.has('ports') && !rule && Boolean(port) && row(portTexts('targetPort', facts, port)),
-    fields.has('node') &&
-      path !== undefined &&
-      text('caption', pod.spec.nodeName ?? '', { tone: 'node' }),
-    faultOf(pod, port, facts) ?? (tone !== 'ready' && word),
+    fields.has('node') && !!path && text('caption', pod.spec.nodeName ?? '', { tone: 'node' }),
+    outcome,
   ];
-  return box('pod', items, { ...partOf(pod, context), tone, badge, gap: 1 });
+  const state = fault === undefined ? undefined : text('caption', fault, { tone: 'failed' });
+  return podCard(pod, context, rows, { ...options, state });
 }
 
-export function backendLinks(
-  from: string,
-  shown: readonly Backend[],
-  facts: ServiceFacts,
-  axis: Link['axis'],
-): Link[] {
+export function backendLink(from: string, backend: Backend, facts: ServiceFacts): Link | undefined {
   const { call, chosen, access, context } = facts;
   const isMain = context.path === undefined;
-  return shown.flatMap((backend): Link | [] => {
-    const ends = { from, to: backend.id, axis };
-    const isOld = wasEndpoint(backend, facts);
-    if (backend === chosen) {
-      const isBroken = call?.outcome === 'unanswered' || call?.outcome === 'refused';
-      return {
-        ...ends,
-        style: 'path',
-        isBroken,
-        addedIn: access.by === 'endpoints' ? 'sent' : 'forwarded',
-      };
-    }
-    if (backend.port === undefined)
-      return isOld && isMain
-        ? { ...ends, style: 'dashed', isBroken: true, addedIn: 'endpoints' }
-        : [];
-    return {
-      ...ends,
-      style: 'possible',
-      tone: isMain ? 'network' : undefined,
-      addedIn: isOld ? undefined : 'endpoints',
-    };
-  });
+  const ends = { from, to: backend.id, axis: isMain ? 'y' : 'x' } as const;
+  if (backend === chosen) {
+    const isBroken = call?.outcome === 'unanswered' || call?.outcome === 'refused';
+    const addedIn = access.by === 'endpoints' ? 'sent' : 'forwarded';
+    return { ...ends, style: 'path', isBroken, addedIn };
+  }
+  const isOld = wasEndpoint(backend, facts);
+  const addedIn = isOld ? undefined : 'endpoints';
+  if (backend.port !== undefined)
+    return { ...ends, style: 'possible', tone: isMain ? 'network' : undefined, addedIn };
+  return isOld && isMain
+    ? { ...ends, style: 'dashed', isBroken: true, addedIn: 'endpoints' }
+    : undefined;
 }
 
-export function tallyItem({ answered, failed }: Tally, most: number, width: Width): Group {
-  const places = { wide: 7, medium: 5, narrow: 0 }[width];
+const failuresText = (count: number): Text | false =>
+  count > 0 && briefText('caption', say('failures', count), `✕ ${count}`, { tone: 'failed' });
+
+const dotPlaces = 6;
+
+export function tallyItem({ id, receiver }: Backend, { backends, tallies }: ServiceFacts): Group {
+  const { answered, failed } = tallies.get(receiver) ?? noTally;
+  const most = Math.max(...backends.map((each) => tallies.get(each.receiver)?.answered ?? 0));
   const bar: Item =
-    most <= places
-      ? { type: 'dots', count: answered, places, tone: 'ready' }
-      : { type: 'meter', share: answered / most, width: places * 14, tone: 'ready' };
-  return column(
+    most <= dotPlaces
+      ? { type: 'dots', count: answered, places: dotPlaces, tone: 'ready' }
+      : { type: 'meter', share: answered / most, width: 96, tone: 'ready' };
+  const count = row(
     [
-      row(
-        [
-          text('focus', String(answered).padStart(String(most).length, '\u00A0')),
-          places > 0 && bar,
-        ],
-        { align: 'start' },
-      ),
-      failed > 0 &&
-        text('caption', places > 0 ? say('failures', failed) : `✕ ${failed}`, { tone: 'failed' }),
+      text('focus', String(answered).padStart(String(most).length, '\u00A0')),
+      text('caption', say('answers', answered), { priority: 'low' }),
     ],
-    { align: 'start', gap: 0 },
+    { keepsSize: true },
   );
-}
-
-export const emptyBox = (): Group =>
-  box('outline', [text('caption', say('noPods'))], { id: 'no-pods', minWidth: 120, minHeight: 58 });
-
-/** Returns the rows for all that has no box, so that the counts add up. */
-function foldedRows(
-  shown: readonly Backend[],
-  { backends, tallies, context }: ServiceFacts,
-  width: Width,
-): Item[] {
-  const sum = (keys: readonly string[]): Tally =>
-    keys
-      .map((key) => tallies.get(key) ?? noTally)
-      .reduce(
-        (a, b) => ({ answered: a.answered + b.answered, failed: a.failed + b.failed }),
-        noTally,
-      );
-  const known = new Set(['', ...backends.map(({ receiver }) => receiver)]);
-  const hidden = backends.filter((each) => !shown.includes(each)).map(({ receiver }) => receiver);
-  const counted = context.fields.has('count') ? [...tallies.keys()] : [];
-  const rows = [
-    [common('more', hidden.length), hidden],
-    [say('formerPods'), counted.filter((key) => !known.has(key))],
-    [say('noPodReached'), counted.filter((key) => key === '')],
-  ] as const;
-  return rows
-    .filter(([, keys]) => keys.length > 0)
-    .flatMap(([label, keys]) => {
-      const { answered, failed } = counted.length > 0 ? sum(keys) : noTally;
-      const numbers = [
-        answered > 0 && text('name', String(answered)),
-        failed > 0 &&
-          text('caption', width === 'narrow' ? `✕ ${failed}` : say('failures', failed), {
-            tone: 'failed',
-          }),
-      ];
-      return [
-        text('caption', label),
-        (width === 'narrow' ? column : row)(numbers, { align: 'start' }),
-      ];
-    });
-}
-
-/** A column of Pods, each with its count or with the result of the latest request. */
-export function backendList(shown: readonly Backend[], facts: ServiceFacts, width: Width): Group {
-  const { context, tallies, call, chosen, rule } = facts;
-  const counts = context.fields.has('count');
-  const tallyOf = ({ receiver }: Backend): Tally => tallies.get(receiver) ?? noTally;
-  const most = Math.max(1, ...shown.map((each) => tallyOf(each).answered));
-  const rows = shown.flatMap((backend) => {
-    const pod = backendBox(backend, facts, width);
-    if (counts)
-      return [pod, { ...tallyItem(tallyOf(backend), most, width), id: `${backend.id} count` }];
-    const outcome = backend === chosen && call ? outcomeText(call) : undefined;
-    if (width !== 'narrow') return [pod, row([outcome], { minWidth: 90, align: 'start' })];
-    return [outcome ? { ...pod, items: [...pod.items, outcome] } : pod, space()];
+  return column([count, foldable('low', bar), failuresText(failed)], {
+    id: `${id} count`,
+    align: 'start',
   });
-  const folded = foldedRows(shown, facts, width);
-  // As high as the header, so that the Pods are in the middle.
-  const balance = [space({ height: 19 }), space()];
-  const header = [
-    space(),
-    row([shown.length > 0 && text('caption', width === 'narrow' && rule ? '✓' : say('answers'))], {
-      align: 'start',
-    }),
+}
+
+export const noPodsBox = (): Group =>
+  box('outline', [text('caption', say('noPods'))], { id: 'no-pods', keepsSize: true });
+
+/** A column of Pods, each with its count. What has no card has a row, so that the counts add up. */
+export function backendList(facts: ServiceFacts, linkOf: (to: Backend) => Link | undefined): Group {
+  const { backends, tallies, context } = facts;
+  const counts = context.fields.has('count');
+  const receiversOf = (some: readonly Backend[]): string[] => some.map(({ receiver }) => receiver);
+  function sumRow(label: Phrase, receivers: readonly string[]): Group {
+    const { answered, failed } = sumOf(
+      receivers.flatMap((each) => (counts && tallies.get(each)) || []),
+    );
+    return row(
+      [text('caption', label), answered > 0 && text('name', `✓ ${answered}`), failuresText(failed)],
+      { wraps: 'whole' },
+    );
+  }
+  const former = [...tallies.keys()].filter((key) => key && !receiversOf(backends).includes(key));
+  const after: Items = [
+    backends.length === 0 && noPodsBox(),
+    counts && former.length > 0 && sumRow(say('formerPods'), former),
+    counts && tallies.has('') && sumRow(say('noPodReached'), ['']),
   ];
-  return grid(
-    2,
-    [
-      ...(counts ? header : []),
-      ...(shown.length > 0 ? rows : [emptyBox(), space()]),
-      ...(folded.length > 0 || !counts ? folded : balance),
-    ],
-    {
-      id: 'backends',
-      gap: [width === 'narrow' ? 5 : 12, 7],
-    },
-  );
+  const draw = (each: Backend): Group =>
+    row([backendCard(each, linkOf(each), facts), counts && tallyItem(each, facts)]);
+  return list(backends, draw, {
+    id: 'backends',
+    columns: 1,
+    wraps: undefined,
+    gap: 'wide',
+    places: 5,
+    fewest: 2,
+    sortOf: (each) => sortOfBackend(each, facts),
+    more: (hidden) => sumRow(common('more', hidden.length), receiversOf(hidden)),
+    after,
+  });
 }

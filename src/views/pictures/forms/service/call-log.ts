@@ -57,6 +57,8 @@ export class ServiceCallLog {
   private readonly machines: Machines;
   /** By the Service's uid. */
   private readonly entries = new Map<string, Entry>();
+  /** The requests on each connection. The last used is last. */
+  private readonly connections = new Map<string, number>();
   private since: Ms = 0;
 
   constructor(cluster: ClusterState, machines: Machines) {
@@ -69,6 +71,7 @@ export class ServiceCallLog {
     if (since === this.since) return;
     this.since = since;
     this.entries.clear();
+    this.connections.clear();
   }
 
   addExchange(exchange: Exchange, request: TracedRequest): void {
@@ -87,7 +90,20 @@ export class ServiceCallLog {
       if (isOver || earlier.length - index >= maxOpen) settle(entry, each, exchange.at);
       else entry.open.push(each);
     }
-    entry.open.push(call);
+    entry.open.push({ ...call, numberOnConnection: this.countOnConnection(exchange) });
+  }
+
+  /** Returns the number of requests on an exchange's connection so far. Only the first begins with a SYN. */
+  private countOnConnection(exchange: Exchange): number {
+    const { machine, device, src, dst, detail } = exchange.start;
+    const key = `${machine} ${device} ${src} ${dst}`;
+    const earlier = detail?.kind === 'DATA' ? (this.connections.get(key) ?? 0) : 0;
+    const number = earlier + Number(!isSubresource(exchange));
+    this.connections.delete(key);
+    this.connections.set(key, number);
+    const [oldest = ''] = this.connections.keys();
+    if (this.connections.size > maxOpen) this.connections.delete(oldest);
+    return number;
   }
 
   addVisitor(request: VisitorRequest): void {

@@ -42,6 +42,8 @@ export interface ServiceCall extends CalledService {
   readonly receiver: string | undefined;
   readonly outcome: 'waiting' | 'answered' | 'error' | 'refused' | 'unanswered';
   readonly status: number | undefined;
+  /** Counts the requests on its connection from 1. Visitors open a connection for each. */
+  readonly numberOnConnection?: number | undefined;
 }
 
 export type Machines = readonly {
@@ -57,6 +59,7 @@ export interface TracedCall extends CalledService {
   readonly request: TracedRequest;
   readonly cluster: ClusterState;
   readonly node: string | undefined;
+  readonly numberOnConnection?: number;
 }
 
 const nodeAt = (machines: Machines, host: string): Machines[number] | undefined =>
@@ -122,7 +125,7 @@ function obstacleOf(
 }
 
 export function describeTraced(
-  { service, by, exchange, request, cluster, node }: TracedCall,
+  { service, by, exchange, request, cluster, node, numberOnConnection }: TracedCall,
   now: Ms,
 ): ServiceCall {
   const {
@@ -150,6 +153,7 @@ export function describeTraced(
     at,
     outcome,
     status,
+    numberOnConnection,
     caller: { pod: request.pod, machine: start.machine, program: request.program },
     address: start.dst,
     node: rewritten?.machine ?? node,

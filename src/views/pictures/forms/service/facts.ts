@@ -1,5 +1,6 @@
 /** Reads what the picture of a Service shows. */
 import { isDeepEqual } from '../../../../api/equal.ts';
+import type { ApiObject } from '../../../../api/object.ts';
 import type { EndpointSlice, Service, ServicePort } from '../../../../api/types.gen.ts';
 import type { Ms } from '../../../../kernel/index.ts';
 import { podsOf } from '../../../diagrams/builder.ts';
@@ -37,6 +38,8 @@ export interface ServiceFacts {
   readonly service: Service | undefined;
   /** The port that was called, or else the first. */
   readonly port: ServicePort | undefined;
+  /** When its `spec` last changed. */
+  readonly changedAt: Ms | undefined;
   readonly endpoints: Endpoints;
   readonly backends: readonly Backend[];
   readonly access: Access;
@@ -110,6 +113,7 @@ export async function readFacts(context: FormContext): Promise<ServiceFacts> {
     context,
     service,
     port,
+    changedAt: service && specChangedAt(service, context),
     endpoints,
     backends,
     access,
@@ -173,7 +177,16 @@ async function withRulePort(
   return { ...ping, rulePort: rule?.endpoints && port.port };
 }
 
-function endpointsOf(
+export function specChangedAt(object: ApiObject, { changes }: FormContext): Ms | undefined {
+  const specOf = (each: unknown): unknown => (each as { spec?: unknown } | undefined)?.spec;
+  return changes
+    .writesOf(object)
+    .findLast(
+      ({ record, previous }) => previous && !isDeepEqual(specOf(previous), specOf(record.object)),
+    )?.at;
+}
+
+export function endpointsOf(
   service: Service | undefined,
   port: ServicePort | undefined,
   { observer, changes }: FormContext,

@@ -1,6 +1,4 @@
 /** Lists what happened to a Service, and to its latest request. */
-import { isDeepEqual } from '../../../../api/equal.ts';
-import type { Service } from '../../../../api/types.gen.ts';
 import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Moment } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/service.ts';
@@ -13,6 +11,7 @@ const callerName = ({ caller }: ServiceCall): string => caller.pod?.metadata.nam
 export function momentsOf({
   service,
   context,
+  changedAt,
   endpoints,
   call,
   chosen,
@@ -26,12 +25,8 @@ export function momentsOf({
   };
   const { name } = service.metadata;
   const writes = context.changes.writesOf(service);
-  const change = writes.findLast(
-    ({ record, previous }) =>
-      previous && !isDeepEqual((previous as Service).spec, (record.object as Service).spec),
-  );
   add('created', writes.find(({ previous }) => !previous)?.at, say('created', name));
-  add('changed', change?.at, say('changed', name));
+  add('changed', changedAt, say('changed', name));
   add('endpoints', endpoints.changedAt, say('found', endpoints.now.length));
   if (ping) add('ping', ping.at, say('pinged', callerName(ping)));
   if (call === undefined) return moments;

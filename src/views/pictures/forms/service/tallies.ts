@@ -9,6 +9,12 @@ export interface Tally {
 
 export const noTally: Tally = { answered: 0, failed: 0 };
 
+export const sumOf = (tallies: Iterable<Tally>): Tally =>
+  [...tallies].reduce(
+    (a, b) => ({ answered: a.answered + b.answered, failed: a.failed + b.failed }),
+    noTally,
+  );
+
 /** Beyond this many periods, each becomes twice as long. */
 const maxPeriods = 500;
 
