@@ -105,7 +105,6 @@ function acrossMachines(facts: PacketFacts, far: Side, context: FormContext): Gr
       ),
     ],
     {
-      gap: 'wide',
       links: [...down.links, ...(!hasLeft ? [] : isBroken ? [wire] : [wire, onWire]), ...up.links],
     },
   );
@@ -123,14 +122,14 @@ function withinMachine(facts: PacketFacts, context: FormContext): Group {
     {},
   );
   const machine = machineCard(facts.near.machine, [{ ...way, links }], context);
-  return column([machine, { ...packetCard(facts, context), keepsSize: true }], { wraps: 'whole' });
+  const packet = { ...packetCard(facts, context), keepsSize: true };
+  return column([machine, column([packet, resultLine(facts, context)])], { wraps: 'whole' });
 }
 
 export const arrangePacket = (facts: PacketFacts, context: FormContext): Group =>
-  column([
-    facts.far ? acrossMachines(facts, facts.far, context) : withinMachine(facts, context),
-    resultLine(facts, context),
-  ]);
+  facts.far
+    ? column([acrossMachines(facts, facts.far, context), resultLine(facts, context)])
+    : withinMachine(facts, context);
 
 /** The two ends before any packet. */
 export function arrangeIdle(sides: readonly Side[], context: FormContext): Group {

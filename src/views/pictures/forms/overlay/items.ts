@@ -31,7 +31,7 @@ export function machineCard(machine: string, rows: Items, context: FormContext):
       ...options,
       id: `machine/${machine}`,
     });
-  const address = ip !== undefined && text('name', ip, { tone: 'node' });
+  const address = ip !== undefined && text('name', ip, { tone: 'node', priority: 'high' });
   return nodeCard(machine, [address, ...rows], { ...options, ...(!isNode && { role: false }) });
 }
 
@@ -144,7 +144,7 @@ export function resultLine(
   const { packet, replyDrop, reply, isConnected } = exchange;
   const drop = packet.drop ?? replyDrop;
   const failed = { tone: 'failed', addedIn: 'dropped' } as const;
-  const line = (items: Items): Group => row(items, { id: 'result', minHeight: 22 });
+  const line = (items: Items): Group => row(items, { id: 'result', minHeight: 22, wraps: 'whole' });
   if (drop && reason)
     return line([
       !hidesCauses &&
