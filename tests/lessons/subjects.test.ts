@@ -27,6 +27,15 @@ describe('a declared subject', () => {
     expect(stepOf(`${goals}, ${old}`)).toEqual(stepOf(`${goals}, ${subject}`));
   });
 
+  it('offers probes in a tab beside another subject', () => {
+    const { subject } =
+      stepOf(`${goals}, subject: nodes, diagram: {show: probes, of: deploy/web}`) ?? {};
+    expect(subject).toMatchObject({
+      show: 'nodes',
+      diagram: { show: 'timeline', of: 'deploy/web' },
+    });
+  });
+
   it('may be a former diagram, which is a form now', () => {
     const camera = "camera: [{cue: a, when: 'true', follow: deploy/web}]";
     const { subject } =

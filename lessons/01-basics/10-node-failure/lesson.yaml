@@ -122,7 +122,11 @@ steps:
     wait: 60s
   - id: your-turn
     edition: 2
-    subject: {show: lanes, of: deploy/shop, path: recent, fields: [pods, node, node-grace, toleration], numbers: [silent, tainted, deleted]}
+    subject:
+      show: placement
+      of: deploy/shop
+      fields: [taints, tolerations]
+      numbers: [failed, tainted, expired]
     setup:
       apply: [shop.yaml]
       run:

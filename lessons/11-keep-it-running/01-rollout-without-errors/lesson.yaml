@@ -55,7 +55,7 @@ steps:
       - {id: wrong-port, when: 'portOf(deploy["web"], containerOf(deploy["web"]).readinessProbe.httpGet.port) != 8080'}
     wait: 30s
   - id: wait-before-stopping
-    subject: {show: lanes, of: [deploy/web, svc/web], fields: [commands, pods, requests]}
+    subject: {show: traffic, of: svc/web, fields: [pre-stop], numbers: []}
     open: web.yaml
     predict:
       id: does-it-help

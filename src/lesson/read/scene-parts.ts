@@ -3,6 +3,7 @@ import { reconcilers } from '../../k8s/controllers/list.ts';
 import { controllerByKind } from '../../lib/holds.ts';
 import { chartsByComponent, chartsOfSubject } from '../chart-subjects.ts';
 import { diagramSubjects, parseSubject } from '../diagram-subjects.ts';
+import { presets } from '../subject/presets.ts';
 import type { Cue, CueFocus, DiagramKind, ScriptedFault, StepDiagram } from '../lesson.ts';
 import { parseTarget } from '../subject/target.ts';
 import { readFault } from './proofs.ts';
@@ -50,7 +51,8 @@ export function readCueFocus(part: YamlPart): CueFocus[] {
 /** `{show: volume, of: pvc/data}` */
 export function readDiagram(part: YamlPart): StepDiagram {
   const { show, of, chart } = part.fields(['show'], ['of', 'chart']);
-  const kind = show.oneOf(Object.keys(diagramSubjects) as DiagramKind[]);
+  const name = show.oneOf(Object.keys({ ...diagramSubjects, ...presets }));
+  const kind = Object.hasOwn(presets, name) ? 'timeline' : (name as DiagramKind);
   if (kind !== 'statechart') chart?.report('only the diagram statechart has the key "chart"');
   else if (of === undefined) part.report('the diagram statechart needs the key "of"');
   if (of === undefined) return { show: kind };

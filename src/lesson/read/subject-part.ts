@@ -72,7 +72,7 @@ export function readPreset(part: YamlPart): PictureSubject | undefined {
 }
 
 export const readExtras = ({ diagram, reveal }: SubjectParts): SubjectExtras => ({
-  ...(diagram && !isPreset(diagram) && { diagram: readDiagram(diagram) }),
+  ...(diagram && { diagram: readDiagram(diagram) }),
   ...(reveal && { reveal: reveal.items().map((each) => each.id()) }),
 });
 

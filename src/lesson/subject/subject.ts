@@ -48,7 +48,8 @@ export type DiagramKind =
   | 'api-request'
   | 'machine'
   | 'statechart'
-  | 'image-layers';
+  | 'image-layers'
+  | 'timeline';
 
 /** The diagram that the pane `diagram` shows during a step. */
 export interface StepDiagram {

@@ -76,7 +76,7 @@ export const afterReplay = 'after-replay';
 export type Item = Group | Text | Dots | Meter | Lanes | Space;
 
 export interface ItemPart extends Part {
-  /** What takes its place when its `priority` is reached, such as a shorter text. It may have a higher priority of its own. */
+  /** The item that takes its place when its `priority` is reached, such as a shorter text. It may have a higher priority of its own. */
   readonly brief?: Item | undefined;
 }
 

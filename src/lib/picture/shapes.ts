@@ -66,7 +66,7 @@ export interface PictureLayout extends Size {
   readonly scale: number;
   /** False if it would be too small to read in its room. It is then drawn larger, and scrolls. */
   readonly fits: boolean;
-  /** What is left of the picture after folding. */
+  /** The picture as it is folded. */
   readonly arrangement: Arrangement;
 }
 

@@ -70,9 +70,9 @@ export async function drawDiagram(
     hidesCauses: false,
   });
   if (drawing === undefined) return { kind, kinds: [kind] };
-  const { root, ...extras } = drawing;
+  const { root, options, notes, problem } = drawing;
   const picture = { title: say(`title-${kind}`), arrangements: [{ root, links: [] }], moments: [] };
-  return { kind, kinds: [kind], picture, ...extras };
+  return { kind, kinds: [kind], picture, options, notes, problem };
 }
 
 /** Returns a source with only the subject's cluster; without one, that of the current context. */
