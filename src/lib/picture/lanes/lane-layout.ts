@@ -93,8 +93,10 @@ export class LaneLayout {
       for (const [index, sign] of signs.entries()) {
         if (sign.shape !== shape) continue;
         const x = this.across.xOf(sign.at);
-        const others = shape === 'success' ? places : places.slice(first);
-        if (others.some((other) => Math.abs(other - x) < (shape === 'event' ? 3 : 9))) continue;
+        const near = places.findLastIndex(
+          (other) => Math.abs(other - x) < (shape === 'event' ? 3 : 9),
+        );
+        if (near >= (shape === 'success' ? 0 : first)) continue;
         places.push(x);
         this.track.row.take(x - 2, x + 2);
         const id = sign.id ?? `${this.id}.sign${index}`;
@@ -115,6 +117,7 @@ export class LaneLayout {
     for (const [index, sign] of [...signs.entries()].sort(
       (a, b) => isFirst(b[1]) - isFirst(a[1]),
     )) {
+      if (sign.label === undefined && sign.badge === undefined) continue;
       const text = sign.label === undefined ? '' : this.pen.read(sign.label);
       const [x, width] = [xOf(sign.at), widthOf(text) + this.pen.badgeRoom(sign)];
       if (width === 0) continue;

@@ -55,21 +55,28 @@ export function layOutLanes(
     0,
     ...lanes.runs.map((run) => run.lanes.filter((lane) => canBeCounted(lane, run)).length),
   );
-  const details: Detail[] = [
-    ...[14, 8, 4].map((spacing) => ({ spacing, labelRows: 2, counted: 0 })),
-    ...Array.from({ length: minor + 1 }, (_, counted) => ({ spacing: 2, labelRows: 1, counted })),
-  ];
   const draw = (detail: Detail): PlacedLanes => {
     const pen = new Pen(surroundings, inherited);
     const height = drawLanes(pen, id, lanes, room, detail) - room.y;
     const shapes = pen.shapes.sort((a, b) => Number(isBehind(b)) - Number(isBehind(a)));
     return { shapes, width: room.width, height, isWhole: detail.spacing > 2 };
   };
-  for (const detail of details) {
-    const placed = draw(detail);
-    if (placed.height <= room.height) return placed;
+  const fits = ({ height }: Size): boolean => height <= room.height;
+  const whole = draw({ spacing: 4, labelRows: 2, counted: 0 });
+  if (fits(whole)) {
+    const rows = lanes.runs.reduce((sum, run) => sum + run.lanes.length + 1, 0);
+    const spacing = Math.min(14, 4 + Math.floor((room.height - whole.height) / rows));
+    return spacing > 4 ? draw({ spacing, labelRows: 2, counted: 0 }) : whole;
   }
-  return draw({ spacing: 1, labelRows: 0, counted: minor });
+  // Bisects for the fewest counted lanes.
+  let best: PlacedLanes | undefined;
+  for (let [least, most] = [0, minor]; least <= most;) {
+    const counted = (least + most) >> 1;
+    const placed = draw({ spacing: 2, labelRows: 1, counted });
+    if (fits(placed)) [best, most] = [placed, counted - 1];
+    else least = counted + 1;
+  }
+  return best ?? draw({ spacing: 1, labelRows: 0, counted: minor });
 }
 
 export function sizeOfLanes(lanes: Lanes, surroundings: Surroundings): Size {
@@ -212,8 +219,39 @@ function drawArrow(
     const angle = Math.atan2(dy, dx) + turn;
     return `${(dx - 7 * Math.cos(angle)).toFixed(1)},${(dy - 7 * Math.sin(angle)).toFixed(1)}`;
   };
-  const path = `M0,0L${dx},${dy}M${barb(0.45)}L${dx},${dy}L${barb(-0.45)}`;
+  const texts = pen.shapes.filter(({ type }) => type === 'text');
+  const path = `${lineAround(texts, x, y, dx, dy)}M${barb(0.45)}L${dx},${dy}L${barb(-0.45)}`;
   pen.figure(id, 'arrow', { x, y, width: 0, height: 0 }, path);
+}
+
+/** Returns a straight path from 0,0, which is interrupted where it would cross a text. */
+function lineAround(
+  texts: readonly Rectangle[],
+  x: number,
+  y: number,
+  dx: number,
+  dy: number,
+): string {
+  /** Returns the shares of the way between which it is inside a range. */
+  const within = (start: number, way: number, from: number, length: number): number[] =>
+    [from - start, from + length - start]
+      .map((edge) => edge / (way || 0.001))
+      .sort((a, b) => a - b);
+  const crossings = texts
+    .map((text) => {
+      const [left = 0, right = 0] = within(x, dx, text.x - 1, text.width + 2);
+      const [top = 0, bottom = 0] = within(y, dy, text.y + 2, text.height - 4);
+      return { from: Math.max(0, left, top), to: Math.min(1, right, bottom) };
+    })
+    .filter(({ from, to }) => from < to)
+    .sort((a, b) => a.from - b.from);
+  const point = (share: number): string => `${(dx * share).toFixed(1)},${(dy * share).toFixed(1)}`;
+  let [path, reached] = ['', 0];
+  for (const { from, to } of [...crossings, { from: 1, to: 1 }]) {
+    if (from > reached) path += `M${point(reached)}L${point(from)}`;
+    reached = Math.max(reached, to);
+  }
+  return path;
 }
 
 /** Draws the line at 0, and a band behind each fold. */
