@@ -159,11 +159,13 @@ export function serviceSketch(
     const [first] = applied;
     if (first === undefined) continue;
     arrows.push(arrow(fields.has('endpoints') ? id : pod, at, first.lane, first.at));
-    const isHarmful = failures.some((each) => each.life === life && each.cause === 'sentToStopped');
+    const harm = failures.find((each) => each.life === life && each.cause === 'sentToStopped');
+    const isHarmful = harm !== undefined;
     gaps.push({
       kind: 'rules-delay',
       lane: fields.has('rules') ? first.lane : pod,
-      from,
+      // The rules keep a Service's last Pod during its preStop hook, while it still answers.
+      from: Math.max(from, harm?.exitAt ?? from),
       to: fields.has('rules') ? first.at : Math.max(...timesOf(applied)),
       label: say(isHarmful ? 'stoppedButInRules' : 'untilRulesChange'),
       isHarmful,
