@@ -13,6 +13,7 @@ import { OwnObjects } from '../session/new-cluster/own-objects.ts';
 import { revisionInputs } from '../session/revision-input.ts';
 import { nextInputTime, type TimelineEntry } from '../session/timeline-entry.ts';
 import type { ClusterState } from '../trace/cluster-state.ts';
+import { Tracks } from '../trace/lanes/tracks.ts';
 import { recordOf } from '../trace/records.ts';
 import { VisitorLog } from '../trace/visitor-log.ts';
 import type { Input, TimedInput, World } from '../world/index.ts';
@@ -48,6 +49,7 @@ export class ClusterCopy {
   readonly added: TimedInput[] = [];
   /** The last version of every Pod, also of a deleted one, by uid. */
   readonly knownPods = new Map<string, Pod>();
+  readonly tracks = new Tracks();
   readonly user = new ScriptedUser({
     now: () => this.now,
     enter: (input) => this.enter(input),
@@ -186,6 +188,8 @@ export class ClusterCopy {
   private handleEntry(entry: TraceEntry): void {
     this.ownObjects.handleEntry(entry);
     const request = this.visitors.take(entry);
+    this.tracks.take(entry);
+    if (request !== undefined) this.tracks.addRequest(request);
     if (request !== undefined) this.onRequest?.(request);
     this.user.handleEntry(entry);
     const record = recordOf(entry);

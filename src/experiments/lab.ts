@@ -11,6 +11,7 @@ import {
   findObstacle,
 } from './application.ts';
 import { ClusterCopy, type History } from './cluster-copy.ts';
+import type { TrialLanes } from './finding-lanes.ts';
 import type { Observed } from './observed.ts';
 import { perform } from './perform.ts';
 import { planExperiments, type PlannedExperiment, workloadsOn } from './plan.ts';
@@ -48,6 +49,8 @@ export interface Variant {
 export type OnStep = (experiment: Experiment, share: number) => void;
 
 export class Lab {
+  /** The lanes of every experiment so far, in order. */
+  readonly lanes: TrialLanes[] = [];
   private readonly history: History;
   private readonly until: Ms;
   private options: ApplicationOptions;
@@ -116,6 +119,7 @@ export class Lab {
           ? workloadsOn(application, kind, nodes)
           : application.workloads.filter(({ id }) => ids.includes(id));
       const trial = yield* perform(application, { ...planned, workloads });
+      this.lanes.push(trial.lanes);
       const { sent, failed, observations, measurements, unavoidable, remarks } = trial;
       const outcome = { sent, failed, observations, measurements, unavoidable, remarks };
       if (kind === 'lose-node') lostNodes.set(`${nodes}`, outcome);

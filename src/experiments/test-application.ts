@@ -15,6 +15,7 @@ import type { Application } from './application.ts';
 import { assembleReport, sortRemarks } from './assemble-report.ts';
 import { CauseFinder } from './causes/proofs.ts';
 import type { History } from './cluster-copy.ts';
+import { type FindingLanes, lanesOfFindings } from './finding-lanes.ts';
 import { type ExperimentRun, Lab, type OnStep, type Variant } from './lab.ts';
 import { reasonToSkip } from './plan.ts';
 import { RemedyTester } from './remedies/verify.ts';
@@ -34,6 +35,8 @@ export interface TestOptions {
 export interface TestState {
   readonly report: TestReport;
   readonly runs: readonly ExperimentRun[];
+  /** Set when the test has finished. */
+  readonly lanes?: FindingLanes | undefined;
 }
 
 /** The share of the work at which each step starts, and its own share. */
@@ -126,7 +129,8 @@ class ApplicationTest {
       conclusions: remedies?.conclusions,
     };
     const report = { isFinished, progress, checks, ...assembleReport(sources, isFinished) };
-    this.state = { report, runs: this.lab.runs };
+    const lanes = isFinished ? lanesOfFindings(report.findings, this.lab.lanes) : undefined;
+    this.state = { report, runs: this.lab.runs, lanes };
   }
 }
 

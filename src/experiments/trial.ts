@@ -20,6 +20,7 @@ import { type Blame, Blamer } from './blame.ts';
 import { suspectsOf } from './causes/suspects.ts';
 import type { Visits } from './cluster-copy.ts';
 import type { Entry } from './entries.ts';
+import { drawTrial, type TrialLanes } from './finding-lanes.ts';
 import type { Measurement, Observation, ScopedRemark } from './observed.ts';
 import type { PlannedExperiment } from './plan.ts';
 import { type DataDirectory, hasTestFile, writeTestFile } from './stored-data.ts';
@@ -90,6 +91,11 @@ export class Trial {
     return [...this.failures.values()].every(
       ({ blame, last }) => blame.workload !== undefined || now - last.endedAt >= quietMs,
     );
+  }
+
+  get lanes(): TrialLanes {
+    const { application, planned, started, endedAt } = this;
+    return drawTrial(application, planned.kind, started, Math.min(endedAt, application.copy.now));
   }
 
   /** Writes the test files, and starts the visitors. */

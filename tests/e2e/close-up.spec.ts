@@ -93,6 +93,41 @@ async function expectRoom(page: Page, room: keyof typeof pictureRooms): Promise<
   expect(height).toBeGreaterThanOrEqual(pictureRooms[room].height);
 }
 
+test('choosing a moment of the lanes moves the cluster there, and the picture stays', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  const closeUp = page.locator('.close-up[aria-busy=false]');
+  const clock = page.getByLabel('Simulated time').locator('b');
+  const cursor = closeUp.locator('.time-cursor');
+  await openHeld(page);
+  await run(page, 'kubectl create deployment web --image=nginx:1.27');
+  await advance(page, 20_000);
+  await inClusterView(page, /^Deployment web/).press('Enter');
+  await button(page, 'Close-up').click();
+  await button(page, 'Close').click();
+  await closeUp.getByRole('combobox').selectOption('lanes');
+  const ready = closeUp.getByRole('treeitem', { name: /: ready$/i }).first();
+  await expect(ready).toBeAttached();
+  const present = await clock.textContent();
+
+  await closeUp.locator('.figure-event').first().click();
+  await expect(cursor).toBeVisible();
+  await expect(clock).not.toHaveText(present!);
+  const { x } = (await cursor.boundingBox())!;
+  // The Pod is not ready yet at that time.
+  await ready.press('Enter');
+  await expect.poll(async () => (await cursor.boundingBox())?.x).toBeGreaterThan(x + 10);
+  await expect(ready).toBeFocused();
+  await expectAccessible(page);
+
+  await button(page, 'Back to the present').click();
+  await expect(clock).toHaveText(present!);
+  await expect(cursor).toBeHidden();
+  await expect(button(page, 'Back to the present')).toBeHidden();
+  expect(errors).toEqual([]);
+});
+
 test('a step’s picture takes a guess, stays beside the browser, and becomes a figure', async ({
   page,
 }) => {

@@ -23,6 +23,6 @@ test('the console has eight rows below a close-up and the chart, and the values 
 test('a diagnosis leaves the narration a whole sentence', async ({ page }) => {
   await openHeld(page, '#start=shop');
   await run(page, 'kubectl create deploy bad --image=nginx:nope');
-  await advanceUntil(page, () => page.locator('.try', { hasText: 'nginx:nope' }).isVisible());
+  await advanceUntil(page, () => page.locator('.try', { hasText: 'Diagnosis' }).isVisible());
   await expect(page.locator('.reader .story .newest')).toBeInViewport({ ratio: 0.99 });
 });

@@ -30,6 +30,7 @@ test('What if? repeats a drain with a budget, and compares the branches', async 
   await expect(dialog).toContainText('1 input no longer applied');
   await expect(dialog).toContainText("would violate the pod's disruption budget");
   await expect(dialog).toContainText('PodDisruptionBudget default/web');
+  await expect(dialog.locator('.before-and-after .figure-failure').first()).toBeVisible();
   const { violations } = await new AxeBuilder({ page })
     .setLegacyMode()
     .include('dialog[open]')

@@ -26,7 +26,7 @@ it('has no finding for a sound application, and explains its unavoidable losses'
 it('gives runs that replay a finding, its proof and its remedy, and leaves the history unchanged', () => {
   const start = historyOf(web + described, { world: 'three-nodes@1.37' });
   const inputs = structuredClone(start.history.inputs);
-  const { report, runs } = testToEnd(start, { kinds: ['delete-pod'] });
+  const { report, runs, lanes } = testToEnd(start, { kinds: ['delete-pod'] });
   expect(start.history.inputs).toEqual(inputs);
   const requestsOf = ({ run }) => {
     const engine = new HeadlessEngine({
@@ -46,6 +46,14 @@ it('gives runs that replay a finding, its proof and its remedy, and leaves the h
   const proven = requestsOf(proof.passed).filter(({ sentAt }) => sentAt > proof.passed.at);
   expect(proven.filter(({ isServed }) => !isServed)).toHaveLength(proof.passed.failed);
   const repeated = requestsOf(remedy.passed).filter(({ sentAt }) => sentAt > remedy.passed.at);
+  const [without, withRemedy] = lanes[report.findings[0].id].map((run) =>
+    run.lanes.flatMap(({ signs }) => signs).filter(({ shape }) => shape === 'failure'),
+  );
+  expect(without.length).toBeGreaterThan(0);
+  expect(failed.flatMap(({ sentAt, endedAt }) => [sentAt, endedAt])).toEqual(
+    expect.arrayContaining(without.map(({ at }) => at)),
+  );
+  expect(withRemedy).toEqual([]);
   expect(repeated.length).toBeGreaterThan(50);
   expect(repeated.filter(({ isServed }) => !isServed)).toEqual([]);
   expect(premises).toEqual([

@@ -29,7 +29,7 @@ export function createTester(descriptions: () => Descriptions, now: () => number
       if (test === undefined) throw new Error('no test has started');
       for (const end = now() + sliceMs; ;) {
         const { done, value } = test.next();
-        if (done === true || now() >= end) return { report: value.report, runs: value.runs };
+        if (done === true || now() >= end) return value;
       }
     },
   };

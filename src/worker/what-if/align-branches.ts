@@ -10,6 +10,8 @@ export interface BranchSpan {
   readonly branch: BranchState;
   /** When the branch starts to differ from the other. */
   readonly fork: Ms;
+  /** The time of the first input that both branches have, or else the fork. */
+  readonly anchor: Ms;
   readonly from: Ms;
   readonly until: Ms;
 }
@@ -58,6 +60,7 @@ function withSpans(one: BranchState, other: BranchState, pairs: readonly InputPa
   const spanOf = ({ branch, fork, anchor }: typeof a): BranchSpan => ({
     branch,
     fork,
+    anchor,
     from: wholeSeconds(anchor - before),
     until: wholeSeconds(anchor - before) + wholeSeconds(before + after),
   });

@@ -7,6 +7,7 @@ import type { Input } from '../../world/inputs/input.ts';
 import type { BranchState } from '../playback/timeline.ts';
 import { type Alignment, alignBranches, type BranchSpan } from './align-branches.ts';
 import { type BranchInput, withEffect } from './branch-inputs.ts';
+import { lanesOfBranches } from './branch-lanes.ts';
 import { BranchRun, type RunContext, withProgress } from './branch-run.ts';
 import { lastMessageOf, type LoggedCommand } from './command-log.ts';
 import type {
@@ -66,6 +67,12 @@ export function* compareBranches(
       branches: [summaryOf(source, sourceTraffic), summaryOf(target, targetTraffic)],
       inputs: describeInputs(),
       fields: diffObjects(objectsOf(source), objectsOf(target)),
+      lanes: lanesOfBranches(
+        ([0, 1] as const).map((side) => {
+          const { observer, now } = runs[side].engine;
+          return { tracks: observer.tracks, from: alignment.spans[side].anchor, to: now };
+        }),
+      ),
     };
   }
   return yield* withProgress(play(), runs, context);

@@ -1,4 +1,5 @@
 /** The data of "What if?" that the page receives. */
+import type { Run } from '../../lib/picture/lanes.ts';
 import type { TrafficBucket } from '../../lib/traffic/visitors.ts';
 
 /** Marks a branch on which the learner is making a change. */
@@ -93,4 +94,6 @@ export interface BranchComparison {
   readonly inputs: readonly ComparedInput[];
   /** The differences between the objects at the ends of the spans. */
   readonly fields: readonly FieldDifference[];
+  /** One run for each branch, or none if no Pod has changed. */
+  readonly lanes: readonly Run[];
 }

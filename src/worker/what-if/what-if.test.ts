@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Run } from '../../lib/picture/lanes.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import type { BranchComparison, Fault, Input, Lesson, OpenRequest } from '../protocol.ts';
 import { DirectorHarness } from '../testing.ts';
@@ -98,6 +99,12 @@ describe('What if?', { timeout: 120_000 }, () => {
     expect(comparison.fields).toEqual([
       { object: 'Deployment default/web', path: 'spec.replicas', before: '1', after: '3' },
     ]);
+    const hasFailures = ({ lanes }: Run): boolean =>
+      lanes.some(({ signs }) => signs.some(({ shape }) => shape === 'failure'));
+    expect(comparison.lanes.map(hasFailures)).toEqual([true, false]);
+    // Both are aligned at the deletion.
+    for (const { lanes, zero } of comparison.lanes)
+      expect((lanes[0]?.signs.at(-1)?.at ?? 0) - zero).toBeLessThan(500);
 
     const session = await learner.director.export();
     expect(session).toMatchObject({ version: 1, branches: [{ inputs, until }] });

@@ -107,7 +107,7 @@ export const actions: Readonly<Record<string, Action>> = {
   chart: { weight: 1, run: time.resizeChart },
   'close-up': {
     weight: 3,
-    variants: ['open', 'cluster', 'replay', 'browser', 'form', 'pick', 'close'],
+    variants: ['open', 'cluster', 'replay', 'browser', 'form', 'pick', 'close', 'moment'],
     run: useCloseUp,
   },
   catalogue: { weight: 1, run: navigation.openCatalogue },

@@ -37,6 +37,7 @@ export const messages = {
   onBranch: (letter: string) => `You are on branch ${letter}.`,
   showComparison: 'Show the comparison',
   branch: (letter: string) => `Branch ${letter}`,
+  inTime: 'The Pods over time',
   unchanged: 'without the change',
   here: 'You are here',
   switchTo: (letter: string) => `Switch to ${letter}`,

@@ -34,6 +34,7 @@ export const messages: typeof english = {
   onBranch: (letter) => `你在分支 ${letter} 上。`,
   showComparison: '查看比较结果',
   branch: (letter) => `分支 ${letter}`,
+  inTime: 'Pod 的时间过程',
   unchanged: '没有改动',
   here: '当前所在',
   switchTo: (letter) => `切换到 ${letter}`,

@@ -8,7 +8,9 @@
   import { can } from '../../route/capabilities.ts';
   import Button from '../../ui/Button.svelte';
   import CodeText from '../../ui/CodeText.svelte';
+  import { applicationTest } from '../../workspace/experiments/application-test.svelte.ts';
   import { messages } from '../../workspace/experiments/messages.ts';
+  import BeforeAndAfter from '../../workspace/picture/BeforeAndAfter.svelte';
   import Changes from './Changes.svelte';
   import type { RemedyProgress } from './remedy-progress.ts';
   import RemedyButtons from './RemedyButtons.svelte';
@@ -36,6 +38,7 @@
       .map((line) => line.slice(1).trim())
       .join(' '),
   );
+  const runs = $derived(applicationTest.progress?.lanes?.[text.finding.id]);
   const lesson = $derived(courseOf(text.lesson)?.lessons.find(({ id }) => id === text.lesson));
 </script>
 
@@ -75,6 +78,16 @@
           <Changes diffs={proof.diffs} />
         </details>
       {/if}
+    </dd>
+  {/if}
+  {#if runs}
+    <dt class="wide">{words.inTime}</dt>
+    <dd class="wide">
+      <BeforeAndAfter
+        title={words.inTime}
+        {runs}
+        labels={runs.length > 1 ? [words.withoutRemedy, words.withRemedy] : []}
+      />
     </dd>
   {/if}
   <dt>{labels.premises}</dt>
@@ -131,6 +144,9 @@
   }
   dd {
     margin: 0;
+  }
+  .wide {
+    grid-column: 1 / -1;
   }
   dd .premise {
     margin: 0;

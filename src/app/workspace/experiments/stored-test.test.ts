@@ -26,6 +26,13 @@ describe('a stored test', () => {
     });
   });
 
+  it('keeps its lanes only in the build that drew them', () => {
+    const progress = { ...finished.progress, lanes: { finding: [] } };
+    const lanesIn = (build: string) =>
+      decodeTest({ result: { ...result, progress } }, build)?.progress?.lanes;
+    expect([lanesIn('one'), lanesIn('two')]).toEqual([progress.lanes, undefined]);
+  });
+
   it('is interrupted and has no report if it was still running', () => {
     const found = decodeTest({ result: { ...result, status: 'running' } }, 'one');
     expect([found?.status, found?.progress]).toEqual(['interrupted', undefined]);

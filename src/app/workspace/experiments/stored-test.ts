@@ -46,7 +46,8 @@ export const encodeResult = (result: TestResult, build: string): unknown => ({
 
 /**
  * Returns undefined if nothing is stored, or something that this release cannot read. A run has only
- * inputs, from which another build's simulation could make another history. So it loses its runs.
+ * inputs, from which another build's simulation could make another history. So it loses its runs,
+ * and its lanes, whose words this build may lack.
  */
 export function decodeTest({ result, view }: ReportParts, build: string): StoredTest | undefined {
   if (!isObject(result) || result['version'] !== VERSION) return undefined;
@@ -61,7 +62,7 @@ export function decodeTest({ result, view }: ReportParts, build: string): Stored
     status,
     kinds,
     tested,
-    progress: progress && isFromOtherBuild ? { ...progress, runs: [] } : progress,
+    progress: progress && isFromOtherBuild ? { report: progress.report, runs: [] } : progress,
     error,
     view: isObject(view) ? (view as TestView) : {},
     isFromOtherBuild,

@@ -2,6 +2,8 @@
   /** Two branches' charts on equal scales, beside their different inputs and objects. */
   import type { BranchComparison, InputNote } from '../../../worker/protocol.ts';
   import Button from '../../ui/Button.svelte';
+  import { guide } from '../guide.ts';
+  import BeforeAndAfter from '../picture/BeforeAndAfter.svelte';
   import BranchChart from './BranchChart.svelte';
   import FieldDifferences from './FieldDifferences.svelte';
   import InputDifferences from './InputDifferences.svelte';
@@ -12,7 +14,7 @@
   let { comparison }: { comparison: BranchComparison } = $props();
 
   const words = $derived(messages.current);
-  const { branches, inputs, fields } = $derived(comparison);
+  const { branches, inputs, fields, lanes } = $derived(comparison);
   const [a, b] = $derived(branches);
   const chartCount = $derived(branches.filter(({ buckets }) => buckets.length > 0).length);
   const unfinished = $derived(
@@ -55,6 +57,15 @@
           {words.extended(letterOf(side), secondsOf(extendedMs))}
         </p>{/if}
     {/each}
+    <!-- Their gaps name the settings that a challenge asks the learner to find. -->
+    {#if lanes.length > 0 && !guide.current.hidesCauses}
+      <h3>{words.inTime}</h3>
+      <BeforeAndAfter
+        title={words.inTime}
+        runs={lanes}
+        labels={[0, 1].map((side) => words.branch(letterOf(side)))}
+      />
+    {/if}
   </div>
   <div class="differences">
     <FieldDifferences {fields} />
