@@ -91,7 +91,7 @@
         <Lazy
           load={() => import('../traffic/TrafficPane.svelte')}
           isPresenting={panes.isPresenting}
-          isCramped={isChartCramped}
+          isCramped={isChartCramped && (isNarrow() || !panes.isPresenting)}
         />
       </div>{/if}
     {@render place('console')}

@@ -96,6 +96,14 @@ test.each([
     expect(firstBreaking({ ...wishes, chart }, hasRows)).toBeUndefined();
 });
 
+test('a chart without room for its bars is only a headline, until its details are opened', () => {
+  const isCramped = (wishes) =>
+    layoutFor(laptop, { ...lesson, chart: 'shared', ...wishes }).isChartCramped;
+  expect(isCramped({ content: 'picture' })).toBe(false);
+  expect(isCramped({ content: 'explained-picture' })).toBe(true);
+  expect(isCramped({ content: 'explained-picture', hasChartDetails: true })).toBe(false);
+});
+
 test('a close-up leaves a wide panel and 11 rows, and the user’s sizes come first', () => {
   const { sizes } = layoutFor(laptop, { ...lesson, content: 'picture' });
   expect([sizes.panel.size, rowsOf(sizes)]).toEqual([400, 11]);

@@ -42,7 +42,7 @@ export interface Layout {
   readonly sizes: PaneSizes;
   /** Whether the editor has the window's height, beside the playback bar and the console. */
   readonly isEditorTall?: boolean;
-  /** Whether a phone has room only for the chart's headline: beside the editor or the keyboard, or in landscape. */
+  /** Whether there is room only for the chart's headline: below an object's close-up in a low window, or on a crowded phone. */
   readonly isChartCramped: boolean;
   /** Set while a phone shows a task together with its console. */
   readonly stack?: Stack;
@@ -53,6 +53,8 @@ const TWO_PANES = 700;
 const THREE_PANES = 1280;
 /** The least width of the playback bar and the console beside the editor. */
 const BESIDE_TALL_EDITOR = 540;
+/** The least height of a chart that has bars below its headline. */
+const LOWEST_CHART = 56;
 
 export function layoutFor(window: Size, wishes: Wishes): Layout {
   const { hasPanel, shares = {}, phone } = wishes;
@@ -83,7 +85,8 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     content !== undefined &&
     hasLongFile === true &&
     sizes.main.width >= BESIDE_TALL_EDITOR;
-  return { areas, sizes, isEditorTall, isChartCramped: false };
+  const isChartCramped = wishes.chart !== 'folded' && sizes.chart > 0 && sizes.chart < LOWEST_CHART;
+  return { areas, sizes, isEditorTall, isChartCramped };
 }
 
 /** A lesson's task stays beside a maximised pane, and so do the details of a clicked object. */
