@@ -38,7 +38,7 @@ async function take([lesson, step, room = 'shared']: Choice): Promise<Picture> {
   // The numbers belong to the step's explanation.
   return {
     ...after,
-    arrangements: [arrangement],
+    ...arrangement,
     moments: [],
   };
 }

@@ -72,7 +72,7 @@ it('a label that is being typed differs from the others, and uses up no hue', ()
 it("a picture's images differ, and have the colours of the visitors' chart", () => {
   const root = row(['web:2', 'web:1'].map((image) => text('pair', image)));
   const { shapes } = layOutPicture(
-    { title: '', moments: [], arrangements: [{ root, links: [] }] },
+    { title: '', moments: [], root, links: [] },
     { width: 900, height: 300 },
     {},
   );

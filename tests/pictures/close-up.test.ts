@@ -20,7 +20,7 @@ beforeAll(() => {
 
 async function drawnKeys(request: PictureRequest): Promise<unknown[]> {
   const view = await queryPicture(world.engine, request);
-  return itemsIn(view!.picture.arrangements[0]!.root).map(({ key }) => key);
+  return itemsIn(view!.picture.root).map(({ key }) => key);
 }
 
 test.each([

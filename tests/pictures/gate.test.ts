@@ -79,7 +79,8 @@ function checkWidePicture(keys: string, lessonKeys?: Record<string, string>): Ch
   const picture = {
     title: '',
     moments: [],
-    arrangements: [{ root: box('card', [space({ width: 800 })]), links: [] }],
+    root: box('card', [space({ width: 800 })]),
+    links: [],
   };
   const played = {
     step,

@@ -15,11 +15,8 @@ import { contextOf } from './print-form.ts';
 const cluster = new DiagramHarness('three-nodes@1.37');
 const say = (phrase: Phrase | undefined): string => translatePhrase(phrase ?? '', messages);
 
-const runsOf = ({ arrangements }: Picture): readonly Run[] =>
-  arrangements
-    .slice(0, 1)
-    .flatMap(({ root }) => itemsIn(root))
-    .flatMap((item) => (item.type === 'lanes' ? item.runs : []));
+const runsOf = ({ root }: Picture): readonly Run[] =>
+  itemsIn(root).flatMap((item) => (item.type === 'lanes' ? item.runs : []));
 
 function print({ label, lanes, gaps, arrows }: Run): string {
   const nameOf = (id: string): string => say(lanes.find((lane) => lane.id === id)?.name);

@@ -81,7 +81,8 @@ test('of several parts of a moment, the one that its sentence names has the badg
   );
   const picture: Picture = {
     title: '',
-    arrangements: [{ root: row(pods), links: [] }],
+    root: row(pods),
+    links: [],
     moments: [{ id: 'deleted', at: 0, number: 1, sentence: say('podWasDeleted', 'b') }],
   };
   const layout = layOutPicture(picture, pictureRooms.full, messages);

@@ -8,7 +8,8 @@ export const pictureOfRuns = (
   moments: readonly NumberedMoment[] = [],
 ): Picture => ({
   title: 'lanes',
-  arrangements: [{ root: column([{ type: 'lanes', runs }]), links: [] }],
+  root: column([{ type: 'lanes', runs }]),
+  links: [],
   moments,
 });
 

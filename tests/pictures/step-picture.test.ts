@@ -92,8 +92,8 @@ describe('in one cluster', () => {
   });
 
   it('keeps only the failing objects of earlier steps if room is short', async () => {
-    const { arrangements = [] } = (await queryPicture(learner.observed, {}))?.picture ?? {};
-    const smallest = JSON.stringify(foldArrangement(arrangements[0], 'low'));
+    const { picture } = await queryPicture(learner.observed, {});
+    const smallest = JSON.stringify(foldArrangement(picture, 'low'));
     expect(smallest).toContain('-n shop');
     expect(smallest).not.toMatch(/"more"|"Secret"/);
   });

@@ -11,7 +11,7 @@ const names = (count) => Array.from({ length: count }, (_, index) => `a-long-pod
 
 function layOut(root, room, { links = [], numbered = [] } = {}) {
   const moments = numbered.map((id, index) => ({ id, at: 0, sentence: '', number: index + 1 }));
-  const picture = { title: '', arrangements: [{ root, links }], moments };
+  const picture = { title: '', root, links, moments };
   const layout = layOutPicture(picture, room, messages);
   return {
     ...layout,

@@ -1,7 +1,7 @@
 /** Lays a picture out for its room. The page and `lesson check` get the same result. */
-import { foldArrangement, folds } from './fold.ts';
+import { type Fold, foldArrangement, folds } from './fold.ts';
 import { GridLayout } from './grid-layout.ts';
-import { column } from './items.ts';
+
 import { fitLanes } from './lanes/fit-lanes.ts';
 import { placeLinks } from './link-layout.ts';
 import type { Dictionary } from './phrase.ts';
@@ -27,11 +27,8 @@ const layers: readonly Shape['type'][] = [
   'badge',
 ];
 
-export function layOutPicture(
-  { arrangements, moments }: Picture,
-  room: Size,
-  dictionary: Dictionary,
-): PictureLayout {
+export function layOutPicture(picture: Picture, room: Size, dictionary: Dictionary): PictureLayout {
+  const { moments } = picture;
   const grid = new GridLayout(dictionary, moments);
   // A projector's picture may grow more than that of a laptop.
   const largestScale = Math.max(1.3, Math.min(room.width / 750, room.height / 280));
@@ -54,16 +51,17 @@ export function layOutPicture(
     return root === arrangement.root ? placed : place({ ...arrangement, root }, grid);
   }
 
-  const described = arrangements.map((each) => withSingleBadges(each, moments));
-  let best: Placed | undefined;
-  search: for (const fold of folds)
-    for (const each of described) {
-      const folded = foldArrangement(each, fold, numbered);
-      const placed = fit(fitLanes(folded, room, grid, { margin, smallestScale }));
-      if (!best || scaleOf(placed) > scaleOf(best)) best = placed;
-      if (scaleOf(best) >= smallestScale) break search;
-    }
-  best ??= place({ root: column([]), links: [] }, grid);
+  const described = withSingleBadges(picture, moments);
+  const foldedTo = (fold: Fold): Placed =>
+    fit(
+      fitLanes(foldArrangement(described, fold, numbered), room, grid, { margin, smallestScale }),
+    );
+  let best = foldedTo('none');
+  for (const fold of folds.slice(1)) {
+    if (scaleOf(best) >= smallestScale) break;
+    const placed = foldedTo(fold);
+    if (scaleOf(placed) > scaleOf(best)) best = placed;
+  }
   // In steps, so that a word that changes does not resize everything.
   const scale = Math.max(smallestScale, Math.floor(scaleOf(best) * 10) / 10);
   return { ...best, scale, fits: scaleOf(best) >= smallestScale };

@@ -2,14 +2,13 @@
 import type { Lanes } from './lanes.ts';
 import type { Phrase } from './phrase.ts';
 
-export interface Picture {
+export interface Picture extends Arrangement {
   readonly title: Phrase;
-  /** Ways to draw the same facts, best first. The layout takes the first that is readable. */
-  readonly arrangements: readonly Arrangement[];
   /** The effects of the last action, in the order of the numbers. */
   readonly moments: readonly NumberedMoment[];
 }
 
+/** The boxes and links that a form describes, and that the layout folds. */
 export interface Arrangement {
   readonly root: Group;
   readonly links: readonly Link[];

@@ -19,12 +19,8 @@ export interface TextLine {
 }
 
 /** Returns a line for each box, then for each link, then for each moment. */
-export function textFormOf(
-  { arrangements: [whole], moments }: Picture,
-  dictionary: Dictionary,
-): TextLine[] {
-  if (whole === undefined) return [];
-  const first = foldArrangement(whole, 'none');
+export function textFormOf(picture: Picture, dictionary: Dictionary): TextLine[] {
+  const whole = foldArrangement(picture, 'none');
   const read = (phrase: Phrase): string => translatePhrase(phrase, dictionary);
 
   /** Returns an item's texts, without those in inner boxes. */
@@ -52,9 +48,9 @@ export function textFormOf(
     ];
   }
 
-  const all = itemsIn(first.root);
+  const all = itemsIn(whole.root);
   // All lines of a sequence's head make up its name.
-  const heads = new Set(first.links.flatMap(({ below, from, to }) => (below ? [from, to] : [])));
+  const heads = new Set(whole.links.flatMap(({ below, from, to }) => (below ? [from, to] : [])));
   function nameOf(id: string): string {
     const item = all.find((each) => each.id === id);
     const lines = item ? linesOf(item, 0) : [];
@@ -70,12 +66,12 @@ export function textFormOf(
   }
 
   // A dashed line between two points without words, such as a reply's way, says nothing in text.
-  const links = first.links.filter(
+  const links = whole.links.filter(
     ({ style, from, to }) => style !== 'dashed' || (nameOf(from) !== '' && nameOf(to) !== ''),
   );
-  const sentences = moments.map(({ number, sentence }) => `${number}. ${read(sentence)}`);
+  const sentences = picture.moments.map(({ number, sentence }) => `${number}. ${read(sentence)}`);
   return [
-    ...linesOf(first.root, 0).filter(({ text }) => text !== ''),
+    ...linesOf(whole.root, 0).filter(({ text }) => text !== ''),
     ...[...links.map(describe), ...sentences].map((text) => ({ depth: 0, text })),
   ];
 }

@@ -71,7 +71,7 @@ export async function drawDiagram(
   });
   if (drawing === undefined) return { kind, kinds: [kind] };
   const { root, options, notes, problem } = drawing;
-  const picture = { title: say(`title-${kind}`), arrangements: [{ root, links: [] }], moments: [] };
+  const picture = { title: say(`title-${kind}`), root, links: [], moments: [] };
   return { kind, kinds: [kind], picture, options, notes, problem };
 }
 

@@ -75,7 +75,7 @@ it.each(['member1', 'member2'])(
   'explains the Pod of %s from that cluster alone',
   async (cluster) => {
     const uid = uidIn(cluster, 'Pod', 'web');
-    const items = itemsIn((await diagramOf(uid, 'scheduling'))!.picture!.arrangements[0]!.root);
+    const items = itemsIn((await diagramOf(uid, 'scheduling'))!.picture!.root);
     expect(items.filter(({ tone }) => tone === 'accent')).toMatchObject([
       { key: `machine/${cluster}-worker` },
     ]);

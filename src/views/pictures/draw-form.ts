@@ -18,10 +18,11 @@ export async function drawForm(
   numbers?: readonly string[],
   solvedAt?: Ms,
 ): Promise<Picture> {
-  const { arrangements, moments } = await forms[name].draw({ ...context, numbers });
+  const { root, links, moments } = await forms[name].draw({ ...context, numbers });
   return {
     title: forms[name].title,
-    arrangements,
+    root,
+    links,
     moments: numberMoments(moments, { numbers, solvedAt }),
   };
 }

@@ -61,8 +61,7 @@ export interface FormContext {
   readonly hidesCauses: boolean;
 }
 
-export interface Drawing {
-  readonly arrangements: readonly Arrangement[];
+export interface Drawing extends Arrangement {
   /** Only what really happened, each id once. Moments of the same time keep this order. */
   readonly moments: readonly Moment[];
 }

@@ -9,12 +9,11 @@ import type { Drawing } from './form.ts';
 export const momentAt = (id: string, at: Ms | undefined, sentence: Phrase): Moment[] =>
   at === undefined ? [] : [{ id, at, sentence }];
 
-/** Keeps the moments that have a badge in the first arrangement; of several with one id, the first. */
+/** Keeps the moments that have a badge; of several with one id, the first. */
 export function withShownMoments(
-  arrangements: readonly Arrangement[],
+  { root, links }: Arrangement,
   moments: readonly Moment[],
 ): Drawing {
-  const parts = arrangements.slice(0, 1).flatMap(({ root, links }) => partsIn(root, links));
-  const badges = new Set(parts.map(({ badge }) => badge));
-  return { arrangements, moments: moments.filter(({ id }) => badges.delete(id)) };
+  const badges = new Set(partsIn(root, links).map(({ badge }) => badge));
+  return { root, links, moments: moments.filter(({ id }) => badges.delete(id)) };
 }

@@ -110,9 +110,7 @@ export async function pictureOfStep(
   }
   const everywhere = { ...context, world: whole, observer: whole.observer };
   const othersBeside = otherObjects(lesson, step, everywhere);
-  const arrangements = picture.arrangements.map((each) =>
-    withStrip(each, othersBeside, everywhere),
-  );
+  const arrangement = withStrip(picture, othersBeside, everywhere);
   return {
     form,
     forms: [{ name: form, title: picture.title }],
@@ -129,6 +127,6 @@ export async function pictureOfStep(
       cluster: clusterName,
       since: stepStart,
     },
-    picture: { ...picture, arrangements },
+    picture: { ...picture, ...arrangement },
   };
 }

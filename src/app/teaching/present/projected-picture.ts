@@ -4,14 +4,14 @@ import type { Picture } from '../../../lib/picture/picture.ts';
 import { pictureRooms } from '../../../lib/picture/rooms.ts';
 
 /**
- * Returns a picture with only the arrangement that a laptop shows, and its height at a scale of 1.
- * The class's window enlarges that one. Left to itself, it would choose a wider one with small text.
+ * Returns a picture as it is folded for a laptop, and its height at a scale of 1.
+ * The class's window enlarges that. Left to itself, it would draw more, with small text.
  */
 export function projectedPicture(
   picture: Picture,
   dictionary: Dictionary,
 ): { readonly picture: Picture; readonly height: number } {
   const { arrangement, height } = layOutPicture(picture, pictureRooms.full, dictionary);
-  const arrangements = [arrangement];
-  return { picture: { ...picture, arrangements }, height };
+
+  return { picture: { ...picture, ...arrangement }, height };
 }

@@ -75,7 +75,7 @@
   });
 
   $effect(() => {
-    const root = isFolded ? picture?.arrangements[0]?.root : undefined;
+    const root = isFolded ? picture?.root : undefined;
     const keys = root ? itemsIn(root).flatMap(({ key }) => key ?? []) : [];
     const objects = keys.filter((key) => !key.includes('/'));
     cued.subject = objects.length > 0 ? objects : keys;

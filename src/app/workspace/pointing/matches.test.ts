@@ -47,7 +47,7 @@ const root = row([
 ]);
 const moments = [{ id: 'created', at: 0, sentence: '', number: 1 }];
 const { shapes } = layOutPicture(
-  { title: '', moments, arrangements: [{ root, links: [] }] },
+  { title: '', moments, root, links: [] },
   { width: 900, height: 300 },
   {},
 );

@@ -58,7 +58,7 @@ export function checkSubjects(
 export const roomOf = ({ step, subject }: StepPictures): Size =>
   (step.open ?? subject.beside) === undefined ? pictureRooms.full : pictureRooms.shared;
 
-const itemsOf = ({ arrangements: [first] }: Picture): Item[] => (first ? itemsIn(first.root) : []);
+const itemsOf = ({ root }: Picture): Item[] => itemsIn(root);
 
 function findMissing(pictures: StepPictures): string[] {
   const { subject, missing, picks = {} } = pictures;

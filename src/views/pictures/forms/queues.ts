@@ -140,7 +140,7 @@ function isQueued(object: ApiObject, component: string, context: FormContext): b
   return isOfKind && holdOf(component, context)?.items.includes(keyOf(object)) === true;
 }
 
-function arrange(context: FormContext): Arrangement[] {
+function arrange(context: FormContext): Arrangement {
   const components = componentsOf(context);
   const actors = context.path === 'fill' ? [] : components.splice(0, 1);
   const all = context.objects.filter(({ kind }) => kind !== 'Node');
@@ -174,18 +174,12 @@ function arrange(context: FormContext): Arrangement[] {
     cards,
     components.map((name) => componentCard(name, context)),
   ].filter((stage) => stage.length > 0);
-  const along = (axis: 'x' | 'y'): Arrangement => ({
-    root: (axis === 'x' ? row : column)(
-      stages.map((stage) => (axis === 'x' ? column : row)(stage, { keepsSize: true })),
-      { gap: [84, 40] },
-    ),
-    links: [...written, ...watched].map((link) => ({ ...link, axis })),
-  });
-  return [along('x'), along('y')];
+  const groups = stages.map((stage) => column(stage, { keepsSize: true, wraps: 'whole' }));
+  return { root: row(groups, { gap: [84, 40], wraps: 'whole' }), links: [...written, ...watched] };
 }
 
 export const queues: Form = {
   title: say('title'),
   appliesTo: () => false,
-  draw: (context) => ({ arrangements: arrange(context), moments: [] }),
+  draw: (context) => ({ ...arrange(context), moments: [] }),
 };

@@ -21,7 +21,7 @@ export const cloud: Form = {
     const moments = new Moments(facts);
     const arrange = context.path === 'provider' ? arrangeProvider : arrangeZones;
     return withShownMoments(
-      [{ root: arrange({ ...facts, moments }), links: [] }],
+      { root: arrange({ ...facts, moments }), links: [] },
       moments.all.map(({ id, at, sentence }) => ({ id, at, sentence })),
     );
   },

@@ -27,7 +27,7 @@ export const compare: Form = {
     const open = all.filter((cells) => cells.some(({ isHidden }) => !isHidden));
     const rows = open.length > 0 ? open : all;
     return {
-      arrangements: [arrange(rows, context)],
+      ...arrange(rows, context),
       moments: momentsOf(rows.flat()),
     };
   },

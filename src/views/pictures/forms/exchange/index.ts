@@ -63,6 +63,6 @@ export const exchange: Form = {
       parties.length > 0
         ? parties
         : [userParty('curl'), ...context.machines.slice(0, 2).map(machineParty)];
-    return { arrangements: [arrangeCalls(mergeCalls(calls), standing, context)], moments: [] };
+    return { ...arrangeCalls(mergeCalls(calls), standing, context), moments: [] };
   },
 };

@@ -11,6 +11,6 @@ export const files: Form = {
   appliesTo: () => false,
   async draw(context) {
     const sheet = new Sheet(context);
-    return { arrangements: [arrange(sheet, await placesOf(context))], moments: sheet.moments };
+    return { ...arrange(sheet, await placesOf(context)), moments: sheet.moments };
   },
 };

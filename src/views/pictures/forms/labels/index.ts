@@ -14,7 +14,7 @@ export const labels: Form = {
   draw(context) {
     const comparison = compare(context);
     return {
-      arrangements: [arrange(comparison, context)],
+      ...arrange(comparison, context),
       moments: momentsOf(comparison),
     };
   },

@@ -78,7 +78,8 @@ function draw(context: FormContext): Drawing {
   const runs = withEarlier(built, request, context).filter(({ lanes }) => lanes.length > 0);
   const item = runs.length > 0 ? ({ type: 'lanes', id: 'lanes', runs } as const) : undefined;
   return {
-    arrangements: [{ root: column([item ?? text('caption', say('nothingYet'))]), links: [] }],
+    root: column([item ?? text('caption', say('nothingYet'))]),
+    links: [],
     moments: built.moments,
   };
 }

@@ -123,6 +123,6 @@ export const machines: Form = {
       context.fields.has('hypervisor') && hypervisorCard(shown, context),
       moreText(context.machines.length - shown.length),
     ]);
-    return { arrangements: [{ root, links }], moments: [] };
+    return { root, links, moments: [] };
   },
 };

@@ -95,7 +95,7 @@ export const networkForm = (
   appliesTo: () => false,
   async draw(context) {
     const { root, moments } = await draw(context);
-    return withShownMoments([{ root, links: [] }], moments);
+    return withShownMoments({ root, links: [] }, moments);
   },
 });
 

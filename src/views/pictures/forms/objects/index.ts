@@ -24,14 +24,15 @@ export const objects: Form = {
     const cards = readCards(context);
     const [first] = cards;
     if (first && context.fields.has('nesting'))
-      return { arrangements: [{ root: arrangeNesting(first, context), links: [] }], moments: [] };
+      return { root: arrangeNesting(first, context), links: [], moments: [] };
     const manifest = context.path === 'apply' ? readManifest(cards, context) : undefined;
     const hasFrames = context.fields.has('namespace') && cards.length + context.outlines.length > 0;
     const arrange =
       arrangePath.get(context.path ?? '') ?? (hasFrames ? arrangeNamespaces : arrangeCards);
     const root = manifest ? arrangeManifest(manifest, cards, context) : arrange(cards, context);
     return {
-      arrangements: [{ root, links: [] }],
+      root,
+      links: [],
       moments: [...(manifest?.refusals ?? []), ...momentsOf(cards)],
     };
   },

@@ -43,6 +43,6 @@ export const overlay: Form = {
     const request = latestRequest(context);
     const facts = request && readPacket(request, context);
     const root = facts ? arrangePacket(facts, context) : arrangeIdle(idleSides(context), context);
-    return { arrangements: [{ root, links: [] }], moments: facts ? momentsOf(facts) : [] };
+    return { root, links: [], moments: facts ? momentsOf(facts) : [] };
   },
 };

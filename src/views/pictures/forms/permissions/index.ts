@@ -52,7 +52,7 @@ export const permissions: Form = {
   draw(context) {
     const facts = readPermissions(context);
     return withShownMoments(
-      [{ root: arrange(facts, context), links: [] }],
+      { root: arrange(facts, context), links: [] },
       momentsOf(facts, context),
     );
   },

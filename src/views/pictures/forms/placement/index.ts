@@ -24,12 +24,12 @@ export const placement: Form = {
   async draw(context) {
     const facts = readFacts(context);
     if (context.path !== 'fit')
-      return withShownMoments([{ root: arrange(facts), links: [] }], momentsOf(facts));
+      return withShownMoments({ root: arrange(facts), links: [] }, momentsOf(facts));
     const fit = await readFit(facts);
-    return withShownMoments(
-      [{ root: arrangeFit(fit), links: [] }],
-      [...fitMoments(fit), ...momentsOf(fit)],
-    );
+    return withShownMoments({ root: arrangeFit(fit), links: [] }, [
+      ...fitMoments(fit),
+      ...momentsOf(fit),
+    ]);
   },
 };
 

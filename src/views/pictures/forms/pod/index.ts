@@ -28,7 +28,7 @@ export const pod: Form = {
       const item = outline
         ? outlineCard(outline, { minWidth: 240, minHeight: 140 })
         : text('caption', say('noPod'));
-      return { arrangements: [{ root: column([item]), links: [] }], moments: [] };
+      return { root: column([item]), links: [], moments: [] };
     }
     if (context.fields.has('termination')) return drawTermination(facts, context);
     const sources = pods.length > 1 ? [] : await readSources(facts, context);
@@ -39,15 +39,12 @@ export const pod: Form = {
           )
         : onNode(surrounded(facts, sources, context), pods, context);
     const logRequest = pods.flatMap((each) => logRequestsOf(each, context)).at(-1);
-    return withShownMoments(
-      [{ root, links: [] }],
-      [
-        ...pods.flatMap((each) => momentsOf(each, context)),
-        ...sources.flatMap(({ type, readAt }) =>
-          momentAt(`${type}-read`, readAt, say(`${type}Read`)),
-        ),
-        ...momentAt('log-read', logRequest?.at, say('logRead')),
-      ],
-    );
+    return withShownMoments({ root, links: [] }, [
+      ...pods.flatMap((each) => momentsOf(each, context)),
+      ...sources.flatMap(({ type, readAt }) =>
+        momentAt(`${type}-read`, readAt, say(`${type}Read`)),
+      ),
+      ...momentAt('log-read', logRequest?.at, say('logRead')),
+    ]);
   },
 };

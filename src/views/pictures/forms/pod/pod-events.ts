@@ -70,5 +70,5 @@ export function drawEvents({ objects, observer, fields }: FormContext): Drawing 
     style: 'dashed',
     axis: 'x',
   }));
-  return { arrangements: [{ root: row([pod, stored], { gap: 'links' }), links }], moments: [] };
+  return { root: row([pod, stored], { gap: 'links' }), links, moments: [] };
 }

@@ -100,7 +100,8 @@ export function drawTermination(facts: PodFacts, context: FormContext): Drawing 
     wraps: 'whole',
   });
   return {
-    arrangements: [{ root: column([pod, steps], { gap: 'wide' }), links: [] }],
+    root: column([pod, steps], { gap: 'wide' }),
+    links: [],
     moments: stages.flatMap(({ id, at, sentence }): Moment[] => momentAt(id, at, sentence)),
   };
 }

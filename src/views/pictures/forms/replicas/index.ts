@@ -29,6 +29,6 @@ export const replicas: Form = {
       rollout,
       tallies.some(({ holder }) => holder.object.kind === 'ReplicaSet'),
     );
-    return withShownMoments([arrangement], moments);
+    return withShownMoments(arrangement, moments);
   },
 };

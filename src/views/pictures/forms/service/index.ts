@@ -11,6 +11,6 @@ export const service: Form = {
   appliesTo: (context) => serviceOf(context) !== undefined,
   async draw(context) {
     const facts = await readFacts(context);
-    return withShownMoments([{ root: arrangeService(facts), links: [] }], momentsOf(facts));
+    return withShownMoments({ root: arrangeService(facts), links: [] }, momentsOf(facts));
   },
 };

@@ -32,7 +32,7 @@ export const trust: Form = {
     const { path, files = [], objects } = context;
     const documents = readDocuments(await readFiles(context), context);
     const drawing = (root: Group, moments: readonly Moment[] = []): Drawing =>
-      withShownMoments([{ root, links: [] }], [...fileMoments(documents), ...moments]);
+      withShownMoments({ root, links: [] }, [...fileMoments(documents), ...moments]);
     if (path === 'request') {
       const facts = readAuthentication(documents, context);
       return drawing(arrangeAuthentication(facts, context), authenticationMoments(facts, context));

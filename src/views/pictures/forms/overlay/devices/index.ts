@@ -81,7 +81,8 @@ export async function drawDevices(context: FormContext): Promise<Drawing> {
   const root = isEmpty ? column([text('caption', say('noPods'))]) : arrangeDevices(scene);
   const at = request ? exchangeOf(request).at : 0;
   return {
-    arrangements: [{ root, links: [] }],
+    root,
+    links: [],
     moments: firstOfEachField(scene.entries).map(({ field, sentence }) => ({
       id: field,
       at,
