@@ -32,7 +32,7 @@
       isSeekable: false,
     }));
     const root = column([{ type: 'lanes', runs: labelled }]);
-    return { title, arrangements: [{ root, links: [] }], moments: [] };
+    return { title, root, links: [], moments: [] };
   });
 
   function draw(svg: SVGSVGElement): void {
