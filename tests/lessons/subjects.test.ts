@@ -32,7 +32,7 @@ describe('a declared subject', () => {
       stepOf(`${goals}, subject: nodes, diagram: {show: probes, of: deploy/web}`) ?? {};
     expect(subject).toMatchObject({
       show: 'nodes',
-      diagram: { show: 'timeline', of: 'deploy/web' },
+      diagram: { show: 'over-time', of: 'deploy/web' },
     });
   });
 

@@ -283,7 +283,7 @@ steps:
     edition: 2
     setup: {apply: [wiki.yaml]}
     open: wiki.yaml
-    diagram: {show: timeline, of: deploy/wiki}
+    diagram: {show: over-time, of: deploy/wiki}
     goals:
       - id: wiki-ready
         cel: 'isReady(deploy["wiki"]) && containerOf(deploy["wiki"]).image == "tomcat:11" && commandOf(deploy["wiki"]) == []'

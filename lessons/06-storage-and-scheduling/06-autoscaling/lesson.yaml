@@ -99,7 +99,7 @@ steps:
       fields: [pods, spec.minReplicas, spec.maxReplicas, spec.metrics.resource.target.averageUtilization]
       numbers: []
       laterFields: [spec.template.spec.containers.resources.requests.cpu]
-      diagram: {show: timeline, of: hpa/shop}
+      diagram: {show: over-time, of: hpa/shop}
     setup:
       files: [{path: hpa.yaml, from: solutions/hpa.yaml}]
       apply: [shop.yaml]

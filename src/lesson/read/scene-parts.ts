@@ -52,7 +52,7 @@ export function readCueFocus(part: YamlPart): CueFocus[] {
 export function readDiagram(part: YamlPart): StepDiagram {
   const { show, of, chart } = part.fields(['show'], ['of', 'chart']);
   const name = show.oneOf(Object.keys({ ...diagramSubjects, ...presets }));
-  const kind = Object.hasOwn(presets, name) ? 'timeline' : (name as DiagramKind);
+  const kind = Object.hasOwn(presets, name) ? 'over-time' : (name as DiagramKind);
   if (kind !== 'statechart') chart?.report('only the diagram statechart has the key "chart"');
   else if (of === undefined) part.report('the diagram statechart needs the key "of"');
   if (of === undefined) return { show: kind };

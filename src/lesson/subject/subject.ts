@@ -49,7 +49,7 @@ export type DiagramKind =
   | 'machine'
   | 'statechart'
   | 'image-layers'
-  | 'timeline';
+  | 'over-time';
 
 /** The diagram that the pane `diagram` shows during a step. */
 export interface StepDiagram {

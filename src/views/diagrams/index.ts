@@ -5,8 +5,8 @@ import { apiRequest } from './draw-api-request.ts';
 import { requestPath } from './draw-request-path.ts';
 import { imageLayers } from './image-layers.ts';
 import { machine } from './machine.ts';
+import { overTime } from './over-time.ts';
 import { scheduling } from './scheduling.ts';
-import { timeline } from './timeline.ts';
 import { volume } from './volume.ts';
 
 export type DiagramFormName = Exclude<DiagramKind, 'statechart'>;
@@ -20,5 +20,5 @@ export const diagramForms: Readonly<Record<DiagramFormName, DiagramForm>> = {
   'request-path': requestPath,
   'api-request': apiRequest,
   scheduling,
-  timeline,
+  'over-time': overTime,
 };

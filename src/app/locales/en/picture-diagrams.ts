@@ -9,8 +9,8 @@ export const messages: Wording<DiagramWords> = {
   'title-volume': 'Volume',
   'title-machine': 'Inside a machine',
   'title-image-layers': 'Image layers',
-  'title-timeline': 'Timeline',
-  'empty-timeline': 'The timeline appears when its object exists.',
+  'title-over-time': 'Over time',
+  'empty-over-time': 'The lanes appear when their object exists.',
   'title-statechart': 'State diagram',
   'empty-request-path':
     'Send a request with curl, wget, nslookup or the browser to see its path here.',

@@ -2,7 +2,7 @@ import type { Wording } from '../../../lib/picture/phrase.ts';
 import type { TrackWords } from '../../../lib/picture/words/tracks.ts';
 
 export const messages: Wording<TrackWords> = {
-  title: 'Timeline',
+  title: 'Over time',
   nothingYet: 'Nothing has happened yet',
   commands: 'commands',
   before: 'before',

@@ -9,8 +9,8 @@ export const messages: Wording<DiagramWords> = {
   'title-volume': '卷',
   'title-machine': '机器内部',
   'title-image-layers': '镜像层',
-  'title-timeline': '时间线',
-  'empty-timeline': '对象存在后，这里会显示它的时间线。',
+  'title-over-time': '时间过程',
+  'empty-over-time': '对象存在后，这里会显示它的时间过程。',
   'title-statechart': '状态图',
   'empty-request-path': '用 curl、wget、nslookup 或浏览器发送一个请求，这里就会显示它的路径。',
   'empty-api-request':

@@ -2,7 +2,7 @@ import type { Wording } from '../../../lib/picture/phrase.ts';
 import type { TrackWords } from '../../../lib/picture/words/tracks.ts';
 
 export const messages: Wording<TrackWords> = {
-  title: '时间线',
+  title: '时间过程',
   nothingYet: '还没有发生任何事',
   commands: '命令',
   before: '之前',

@@ -9,8 +9,8 @@ export interface DiagramWords {
   'title-volume': [];
   'title-machine': [];
   'title-image-layers': [];
-  'title-timeline': [];
-  'empty-timeline': [];
+  'title-over-time': [];
+  'empty-over-time': [];
   'title-statechart': [];
   'empty-request-path': [];
   'empty-api-request': [];

@@ -3,7 +3,7 @@ import { lanes as keys } from '../../lesson/subject/forms/lanes.ts';
 import { lanes } from '../pictures/forms/lanes/index.ts';
 import { type DiagramForm, latestOf } from './builder.ts';
 
-export const timeline: DiagramForm = {
+export const overTime: DiagramForm = {
   appliesTo: () => false,
   draw(context) {
     const { subject, observer } = context;
