@@ -44,7 +44,8 @@ export class LuaModule implements NginxExtension {
     const [namespace = '', name = '', path = '', chosen] = routeVariables.map((each) =>
       variables.get(each),
     );
-    if (name !== '') reportRoute(context, { namespace, name, path, service: chosen });
+    // A host's fallback location names an Ingress too, but no Service.
+    if (chosen) reportRoute(context, { namespace, name, path, service: chosen });
     const isOn = (key: string) => variables.get(key) === 'true';
     if (isOn('ssl_redirect') && variables.get('pass_access_scheme') === 'http') {
       const host = variables.get('best_http_host')?.split(':')[0];

@@ -179,7 +179,7 @@ function authorizationOf(report: ApiReport, rbac: ClusterState): Authorization |
     ...report,
     isAllowed: stage === 'handler',
   };
-  return explainAuthorization(rbac, user, attributes, isAllowed);
+  return explainAuthorization(rbac, user, attributes, isAllowed, report.progress?.allowedBy);
 }
 
 const pluginOf = (name: string): string => name.replace(/ .*/, '');

@@ -12,26 +12,30 @@ const max = { grants: 3, rules: 2 };
 export const subjectIn = (binding: RoleBinding, user: User) =>
   subjectsOf(binding).find((each) => isSubject(each, user, binding.metadata.namespace ?? ''));
 
-/** @param isAllowed the API server's decision. */
+/**
+ * @param isAllowed the API server's decision.
+ * @param allowedBy the uid of the binding that it found.
+ */
 export function explainAuthorization(
   rbac: ClusterState,
   user: User,
   attempted: AccessAttributes,
   isAllowed: boolean,
+  allowedBy: string | undefined,
 ): Authorization {
   if (user.groups.includes('system:masters'))
     return { isAllowed, by: 'masters', grants: [], moreGrants: 0 };
-  const all = ['ClusterRoleBinding', 'RoleBinding']
-    .flatMap((kind) => [...rbac.of<RoleBinding>(kind).values()])
-    .flatMap((binding) => grantOf(rbac, binding, user, attempted) ?? []);
+  const bindings = ['ClusterRoleBinding', 'RoleBinding'].flatMap((kind) => [
+    ...rbac.of<RoleBinding>(kind).values(),
+  ]);
   if (isAllowed) {
-    const grant = all.find(
-      ({ otherNamespace, rules: [rule] }) => !otherNamespace && rule && missesOf(rule) === 0,
-    );
+    const binding = bindings.find(({ metadata }) => metadata.uid === allowedBy);
+    const grant = binding && grantOf(rbac, binding, user, attempted);
     if (grant === undefined) return { isAllowed, by: 'other', grants: [], moreGrants: 0 };
     const grants = [{ ...grant, rules: grant.rules.slice(0, 1), moreRules: 0 }];
     return { isAllowed, by: 'rbac', grants, moreGrants: 0 };
   }
+  const all = bindings.flatMap((binding) => grantOf(rbac, binding, user, attempted) ?? []);
   const grants = all
     .filter(({ binding }) => !/^(system|kubeadm):/.test(binding.name))
     .toSorted((a, b) => missesOf(a.rules[0]) - missesOf(b.rules[0]))

@@ -1,12 +1,11 @@
 /** Turns a traced request into the steps of its path and its result. */
 import { gatewayLabel } from '../../../addons/gateway/provisioner.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import type { Pod, Service } from '../../../api/types.gen.ts';
+import type { Ingress, Pod, Service } from '../../../api/types.gen.ts';
 import { isDnsAnswer } from '../../../host/net/dns.ts';
 import { isHttpRequest } from '../../../host/net/http.ts';
 import { fromTlsRequest } from '../../../k8s/client/tls-port.ts';
 import { isIngressController } from '../../../trace/ingress-controller.ts';
-import { matchLocation } from '../../../lesson/goals/ingress-match.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
 import { causeAt, causeOn } from '../../diagnosis/findings.ts';
@@ -98,7 +97,7 @@ export class PathDescription {
     const isProxy = pod && (isIngressController(pod) || pod.metadata.labels?.[gatewayLabel]);
     if (isProxy) {
       const proxy = { pod, call, cluster: cluster.forCluster(called) };
-      if (isIngressController(pod)) this.route(call, pod, proxy.cluster);
+      if (isIngressController(pod)) this.route(call, proxy.cluster);
       else this.routeAtGateway(call, pod, proxy.cluster);
       const status = statusOf(call) ?? 0;
       if (next === undefined && [404, 500, 503].includes(status))
@@ -199,26 +198,24 @@ export class PathDescription {
   }
 
   /** Adds an ingress controller's choice of a rule and an endpoint. */
-  private route(call: Exchange, controller: Pod, cluster: ClusterState): void {
+  private route(call: Exchange, cluster: ClusterState): void {
     const request = httpRequestOf(call.message);
     const machine = call.arrival?.hop.machine ?? '';
     const next = nextOf(call)?.call;
     const status = statusOf(call);
     if (request === undefined || (next ?? status) === undefined) return;
     const host = (request.headers?.['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
-    const path = (request.path ?? '/').replace(/\?.*/s, '');
-    const location = matchLocation(cluster, controller, { host, path });
-    const ingress = location?.owner?.ingress;
-    if (location === undefined || ingress === undefined) {
+    const { name = '', namespace, path, service: serviceName = '' } = call.route ?? {};
+    const ingress = cluster.find<Ingress>('Ingress', name, namespace);
+    if (ingress === undefined) {
       // A request that no rule matches concerns every Ingress.
       if (status === 404 && next === undefined)
         this.objects.push(...cluster.of('Ingress').values());
       return;
     }
-    const { name, namespace } = ingress.metadata;
-    const { serviceName, ingressPath } = location;
+
     const rules = ingress.spec.rules ?? [];
-    const rule = `${rules.some((each) => each.host === host) ? host : '*'}${ingressPath}`;
+    const rule = `${rules.some((each) => each.host === host) ? host : '*'}${path}`;
     this.objects.push(ingress);
     this.add(machine, { type: 'ingress', name, rule, service: serviceName });
     const service = cluster.find<Service>('Service', serviceName, namespace);
