@@ -71,7 +71,8 @@ describe('the scheduler in a large cluster', () => {
       const pod = podOf(i, random.pick(Object.values(specs)), random.pick(['web', 'web', 'other']));
       const decision = decide(pod, cache.snapshot);
       const expected = decide(pod, { ...cache.snapshot, memos: new NodeMemos() });
-      expect(decisionTable(decision)).toEqual(decisionTable(expected));
+      const tableOf = (each) => decisionTable(each, podInfo(pod), cache.snapshot, view);
+      expect(tableOf(decision)).toEqual(tableOf(expected));
       if (decision.node !== undefined) cache.addPod(pod, decision.node.name);
       cache.removePod(`x/web-${i - 15}`);
       if (i % 5 === 0) cache.putNode(nodeOf(random.below(24), random.below(3)));

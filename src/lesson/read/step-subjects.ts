@@ -41,6 +41,8 @@ export function withSubjects(
     const subject: StepSubject = {
       ...(chosen ?? defaultSubject(lesson, step, extras, solution[step.id])),
       ...extras,
+      // A diagram that has become the subject needs no tab.
+      ...(preset && chosen === preset && { diagram: undefined }),
     };
     previous = subject;
     const before = isPicture(subject) ? subject.before : undefined;
