@@ -6,6 +6,7 @@ import { playPictures } from '../src/cli/lesson/subjects/play-pictures.ts';
 import { layOutPicture } from '../src/lib/picture/layout.ts';
 import type { Picture } from '../src/lib/picture/picture.ts';
 import { pictureRooms } from '../src/lib/picture/rooms.ts';
+import type { Size } from '../src/lib/picture/text-size.ts';
 
 const file = 'src/app/learning/catalogue/course-pictures.gen.json';
 
@@ -30,7 +31,7 @@ const steps: Readonly<Record<string, Choice>> = {
   'in-the-cloud': ['more-pods-more-nodes', 'pending-pod'],
 };
 
-async function take([lesson, step, room = 'shared']: Choice): Promise<Picture> {
+async function take([lesson, step, room = 'shared']: Choice): Promise<Picture & { room: Size }> {
   const [played] = await playPictures(loadLesson('lessons', lesson), step);
   if (played === undefined) throw new Error(`${lesson} has no step ${step} with a picture`);
   const { after } = played;
@@ -40,6 +41,7 @@ async function take([lesson, step, room = 'shared']: Choice): Promise<Picture> {
     ...after,
     ...arrangement,
     moments: [],
+    room: pictureRooms[room],
   };
 }
 

@@ -36,7 +36,7 @@ test("a step's lanes follow the timeline, and a selection's diagram scrolls on a
     .getByRole('button')
     .last()
     .evaluateAll(([close]) => close?.click());
-  await page.setViewportSize({ width: 390, height: 560 });
+  await page.setViewportSize({ width: 390, height: 640 });
   await expect(machine.locator('.picture-room')).toHaveClass(/scrolls/);
   await machine.getByRole('button', { name: 'Show as text' }).click();
   await machine.getByRole('button', { name: 'More' }).click();

@@ -141,6 +141,12 @@
     margin-right: 0.2em;
     color: var(--quiet);
   }
+  /* A second row of controls would take a phone's room for the picture. */
+  @media (width < 480px) {
+    .options span {
+      display: none;
+    }
+  }
   .body {
     display: flex;
     flex: 1;
