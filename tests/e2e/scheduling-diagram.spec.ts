@@ -29,7 +29,7 @@ test("the scheduler's verdicts follow its decisions while the diagram is open", 
   const room = diagram.locator('.picture-room');
   await expectShownWhole(room);
   // A click beside the objects keeps the selection.
-  await room.click({ position: { x: 2, y: 2 } });
+  await room.click({ position: { x: 20, y: 2 } });
   await expect(nodes).toHaveCount(3);
   await page.getByRole('tab', { name: 'Nodes', exact: true }).click();
   await expect(diagram).toBeHidden();
