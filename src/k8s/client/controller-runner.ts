@@ -18,6 +18,7 @@ import type { Informer, InformerFactory } from './informer.ts';
 import type { KindName } from './resources.ts';
 import type { IndexFunction } from './store.ts';
 import { CacheView } from './view.ts';
+import type { RetryReport } from './retry-report.ts';
 import { WorkQueue } from './work-queue.ts';
 import { performWrites, resourceOfWrite, type WriteListener } from './writes.ts';
 import { releaseOf } from './release.ts';
@@ -123,12 +124,25 @@ export class ControllerRunner {
 
   private finished(key: string, result: ReconcileResult, failure: WriteFailure | undefined): void {
     if (failure === undefined) {
+      if (this.queue.retries(key) > 0) this.reportRetry(key, 'succeeded', '');
       this.queue.forget(key);
       if (result.requeueAfterMs !== undefined) this.queue.addAfter(key, result.requeueAfterMs);
     } else if (!failure.causes.includes('NamespaceTerminating')) {
       this.queue.addRateLimited(key);
+      this.reportRetry(key, 'failed', failure.message);
     }
     this.queue.done(key, failure?.message ?? summarize(result.writes));
+  }
+
+  private reportRetry(key: string, step: RetryReport['step'], detail: string): void {
+    this.client.process.site.report({
+      type: 'retry',
+      component: this.controller.name,
+      key,
+      step,
+      detail,
+      dueAt: this.queue.dueAt(key),
+    } satisfies RetryReport);
   }
 
   private writeListener(key: string): WriteListener {

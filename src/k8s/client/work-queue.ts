@@ -109,6 +109,11 @@ export class WorkQueue implements HoldableQueue {
     this.addAfter(key, Math.max(own, this.bucket.reserve(this.site.now)));
   }
 
+  /** Returns when a timer will add the key. */
+  dueAt(key: string): number | undefined {
+    return this.due.get(key)?.at;
+  }
+
   /** Resets the key's backoff. */
   forget(key: string): void {
     this.failures.delete(key);

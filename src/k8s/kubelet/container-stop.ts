@@ -4,6 +4,7 @@
  */
 import type { Pod } from '../../api/types.gen.ts';
 import { type Container, type RuntimeResult, rpcText } from '../../host/runtime/index.ts';
+import { periodMs } from '../../host/runtime/resources/cpu-meter.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { timing } from './config.ts';
@@ -37,6 +38,8 @@ export type ContainerStopReport = {
   readonly cause: StopCause | undefined;
   readonly runsHook: boolean;
   readonly signal: string;
+  /** The time of the scheduling periods in which the container has reached its CPU limit. */
+  readonly limitedMs: number;
 };
 
 type Stop = Coroutine<RuntimeResult<undefined>>;
@@ -74,6 +77,7 @@ export function* stopContainer(
       cause: request.cause,
       runsHook: spec?.lifecycle?.preStop !== undefined && graceMs > 0,
       signal: run.image.stopSignal,
+      limitedMs: run.cpu.statistics.throttledPeriods * periodMs,
     } satisfies ContainerStopReport);
   report('begun');
   yield* waitForFirst((proceed) => {

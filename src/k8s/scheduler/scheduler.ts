@@ -331,6 +331,7 @@ export class Scheduler {
     const rejectedBy = [...new Set(rejected.map(({ plugin }) => plugin))];
     const detail = nominated ? `nominatedNodeName: ${nominated}` : message;
     queued.chart.send({ type: 'attemptFailed', rejectedBy, detail });
+    this.queue.reportRetry(queued, 'failed', message);
     if (nominated !== undefined) this.cache.nominations.set(pod, nominated ?? '');
     this.recorders.get(schedulerNameOf(pod))?.record(pod, schedulerEvents.failed(message));
     this.patchCondition(pod, message, nominated);

@@ -11,6 +11,7 @@ import {
   type QueueContents,
   type Site,
 } from '../../kernel/index.ts';
+import type { RetryReport } from '../client/retry-report.ts';
 import { podInfo, type PodInfo } from './node-info.ts';
 import type { ClusterChange } from './plugin.ts';
 import {
@@ -116,8 +117,21 @@ export class SchedulingQueue {
 
   /** Requeues the unschedulable Pods that a cluster change may help. */
   onClusterChange(change: ClusterChange): void {
-    for (const { chart } of this.unschedulable)
-      chart.send({ type: 'clusterChanged', change, detail: change });
+    for (const pod of this.unschedulable)
+      if (pod.chart.send({ type: 'clusterChanged', change, detail: change }))
+        this.reportRetry(pod, 'woken', change);
+  }
+
+  reportRetry({ info, chart }: QueuedPodInfo, step: RetryReport['step'], detail: string): void {
+    const [dueAt] = chart.due.values();
+    this.site.report({
+      type: 'retry',
+      component: 'kube-scheduler',
+      key: info.key,
+      step,
+      detail,
+      dueAt,
+    } satisfies RetryReport);
   }
 
   stop(): void {

@@ -46,7 +46,7 @@ export type StepResult = StepSnapshot & CheckpointDetails;
 /** The record types that lessons do not use, which make up most of a trace. */
 const ignoredTypes: ReadonlySet<string> = new Set([
   ...['flight', 'hop', 'state', 'request', 'response', 'decision', 'probe', 'kube-proxy'],
-  ...['terminal', 'output', 'pull', 'saved', 'transition', 'listening'],
+  ...['terminal', 'output', 'pull', 'saved', 'transition', 'listening', 'retry'],
 ]);
 
 /** Whether an entry is recorded. Of a packet's hops, only the two sockets matter. */

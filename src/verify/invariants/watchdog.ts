@@ -23,6 +23,7 @@ const noisyTypes: ReadonlySet<string> = new Set([
   'response',
   'call',
   'probe',
+  'retry',
   'transition',
 ]);
 /** Further violations are not recorded. */
