@@ -166,7 +166,7 @@ test('a liveness probe restarts a container after its period times its threshold
   expect(await lanesOf(['Pod/live'], since, fields)).toMatchInlineSnapshot(`
     "commands: exec: rm …/index.html
     Pod live: ready | SIGQUIT: exits at once | ready | restart
-    GET :80 livenessProbe: HTTP 404
+    GET :80/index.html livenessProbe: HTTP 404
     6 s periodSeconds 2 × failureThreshold 3
     livenessProbe → live"
   `);
@@ -296,5 +296,38 @@ test('the leaders of etcd and of the scheduler are replaced after their machines
     kube-scheduler control-plane-3: not the leader | leader: renews the Lease
     15 s not renewed (leaseDurationSeconds: 15)
     1 s until a majority elects a new leader"
+  `);
+});
+
+test("a controller's retries have a back-off that doubles", async () => {
+  const since = run(
+    'kubectl create quota none --hard=pods=0',
+    'sleep 2',
+    'kubectl create deployment refused --image=nginx:1.30',
+    'sleep 30',
+  );
+  expect(await lanesOf(['Deployment/refused'], since, ['retries', 'back-off']))
+    .toMatchInlineSnapshot(`
+    "attempts replicaset-controller: back-off | exceeded quota
+    3 s back-off
+    5 s back-off
+    10 s back-off
+    10 s so far, of a back-off of 20 s"
+  `);
+  run('kubectl delete deployment refused', 'kubectl delete quota none');
+});
+
+test('a Pod that is woken just after a failed attempt waits for its back-off', async () => {
+  run(
+    `kubectl run picky --image=nginx:1.30 --overrides='{"spec":{"nodeSelector":{"a":"b"}}}'`,
+    'sleep 5',
+  );
+  const since = run(
+    'kubectl label node control-plane a=b; kubectl label node worker-1 a=b',
+    'sleep 5',
+  );
+  expect(await lanesOf(['Pod/picky'], since, ['retries', 'back-off'])).toMatchInlineSnapshot(`
+    "attempts kube-scheduler: Unschedulable: waits for a change | node updated | back-off | node updated, just after a failure | Unschedulable: waits for a change | 0/3 nodes are available
+    2 s back-off, doubled after each failure"
   `);
 });

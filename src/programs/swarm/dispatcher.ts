@@ -8,6 +8,7 @@ import { orchestrate } from './orchestrator.ts';
 import {
   type AgentMessage,
   heartbeatMs,
+  missedHeartbeats,
   type JoinRequest,
   type JoinResponse,
   type LogQuery,
@@ -30,7 +31,7 @@ import {
 } from './store.ts';
 
 /** A node is down after three missed heartbeats. After the manager's start, it has twice as long. */
-const graceMs = 3 * heartbeatMs;
+const graceMs = missedHeartbeats * heartbeatMs;
 /** Changes within this time are handled together. */
 const batchMs = 100;
 

@@ -2,6 +2,7 @@
  * Creates, replaces and removes tasks until they match their services. Follows moby/swarmkit's
  * manager/orchestrator, with its restart supervisor, updater and task reaper.
  */
+import { restartDelayMs } from './protocol.ts';
 import { acceptsTasks, meetsConstraints, schedule } from './scheduler.ts';
 import {
   hasEnded,
@@ -15,7 +16,6 @@ import {
   type UpdateStatus,
 } from './store.ts';
 
-const restartDelayMs = 5_000;
 /** The longest time that a new task waits for the one that it replaces to stop. */
 const stopTimeoutMs = 60_000;
 /** A new task that ends within this time counts as a failure of its update. */

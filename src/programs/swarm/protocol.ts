@@ -4,6 +4,9 @@ import type { PublishedPort, Task, TaskState } from './store.ts';
 
 export const managerPort = 2377;
 export const heartbeatMs = 5_000;
+export const missedHeartbeats = 3;
+/** How long the manager waits before it starts a lost task's replacement. */
+export const restartDelayMs = 5_000;
 
 export type Assignment = Readonly<
   Pick<Task, 'id' | 'serviceId' | 'name' | 'template' | 'desiredState' | 'state'>

@@ -18,6 +18,8 @@ export interface RunRequest extends Choice {
   readonly to: Ms;
   /** Starts at the user's last action in the period, if there is one. */
   readonly startsAtLastAction?: boolean | undefined;
+  /** With `startsAtLastAction`: one of `commands` counts as an action too. */
+  readonly countsAllCommands?: boolean | undefined;
   /** Ends soon after the last change, and not at `to`. */
   readonly endsAtRest?: boolean | undefined;
   /** Defaults to the first action, or else the first change. */
@@ -127,8 +129,9 @@ export function buildRun(tracks: Tracks, request: RunRequest): BuiltRun {
   const others = commands.filter(
     (command) => command.at <= now && !own.some(({ at }) => Math.abs(at - command.at) < reactionMs),
   );
-  const last = request.startsAtLastAction && lastActionStart(own.filter(({ at }) => at >= from));
   const actions = [...own, ...others].sort((a, b) => a.at - b.at);
+  const starts = (request.countsAllCommands ? actions : own).filter(({ at }) => at >= from);
+  const last = request.startsAtLastAction && lastActionStart(starts);
   return buildSince(last || from, source, actions, request);
 }
 
@@ -160,7 +163,12 @@ function buildSince(
   const last = Math.max(changes.at(-1) ?? now, ...gaps.map(({ to }) => to));
   const to = request.endsAtRest ? Math.min(now, last + tailMs) : now;
   // A gap that began earlier needs the Pods and the failures of that time too.
-  const complete = first < since ? sketchAll(source, actions, from) : sketches;
+  // The first of several failures has their label, so it must be one that is drawn.
+  const cutsFailures = whole.some(
+    ({ id, signs }) =>
+      id === 'visitors' && signs.some(({ at, shape }) => shape === 'failure' && at < from),
+  );
+  const complete = first < since || cutsFailures ? sketchAll(source, actions, from) : sketches;
   const drawn = joinLanes(complete.flatMap(({ lanes = [] }) => lanes))
     .map((lane) => cutLane(lane, from, to))
     .filter(isDrawn);
@@ -193,7 +201,9 @@ function withMinorLanes(lanes: readonly Lane[], marked: readonly string[], since
   const objectOf = (id: string): string => id.split('/').slice(0, 3).join('/');
   const objects = lanes.filter(({ id }) => /^(Pod|Job)\//.test(id) && objectOf(id) === id);
   const groupOf = ({ caption }: Lane): string => JSON.stringify(caption);
-  const major = new Set(marked.map(objectOf));
+  // A probe's failures are always drawn, and would seem to be those of the Pod above.
+  const failing = lanes.filter(({ signs }) => signs.some(({ shape }) => shape === 'failure'));
+  const major = new Set([...marked, ...failing.map(({ id }) => id)].map(objectOf));
   for (const group of new Set(objects.map(groupOf))) {
     const members = objects.filter((lane) => groupOf(lane) === group);
     if (members.some(({ id }) => major.has(id))) continue;

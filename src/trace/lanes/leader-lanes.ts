@@ -63,7 +63,7 @@ export function leaseSketch(lease: Scope['leases'][number], { tracks, now }: Sou
   return { lanes, gaps };
 }
 
-export function etcdSketch({ tracks, machines, now }: Source): Sketch {
+export function etcdSketch({ tracks, machines, now, fields }: Source): Sketch {
   const members = [...tracks.machines]
     .filter(([name]) => machines.length === 0 || machines.includes(name))
     .map(([name, records]) => ({
@@ -105,5 +105,23 @@ export function etcdSketch({ tracks, machines, now }: Source): Sketch {
     if (!lost?.outage || lost.at < (before?.at ?? 0)) return [];
     return [{ kind: 'election', lane: member.id, from: lost.at, to: at, label: say('election') }];
   });
-  return { lanes, gaps };
+  return { lanes: fields.has('quorum') ? [...lanes, quorumLane(lanes, now)] : lanes, gaps };
+}
+
+/** Counts the leader and its followers in the members' lanes. */
+function quorumLane(members: readonly Lane[], now: Ms): Lane {
+  const times = members.flatMap(({ bars }) => bars.map(({ from }) => from));
+  const bars = barsOf(times, now, (at) => {
+    const tones = members.flatMap(
+      ({ bars: own }) => own.findLast(({ from }) => from <= at)?.tone ?? [],
+    );
+    const count = tones.filter((tone) => tone === 'ready' || tone === 'quiet').length;
+    if (tones.includes('ready') && 2 * count > tones.length)
+      return { tone: 'ready', label: say('hasQuorum', count, tones.length) };
+    const running = tones.filter((tone) => tone !== 'failed').length;
+    return 2 * running > tones.length
+      ? { tone: 'warning', label: say('noLeader') }
+      : { tone: 'failed', label: say('noQuorum', running, tones.length) };
+  });
+  return { id: 'etcd', name: say('quorum'), bars, signs: [] };
 }

@@ -21,6 +21,9 @@ import {
 
 const silentWords = { off: 'offButReady', cut: 'cutButReady', stopped: 'stoppedButReady' } as const;
 
+/** A provider deletes a Node within this time after it has stopped its machine. */
+const removalMs = 3_000;
+
 function heartbeatsOf({ object: node }: NodeTrack, { all, now }: Source): Ms[] {
   const lease = all.findLast(
     ({ object: { kind, metadata } }) =>
@@ -37,12 +40,14 @@ export function nodeSketch(node: NodeTrack, lives: readonly PodLife[], source: S
   const lane = laneIdOf(node);
   const versions = node.versions.filter(({ at }) => at <= now);
   const outages = hidesCauses ? [] : outagesOf(tracks, name, 'kubelet');
+  const isBeingRemoved = (at: Ms): boolean => (node.end?.at ?? Infinity) - at < removalMs;
   const stateAt = (at: Ms): State | undefined => {
     const facts = lastAt(versions, at)?.facts;
     const outage = lastAt(outages, at)?.outage;
     if (facts === undefined) return undefined;
     if (facts.ready !== 'True') return { tone: 'failed', label: 'NotReady', badge: 'not-ready' };
-    if (outage) return { tone: 'warning', label: say(silentWords[outage]), badge: 'silent' };
+    if (outage && !isBeingRemoved(at))
+      return { tone: 'warning', label: say(silentWords[outage]), badge: 'silent' };
     if (facts.isCordoned) return { tone: 'waiting', label: say('cordoned') };
     return { tone: 'ready', label: 'Ready' };
   };

@@ -42,8 +42,23 @@ function stoppingState({ stop, signalledAt = Infinity }: ContainerRun, at: Ms): 
 
 const backOff: State = { tone: 'failed', label: 'CrashLoopBackOff' };
 
+/** Returns the port on which the Pod listens, if its readiness probe tries another one. */
+function unprobedPort({ track, listening }: PodLife, at: Ms): number | undefined {
+  const ports = lastAt(listening, at)?.ports ?? [];
+  const isMissed = track.object.spec.containers.some(({ readinessProbe: probe }) => {
+    const port = (probe?.httpGet ?? probe?.tcpSocket)?.port;
+    return typeof port === 'number' && !ports.includes(port);
+  });
+  return isMissed ? ports[0] : undefined;
+}
+
 /** @param refusedAt when a request first found its port closed. */
-function stateAt(life: PodLife, at: Ms, refusedAt: Ms | undefined): State | undefined {
+function stateAt(
+  life: PodLife,
+  at: Ms,
+  refusedAt: Ms | undefined,
+  hidesCauses: boolean,
+): State | undefined {
   const { track, runs, pulls, deletion, readiness } = life;
   const facts = lastAt(track.versions, at)?.facts;
   if (facts === undefined) return undefined;
@@ -73,9 +88,12 @@ function stateAt(life: PodLife, at: Ms, refusedAt: Ms | undefined): State | unde
   if (track.object.spec.restartPolicy !== 'Always') return { tone: 'ready', label: say('running') };
   if (!facts.isReady) {
     const wasReady = readiness.some((each) => each.at <= at);
-    return { tone: 'waiting', label: say('notReady'), badge: wasReady ? 'unready' : undefined };
+    const port = hidesCauses ? undefined : unprobedPort(life, at);
+    const label = port === undefined ? say('notReady') : say('listensOn', port);
+    return { tone: 'waiting', label, badge: wasReady ? 'unready' : undefined };
   }
   const isDeaf =
+    !hidesCauses &&
     refusedAt !== undefined &&
     (listensAfter(life, at) !== undefined || !life.listening.some((each) => each.isListening));
   return isDeaf
@@ -154,7 +172,7 @@ export function podLane(
   // The containers of a Pod that was deleted by force outlive it.
   const end = Math.max(endOf(track, now), ...runs.map(({ exit }) => exit?.at ?? 0));
   const bars = barsOf(times, end, (at) => {
-    const state = stateAt(life, at, source.hidesCauses ? undefined : refusedAt);
+    const state = stateAt(life, at, refusedAt, source.hidesCauses);
     const outage = at >= boundAt ? lastAt(outages, at)?.outage : undefined;
     if (!state || !outage || state.badge === 'finished') return state;
     if (deletion && deletion.at <= at) return { tone: 'quiet', label: 'Terminating' };
@@ -204,5 +222,20 @@ export function containerLanes(life: PodLife, { now }: Source): Lane[] {
       }),
       signs: runs.flatMap(signsOfRun),
     };
+  });
+}
+
+/** The kubelet reports how much a container was throttled when it stops it, so a running one has no bar. */
+export function cpuLimitLanes(life: PodLife, { hidesCauses }: Source): Lane[] {
+  return life.track.object.spec.containers.flatMap((spec): Lane[] => {
+    const limit = spec.resources?.limits?.['cpu'];
+    if (limit === undefined || hidesCauses) return [];
+    const bars = life.runs.flatMap(({ spec: own, startedAt: from, stop }): Bar[] => {
+      if (own !== spec || !stop?.record.limitedMs) return [];
+      const percent = Math.min(100, Math.round((100 * stop.record.limitedMs) / (stop.at - from)));
+      return [{ from, to: stop.at, tone: 'warning', label: say('throttled', percent) }];
+    });
+    const id = `${containerLaneId(life, spec.name)}/cpu`;
+    return [{ id, caption: say('cpuLimit'), name: `${limit}`, bars, signs: [] }];
   });
 }

@@ -28,7 +28,11 @@ export interface PodLife {
   readonly deletion: Pick<Version, 'at' | 'because' | 'command'> | undefined;
   /** Each time that it became ready, or stopped being so. */
   readonly readiness: readonly { readonly at: Ms; readonly isReady: boolean }[];
-  readonly listening: readonly { readonly at: Ms; readonly isListening: boolean }[];
+  readonly listening: readonly {
+    readonly at: Ms;
+    readonly isListening: boolean;
+    readonly ports: readonly number[];
+  }[];
   readonly pulls: readonly { readonly from: Ms; readonly to: Ms }[];
 }
 
@@ -46,7 +50,11 @@ export function lifeOf(track: PodTrack, tracks: Tracks, now: Ms): PodLife {
       .map(({ at, facts }) => ({ at, isReady: facts.isReady })),
     listening: records.flatMap(({ at, record }) =>
       record.type === 'listening'
-        ? { at, isListening: record.ports.length > 0 || record.hasFallback === true }
+        ? {
+            at,
+            ports: record.ports,
+            isListening: record.ports.length > 0 || record.hasFallback === true,
+          }
         : [],
     ),
     pulls: pullsOf(track, tracks),

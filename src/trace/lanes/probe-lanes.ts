@@ -19,9 +19,13 @@ interface Attempts {
   readonly all: readonly Timed<ProbeRecord>[];
 }
 
-/** One long caption would make the layout drop them all, so a path is left out. */
+const maxPathLength = 11;
+
+const pathOf = ({ path = '/' }: { readonly path?: string | undefined }): string =>
+  path.length > maxPathLength ? `${path.slice(0, maxPathLength - 1)}…` : path;
+
 function checkOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
-  if (httpGet !== undefined) return `GET :${httpGet.port}`;
+  if (httpGet !== undefined) return `GET :${httpGet.port}${pathOf(httpGet)}`;
   if (tcpSocket !== undefined) return `TCP :${tcpSocket.port}`;
   return grpc === undefined ? (exec?.command?.[0] ?? 'exec') : `gRPC :${grpc.port}`;
 }
@@ -78,8 +82,12 @@ function sketchOfRun(attempts: Attempts, run: ContainerRun, life: PodLife): Sket
     // A container that is being stopped fails its probes too.
     if (type === 'readiness' && (run.stop?.at ?? Infinity) < at) return;
     const success = all[index - failureThreshold];
+    const { timeoutSeconds = 1 } = probe;
+    // The next attempt waits for the end of the last one.
+    const isSlowed = timeoutSeconds > periodSeconds && problemOf(failure.output) === 'timeout';
+    const pace = isSlowed ? `timeoutSeconds ${timeoutSeconds}` : `periodSeconds ${periodSeconds}`;
     const label = success
-      ? `periodSeconds ${periodSeconds} × failureThreshold ${failureThreshold}`
+      ? `${pace} × failureThreshold ${failureThreshold}`
       : say('failedInARow', type, failureThreshold);
     const start = success?.at ?? from;
     gaps.push({ kind: 'probe-failures', lane, from: start, to: at, label, isHarmful: true });
@@ -88,13 +96,18 @@ function sketchOfRun(attempts: Attempts, run: ContainerRun, life: PodLife): Sket
   return { gaps, arrows };
 }
 
-/** @param hasLanes whether each probe gets a lane. Otherwise its gaps are drawn beside the Pod. */
-export function probeSketches(life: PodLife, { now }: Source, hasLanes: boolean): Sketch[] {
+/** @param isDetailed whether its probes may get lanes. The gaps of a probe without one are drawn beside the Pod. */
+export function probeSketches(
+  life: PodLife,
+  { now, fields }: Source,
+  isDetailed: boolean,
+): Sketch[] {
   const { track, runs } = life;
   return allContainersOf(track.object.spec).flatMap((container) =>
     types.flatMap((type) => {
       const probe = container[`${type}Probe`];
       if (probe === undefined) return [];
+      const hasLanes = isDetailed && (fields.has('probes') || fields.has(type));
       const attempts: Attempts = {
         type,
         probe,

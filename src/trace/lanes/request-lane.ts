@@ -7,12 +7,21 @@ import { arrow, type FoundGap, laneIdOf, type Sketch, type Source } from './sket
 const lane = 'visitors';
 /** Failures are counted together while they follow each other within this time. */
 const burstPauseMs = 2_000;
+/** Only a random share of the requests goes to a lost node, so their failures have longer pauses. */
+const lostNodePauseMs = 10_000;
 
 function burstsOf(failures: readonly Failure[]): Failure[][] {
   const bursts: Failure[][] = [];
   for (const failure of failures.toSorted((a, b) => a.at - b.at)) {
     const burst = bursts.at(-1);
-    if (burst && failure.at - (burst.at(-1)?.at ?? 0) <= burstPauseMs) burst.push(failure);
+    const last = burst?.at(-1);
+    const continues =
+      last !== undefined &&
+      (failure.at - last.at <= burstPauseMs ||
+        (last.cause === 'nodeDown' &&
+          failure.cause === 'nodeDown' &&
+          failure.at - last.at <= lostNodePauseMs));
+    if (continues) burst?.push(failure);
     else bursts.push([failure]);
   }
   return bursts;

@@ -3,6 +3,7 @@ import { allContainersOf } from '../../api/kinds/pod/queries.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { Lane, Sign } from '../../lib/picture/lanes.ts';
 import type { Phrase } from '../../lib/picture/phrase.ts';
+import type { Tone } from '../../lib/picture/picture.ts';
 import { say } from '../../lib/picture/words/tracks.ts';
 import { type Action, joinActions } from './actions.ts';
 import { type Failure, failuresOf } from './failures.ts';
@@ -10,12 +11,13 @@ import { cronJobSketch, jobSketch } from './job-lanes.ts';
 import { etcdSketch, leaseSketch } from './leader-lanes.ts';
 import { nodeSketch } from './node-lanes.ts';
 import { podGaps } from './pod-gaps.ts';
-import { containerLanes, podLane } from './pod-lanes.ts';
+import { containerLanes, cpuLimitLanes, podLane } from './pod-lanes.ts';
 import { lifeOf, type PodLife } from './pod-life.ts';
 import { orderSketches } from './pod-order.ts';
 import { probeSketches } from './probe-lanes.ts';
 import { requestSketch } from './request-lane.ts';
-import type { PodTrack } from './scope.ts';
+import { retrySketch } from './retry-lanes.ts';
+import { ownedBy, type PodTrack } from './scope.ts';
 import { serviceSketch } from './service-lanes.ts';
 import { endOf, type Sketch, type Source } from './sketch.ts';
 import { autoscalerSketch, budgetLane, workloadSketch } from './workload-lanes.ts';
@@ -57,6 +59,10 @@ function podSketches(
     Number(track.probes.some(({ at, record }) => at >= from && record.failure)) +
     Number(!track.end);
   const detailed = lives.toSorted((a, b) => troubleOf(b) - troubleOf(a)).slice(0, maxDetailedPods);
+  const wasRestarted = ({ runs }: PodLife): boolean =>
+    runs.some(({ stop }) => stop && stop.at >= from && stop.record.cause === 'liveness');
+  const restarted = lives.find(wasRestarted);
+  if (restarted && !detailed.some(wasRestarted)) detailed.splice(-1, 1, restarted);
   return lives.flatMap((life) => {
     const refusedAt = failures.find(
       (each) => each.life === life && each.cause === 'portClosed',
@@ -69,9 +75,10 @@ function podSketches(
       caption: captionOf(life, lives, source),
     };
     const containers = hasParts ? containerLanes(life, source) : [];
+    const limits = isDetailed && fields.has('cpu-limit') ? cpuLimitLanes(life, source) : [];
     return [
-      { lanes: [lane, ...containers], gaps: podGaps(life, source, refusedAt, hasParts) },
-      ...probeSketches(life, source, isDetailed && fields.has('probes')),
+      { lanes: [lane, ...containers, ...limits], gaps: podGaps(life, source, refusedAt, hasParts) },
+      ...probeSketches(life, source, isDetailed),
     ];
   });
 }
@@ -96,14 +103,18 @@ export function sketchAll(source: Source, actions: readonly Action[], from: Ms):
     .sort((a, b) => ordinalOf(a) - ordinalOf(b) || a.createdAt - b.createdAt)
     .map((pod) => lifeOf(pod, tracks, now));
   const failures = failuresOf(lives, source);
-  const hasTrouble = ({ lanes = [] }: Sketch): boolean =>
+  const hasBar = ({ lanes = [] }: Sketch, tones: readonly Tone[]): boolean =>
     lanes.some(({ bars }) =>
-      bars.some(({ to, tone }) => to > from && tone !== 'ready' && to > (bars[0]?.to ?? 0)),
+      bars.some(({ to, tone }) => to > from && tones.includes(tone) && to > (bars[0]?.to ?? 0)),
     );
   const nodes = source.nodes.flatMap((node) => {
     const sketch = nodeSketch(node, lives, source);
-    const isShown = named.includes(node) ? !fields.has('etcd') : hasTrouble(sketch);
-    return isShown ? sketch : [];
+    if (named.includes(node)) return fields.has('etcd') ? [] : sketch;
+    if (hasBar(sketch, ['failed', 'warning'])) return sketch;
+    const showsCordon =
+      hasBar(sketch, ['waiting']) && (fields.has('node') || fields.has('commands'));
+    const lanes = sketch.lanes?.map((lane) => ({ ...lane, isMinor: true })) ?? [];
+    return showsCordon ? { ...sketch, lanes } : [];
   });
   const more = present.length - lives.length;
   const rest: Lane = { id: 'more', name: say('morePods', more), bars: [], signs: [] };
@@ -114,6 +125,9 @@ export function sketchAll(source: Source, actions: readonly Action[], from: Ms):
     ...nodes,
     ...source.autoscalers.map((autoscaler) => autoscalerSketch(autoscaler, source)),
     ...source.workloads.map((workload) => workloadSketch(workload, source)),
+    ...(fields.has('retries') ? [...named, ...ownedBy(source.workloads, source.all)] : []).map(
+      (track) => retrySketch(track, source),
+    ),
     { lanes: source.budgets.map(budgetLane) },
     ...source.cronJobs.map((cronJob) => cronJobSketch(cronJob, source)),
     ...source.jobs.map((job) => jobSketch(job, lives, source)),

@@ -2,6 +2,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { ListeningReport } from '../../host/net/namespace.ts';
 import type { Reason } from '../../k8s/client/reason.ts';
+import type { RetryReport } from '../../k8s/client/retry-report.ts';
 import type { ProxyRulesReport } from '../../k8s/kube-proxy/proxier.ts';
 import type { ContainerStopReport } from '../../k8s/kubelet/container-stop.ts';
 import type { ProbeFailure } from '../../k8s/kubelet/prober.ts';
@@ -78,6 +79,8 @@ const kept = {
   requests: 1_000,
   removedObjects: 200,
   ports: 200,
+  retries: 30,
+  retriedObjects: 200,
 };
 /** Requests to one target that end in the same way within this time are kept as one. */
 const requestSpacingMs = { served: 500, failed: 100 };
@@ -110,6 +113,8 @@ export class Tracks {
   readonly machines = new Map<string, Timed<MachineRecord>[]>();
   /** By the name of a Service's port, for all nodes. */
   readonly rules = new Map<string, Timed<ProxyRulesReport>[]>();
+  /** By `retryKeyOf`. */
+  readonly retries = new Map<string, Timed<RetryReport>[]>();
   readonly pulls: Timed<PullRecord>[] = [];
   readonly served: RequestSample[] = [];
   readonly failed: RequestSample[] = [];
@@ -140,6 +145,8 @@ export class Tracks {
         return append(this.pulls, entry as unknown as Timed<PullRecord>, kept.pulls);
       case 'proxy-rules':
         return this.addRules(entry as unknown as Timed<ProxyRulesReport>);
+      case 'retry':
+        return this.addRetry(entry as unknown as Timed<RetryReport>, cluster);
       case 'power':
       case 'cable':
       case 'daemon':
@@ -232,6 +239,13 @@ export class Tracks {
     if (rules.size > 2 * kept.ports) rules.delete(rules.keys().next().value ?? '');
   }
 
+  private addRetry(entry: Timed<RetryReport>, cluster: string | undefined): void {
+    const { retries } = this;
+    const { component, key } = entry.record;
+    appendTo(retries, retryKeyOf(cluster, component, key), entry, kept.retries);
+    if (retries.size > 2 * kept.retriedObjects) retries.delete(retries.keys().next().value ?? '');
+  }
+
   private addToMachine(entry: Timed<MachineRecord>): void {
     const { record } = entry;
     if (record.type === 'daemon' && record.name !== 'kubelet' && record.name !== 'etcd') return;
@@ -247,6 +261,9 @@ export class Tracks {
     appendTo(this.machines, record.machine, entry, kept.machine);
   }
 }
+
+export const retryKeyOf = (cluster: string | undefined, component: string, key: string): string =>
+  `${cluster} ${component} ${key}`;
 
 const uidOnNode = ({ metadata }: ApiObject): string =>
   metadata.annotations?.['kubernetes.io/config.mirror'] ?? metadata.uid;

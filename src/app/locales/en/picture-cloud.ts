@@ -72,6 +72,7 @@ export const messages: Wording<CloudWords> = {
   waited: 'was Pending',
   waitedFor: (seconds) => `waited ${time(seconds)}`,
   forTime: (seconds) => `for ${time(seconds)}`,
+  unconfirmed: 'no kubelet confirms its stop',
   waitsForDisk: 'waits for its disk',
   diskIsIn: (zone) => `its disk is in ${zone}`,
   started: 'started',

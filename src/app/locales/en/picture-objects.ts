@@ -48,6 +48,7 @@ export const messages: Wording<ObjectsWords> = {
   plainText: 'stored as plain text',
   encrypted: 'encrypted:',
   writesAndReads: 'writes and reads',
+  noEncryption: 'no encryption is configured',
   providers: 'encryption providers',
   onlyReads: 'only reads',
   unreadable: (file) => `kubectl stopped at an error, and did not apply ${file}.`,

@@ -72,6 +72,7 @@ export const messages: Wording<CloudWords> = {
   waited: '曾是 Pending',
   waitedFor: (seconds) => `等了 ${time(seconds)}`,
   forTime: (seconds) => `已 ${time(seconds)}`,
+  unconfirmed: '没有 kubelet 确认它已停止',
   waitsForDisk: '在等它的磁盘',
   diskIsIn: (zone) => `它的磁盘在 ${zone}`,
   started: '已启动',

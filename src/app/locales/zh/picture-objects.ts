@@ -48,6 +48,7 @@ export const messages: Wording<ObjectsWords> = {
   plainText: '以明文保存',
   encrypted: '已加密：',
   writesAndReads: '写入和读取',
+  noEncryption: '没有配置加密',
   providers: '加密提供程序',
   onlyReads: '仅用于读取',
   unreadable: (file) => `kubectl 遇到错误，没有应用 ${file}。`,

@@ -20,7 +20,8 @@ const rules: Partial<Record<FormName, Rule>> = {
   },
   objects(field, _, path) {
     if (field === 'nesting') return path !== undefined && `cannot be drawn with "path: ${path}"`;
-    if (field === 'stored' || field === 'providers') return path !== 'etcd' && 'needs "path: etcd"';
+    if (['stored', 'providers', 'encryption'].includes(field))
+      return path !== 'etcd' && 'needs "path: etcd"';
     return field === 'checks' && path !== 'apply' && 'needs "path: apply"';
   },
   overlay(field, _, path) {

@@ -9,6 +9,7 @@ export const machines: FormKeys = {
     'provider',
     'daemons',
     'docker',
+    'waits',
     'ports',
     'reports',
     'log-calls',

@@ -22,6 +22,7 @@ export const objects: FormKeys = {
     'revisions',
     'stored',
     'providers',
+    'encryption',
     'nesting',
     'checks',
   ],

@@ -29,6 +29,8 @@ interface PlacedLanes extends Size {
 
 const axisHeight = 24;
 const headingHeight = 22;
+/** A name such as `web` says little, so it keeps its caption when longer names lose theirs. */
+const shortNameWidth = 70;
 
 const styleOf = ({ name }: Lane): TextStyle => (typeof name === 'string' ? 'name' : 'caption');
 
@@ -176,20 +178,22 @@ export const laneIdOf = ({ id }: Lane, run: number): string => (run === 0 ? id :
 
 /** Captions are written only if all fit beside their names. */
 function nameColumn(pen: Pen, lanes: readonly Lane[], room: number) {
-  const most = Math.max(110, Math.min(250, room * 0.26));
+  const most = Math.max(110, Math.min(300, room * 0.32));
   const nameOf = (lane: Lane): string => shorten(styleOf(lane), pen.read(lane.name), most);
   const nameWidth = (lane: Lane): number => textSize(styleOf(lane), nameOf(lane)).width;
   const captionWidth = ({ caption }: Lane): number =>
     caption === undefined ? 0 : textSize('caption', pen.read(caption)).width + 6;
-  const whole = Math.max(30, ...lanes.map((lane) => nameWidth(lane) + captionWidth(lane)));
-  const hasCaptions = whole <= most;
+  const wholeWidth = (lane: Lane): number => nameWidth(lane) + captionWidth(lane);
+  const hasAllCaptions = lanes.every((lane) => wholeWidth(lane) <= most);
+  const hasCaption = (lane: Lane): boolean =>
+    hasAllCaptions || (nameWidth(lane) <= shortNameWidth && wholeWidth(lane) <= most);
   return {
-    width: hasCaptions ? whole : Math.max(30, ...lanes.map(nameWidth)),
+    width: Math.max(30, ...lanes.map((lane) => (hasCaption(lane) ? wholeWidth : nameWidth)(lane))),
     write(lanePen: Pen, id: string, lane: Lane, right: number, middle: number): void {
       const x = right - nameWidth(lane);
       const names = lane.names ?? (typeof lane.name === 'string' ? [lane.name] : undefined);
       lanePen.label(`${id}.name`, styleOf(lane), nameOf(lane), x, middle, { tone: 'plain', names });
-      if (hasCaptions && lane.caption !== undefined)
+      if (hasCaption(lane) && lane.caption !== undefined)
         lanePen.label(
           `${id}.caption`,
           'caption',

@@ -39,6 +39,7 @@ export interface CloudWords {
   waitedFor: [seconds: number];
   waited: [];
   forTime: [seconds: number];
+  unconfirmed: [];
   waitsForDisk: [];
   diskIsIn: [zone: string];
   started: [];

@@ -16,6 +16,10 @@ export interface MachinesWords {
   startedAgain: [];
   after: [seconds: number];
   replacedAfter: [seconds: number];
+  waited: [system: string];
+  missedHeartbeats: [count: number, seconds: number];
+  restartDelay: [seconds: number];
+  noHeartbeat: [seconds: number];
   afterBoot: [];
   noDocker: [];
   manager: [];

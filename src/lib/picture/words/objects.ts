@@ -48,6 +48,7 @@ export interface ObjectsWords {
   encrypted: [];
   writesAndReads: [];
   providers: [];
+  noEncryption: [];
   onlyReads: [];
   unreadable: [file: string];
   refused: [file: string];

@@ -95,6 +95,9 @@ export interface PlacementWords {
   nodesWithTaint: [taint: string];
   readyPods: [];
   unreadyPods: [];
+  taintsEvery: [seconds: number];
+  evictsAfter: [seconds: number];
+  removedAtOnce: [];
   terminatingPods: [];
   budgetCounts: [ready: number, needed: number];
   evictionsAllowed: [count: number];

@@ -118,6 +118,18 @@ export interface TrackWords extends Record<`moment-${LaneMoment}`, [name: string
   jobFailed: [cause: string];
   waitsForPlace: [count: number];
   waitsForJob: [];
+  listensOn: [port: number];
+  cpuLimit: [];
+  throttled: [percent: number];
+  attempts: [];
+  waitsForChange: [];
+  runningBackOff: [seconds: number];
+  tooSoon: [change: string];
+  chooses: [node: string];
+  doublingBackOff: [];
+  quorum: [];
+  hasQuorum: [count: number, total: number];
+  noQuorum: [count: number, total: number];
 }
 
 export const say = phrasesOf<TrackWords>('tracks');

@@ -60,9 +60,14 @@ function stateOf(placed: PlacedPod, node: PoolNode | undefined, sheet: Sheet): T
   return word.text === 'ContainerCreating' ? { ...word, text: placement('starting') } : word;
 }
 
-/** With `times`: how long a Pod has been waiting for a node, or on its node. */
+/** With `times`: how long a Pod has been waiting for a node, or on its node; or why its deletion does not end. */
 function waitText({ pod, isGone }: PlacedPod, { context }: Sheet): Text | false {
   const { fields, world } = context;
+  const isUnconfirmed =
+    pod.metadata.deletionTimestamp !== undefined &&
+    context.observer.machines.get(pod.spec.nodeName ?? '')?.isOn === false;
+  if (fields.has('times') && isUnconfirmed && !isGone && !context.hidesCauses)
+    return text('caption', say('unconfirmed'), { tone: 'accent', priority: 'medium' });
   if (!fields.has('times') || isGone || pod.status?.phase !== 'Pending') return false;
   const scheduled = pod.spec.nodeName && podCondition(pod, 'PodScheduled')?.lastTransitionTime;
   const since = (parseTime(scheduled || pod.metadata.creationTimestamp) ?? 0) - world.epoch;

@@ -23,9 +23,14 @@ function objectsOf({ objects, targets = [], observer }: FormContext): ApiObject[
 /** `exec: rm index.html`, `delete pod load` */
 function shortCommand(line: string): string {
   const [first = ''] = line.split('\n');
-  const short = first.replace(/^(kubectl|k) /, '').replace(/^exec .*? -- /, 'exec: ');
+  const parts = first.split(/; *(?=kubectl )/);
+  if (parts.length === 2) return parts.map(shortCommand).join('; ');
+  const short = first
+    .replace(/^(kubectl|k) /, '')
+    .replace(/^exec .*? -- /, 'exec: ')
+    .replace(/^ssh (\w\S*) /, '$1: ');
   const words = short.replaceAll(/\S*\/\S*\/(?=\S)/g, '…/').replace(/ --\w.*/, '');
-  return words.length > 32 ? `${words.slice(0, 31)}…` : words;
+  return words.length > 34 ? `${words.slice(0, 31)}…` : words;
 }
 
 /** A command is drawn at the time of its first effect. */
@@ -50,7 +55,8 @@ function requestOf(context: FormContext): RunRequest {
     fields,
     from: path === undefined ? changes.start : Math.min(changes.start, historyStart),
     to: world.now,
-    startsAtLastAction: path === 'recent' || context.earlier !== undefined,
+    startsAtLastAction: path === 'recent' || path === 'last' || context.earlier !== undefined,
+    countsAllCommands: path === 'last',
     commands: commandsOf(context),
     actionsFrom: hidesCauses ? changes.start : 0,
     isSeekable: true,

@@ -9,13 +9,13 @@ import {
   text,
 } from '../../../../lib/picture/items.ts';
 import { moreText } from '../../../../lib/picture/list.ts';
-import type { Ms } from '../../../../kernel/index.ts';
 import type { Group, Item } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/machines.ts';
 import { nodeCard } from '../../cards.ts';
 import type { Form, FormContext } from '../../form.ts';
 import { componentCard, connectionLinks, firewallItem } from './connections.ts';
 import { readMachines, runs, type ShownMachine } from './facts.ts';
+import { waitBoxes } from './waits.ts';
 import { dockerSection, podSection } from './workloads.ts';
 
 function statusItem({ isReady, wasReady }: ShownMachine): Item | false {
@@ -57,8 +57,12 @@ function systemCards({ layers }: ShownMachine, { fields }: FormContext): Items {
   ];
 }
 
-/** @param failedAt when a drawn machine lost its power. */
-function machineCard(machine: ShownMachine, context: FormContext, failedAt: Ms | undefined): Group {
+function machineCard(
+  machine: ShownMachine,
+  all: readonly ShownMachine[],
+  context: FormContext,
+): Group {
+  const failedAt = all.find(({ poweredOffAt }) => poweredOffAt !== undefined)?.poweredOffAt;
   const { fields, objects } = context;
   const { name, observed, poweredOffAt, pods } = machine;
   const hasPods = pods.length > 0 && objects.some(({ kind }) => kind !== 'Node');
@@ -78,6 +82,9 @@ function machineCard(machine: ShownMachine, context: FormContext, failedAt: Ms |
       fields.has('firewall') && firewallItem(machine),
       fields.has('docker') && dockerSection(machine, context, failedAt),
       hasPods && podSection(machine, context, failedAt),
+      ...(fields.has('waits') && failedAt !== undefined
+        ? waitBoxes(machine, all, context, failedAt)
+        : []),
       fields.has('daemons') && row(daemons, { wraps: 'whole' }),
       ...systemCards(machine, context),
     ],
@@ -109,9 +116,8 @@ export const machines: Form = {
   async draw(context) {
     const shown = await readMachines(context);
     const links = await connectionLinks(shown, context);
-    const failedAt = shown.find(({ poweredOffAt }) => poweredOffAt !== undefined)?.poweredOffAt;
     const gap = context.fields.has('ports') && space({ link: links[0] });
-    const cards = shown.map((machine) => machineCard(machine, context, failedAt));
+    const cards = shown.map((machine) => machineCard(machine, shown, context));
     const root = column([
       row(
         cards.flatMap((card, index) => [index > 0 && gap, card]),

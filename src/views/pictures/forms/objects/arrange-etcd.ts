@@ -61,6 +61,9 @@ export function arrangeEtcd(cards: readonly Card[], context: FormContext): Group
       fields.has('providers') &&
         state &&
         text('caption', say('providers'), { tone: 'plain', priority: 'high' }),
+      fields.has('encryption') &&
+        state?.secretKeys.every(({ prefix }) => prefix === '') === true &&
+        text('caption', say('noEncryption'), { tone: 'failed' }),
       fields.has('providers') && grid(2, providers, { align: 'start', keepsSize: true }),
     ],
     { id: 'api-server', names: ['api-server'], keepsSize: true },
