@@ -84,7 +84,7 @@ steps:
       - {id: pods-are-not-in-docker, when: 'typed.exists(t, t.matches("docker (container )?(ps|ls)"))'}
     wait: 15s
   - id: compare-recovery
-    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2, deploy/web], fields: [docker], numbers: []}
+    subject: {show: machines, of: [machine/control-plane, machine/worker-1, machine/worker-2, deploy/web], fields: [docker], laterFields: [waits], numbers: []}
     diagnosis: on-request
     predict:
       id: who-recovers

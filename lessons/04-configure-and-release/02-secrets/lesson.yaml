@@ -31,7 +31,7 @@ steps:
       - {id: two-keys}
     wait: 5s
   - id: look-into-etcd
-    subject: {of: [secret/db, secret/mail], path: etcd, fields: [], laterFields: [stored]}
+    subject: {of: [secret/db, secret/mail], path: etcd, fields: [], laterFields: [stored, encryption]}
     setup: {files: [read-etcd.sh]}
     predict:
       id: stored-form

@@ -32,7 +32,7 @@ steps:
       - {id: watch-ready}
     wait: 30s
   - id: liveness
-    subject: {show: lanes, of: deploy/web, fields: [commands, pods, probes, probe-failures], path: recent}
+    subject: {show: lanes, of: deploy/web, fields: [commands, pods, probes, probe-failures], path: last}
     open: web.yaml
     goals:
       - id: both-probes

@@ -47,7 +47,7 @@ steps:
       - {id: replaced, cel: 'isReady(deploy["shop"], 2) && size(pods) == 2 && pods.exists(p, !(p.metadata.name in start.po))'}
     wait: 15s
   - id: wrong-port
-    subject: {show: traffic, of: svc/shop, fields: [readiness, restarts], numbers: []}
+    subject: {show: lanes, of: [deploy/shop, svc/shop], fields: [commands, pods, readiness, requests]}
     setup: {visitors: {to: svc/shop, rate: 2}}
     predict:
       id: what-kubernetes-does

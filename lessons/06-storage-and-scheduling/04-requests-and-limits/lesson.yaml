@@ -243,14 +243,7 @@ steps:
         when: 'podsOf(deploy["shop"]).exists(p, p.status.conditions.exists(c, c.message.contains("Insufficient cpu")))'
     wait: 25s
   - id: slow-start
-    subject:
-      show: compare
-      of: pods -l app=wiki
-      fields: [bars]
-      rows:
-        - [{usage: cpu}, {field: spec.containers.resources.limits.cpu, label: cpu, as: limit}]
-        - [{cel: 'events.filter(e, e.involvedObject.name.startsWith("wiki")).map(e, e.message)', match: failed liveness probe, label: Event, later: true}]
-        - [{field: status.containerStatuses.restartCount, label: RESTARTS}]
+    subject: {show: lanes, of: deploy/wiki, fields: [pods, cpu-limit, liveness, probe-failures]}
     edition: 2
     diagnosis: on-request
     setup:
@@ -271,6 +264,7 @@ steps:
       answer: never
     goals:
       - id: wiki-started
+        outline: deploy/wiki
         cel: 'podsOf(deploy["wiki"]).exists(p, p.status.phase == "Running" && containerOf(p).resources.limits["cpu"] == "50m")'
         holdFor: 15s
     hints:

@@ -67,7 +67,8 @@ steps:
       - {id: count-the-attempts}
     wait: 20s
   - id: change-the-cluster
-    subject: {show: statechart, of: pod/cache, chart: scheduler-pod}
+    subject: {show: lanes, of: pod/cache, fields: [commands, retries, pods, back-off]}
+    diagram: {show: statechart, of: pod/cache, chart: scheduler-pod}
     goals:
       - {id: cache-has-a-node, cel: 'po["cache"].spec.nodeName == "worker-2"'}
     hints:
@@ -99,7 +100,7 @@ steps:
       - {id: wait-for-the-victim}
     wait: 45s
   - id: your-turn
-    subject: {show: placement, of: deploy/payments, path: fit, fields: [requests], laterFields: [priority]}
+    subject: {show: placement, of: deploy/payments, path: fit, fields: [requests], laterFields: [priority], numbers: []}
     setup:
       files: [reports.yaml, payments.yaml]
       run:

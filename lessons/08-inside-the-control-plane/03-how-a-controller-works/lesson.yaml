@@ -58,7 +58,8 @@ steps:
       - {id: give-it-time}
     wait: 45s
   - id: a-write-fails
-    subject: *queue
+    subject: {show: lanes, of: deploy/web, path: recent, fields: [commands, replicas, ready, retries], laterFields: [back-off]}
+    diagram: *queue
     setup:
       run: ['kubectl create quota pods --hard=pods=4', {wait: 2s}, 'kubectl scale deployment web --replicas=5', {wait: 170s}]
     predict:

@@ -42,7 +42,7 @@ steps:
       - {id: not-the-leader, when: 'machines.exists(m, m != start.leader && !machines[m].isOn)'}
     wait: 5s
   - id: business-as-usual
-    subject: nodes
+    subject: {show: lanes, of: nodes, path: history, fields: [commands, etcd], laterFields: [quorum]}
     diagnosis: on-request
     goals:
       - {id: it-is-written, cel: 'members in [2] && nodes.exists(n, "mood" in n.metadata.labels)'}
@@ -50,7 +50,7 @@ steps:
       - {id: a-moment}
     wait: 5s
   - id: the-last-one
-    subject: {show: lanes, of: nodes, fields: [commands, etcd]}
+    subject: {show: lanes, of: nodes, fields: [commands, etcd], laterFields: [quorum]}
     diagnosis: on-request
     predict:
       id: all-alone
@@ -67,7 +67,7 @@ steps:
       - {id: plug-first}
     wait: 5s
   - id: a-majority
-    subject: {show: lanes, of: nodes, fields: [commands, etcd, election]}
+    subject: {show: lanes, of: nodes, fields: [commands, etcd, election], laterFields: [quorum]}
     goals:
       - {id: somebody-leads, cel: 'machines.exists(m, machines[m].raft.role == "leader") && members >= 2'}
     hints:
@@ -81,7 +81,7 @@ steps:
       answer: one
     wait: 20s
   - id: your-turn
-    subject: nodes
+    subject: {show: lanes, of: nodes, fields: [commands, etcd, quorum]}
     edition: 2
     setup:
       run:

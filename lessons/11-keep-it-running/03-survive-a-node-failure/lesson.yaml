@@ -94,7 +94,7 @@ steps:
       answer: retry
     wait: 75s
   - id: your-turn
-    subject: {show: traffic, of: [svc/checkout, svc/stock, machine/worker-1, machine/worker-2], fields: [node], laterFields: [dependencies, times], numbers: []}
+    subject: {show: lanes, of: [deploy/checkout, deploy/stock, svc/checkout], fields: [commands, pods, node, requests], laterFields: [node-grace]}
     setup:
       files: [checkout.yaml, stock.yaml]
       run:

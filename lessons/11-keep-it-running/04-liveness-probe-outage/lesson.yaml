@@ -18,7 +18,7 @@ setup:
   until: 'visitors.secondsWithoutFailure >= 3'
 steps:
   - id: stop-the-cart
-    subject: {show: traffic, of: [svc/web, svc/cart], fields: [liveness, restarts, dependencies], numbers: []}
+    subject: {show: lanes, of: [deploy/web, svc/web, svc/cart], fields: [commands, pods, liveness, endpoints, requests]}
     diagnosis: on-request
     open: web.yaml
     predict:
@@ -82,7 +82,7 @@ steps:
       - {id: let-it-heal}
     wait: 30s
   - id: your-turn
-    subject: {show: traffic, of: svc/search, fields: [restarts], laterFields: [liveness], numbers: []}
+    subject: {show: lanes, of: [deploy/search, svc/search], path: history, fields: [commands, pods, requests], laterFields: [liveness]}
     setup:
       apply: [search.yaml]
       run:

@@ -15,7 +15,7 @@ names:
   busy: 'podsOf(deploy["shop"]).map(p, p.spec.nodeName)[0]'
 steps:
   - id: release
-    subject: {show: traffic, of: svc/shop, fields: [image, readiness, pre-stop], numbers: []}
+    subject: {show: lanes, of: [deploy/shop, svc/shop], fields: [commands, pods, requests, start-up, pre-stop]}
     camera:
       - {cue: rolling, when: 'size(pods) > 2', speed: 2}
     goals:
@@ -23,7 +23,7 @@ steps:
       - &none-failed {id: none-failed, cel: 'visitors.failed == 0'}
     wait: 30s
   - id: drain
-    subject: &workers {show: traffic, of: [svc/shop, machine/worker-1, machine/worker-2], fields: [node], numbers: []}
+    subject: {show: lanes, of: [deploy/shop, svc/shop], fields: [pods, node, requests]}
     camera:
       - {cue: evicting, when: 'no["worker-1"].spec.unschedulable', speed: 1}
     goals:
@@ -31,7 +31,7 @@ steps:
       - *none-failed
     wait: 20s
   - id: node-returns
-    subject: *workers
+    subject: {show: traffic, of: [svc/shop, machine/worker-1, machine/worker-2], fields: [node], numbers: []}
     predict:
       id: where-pods-run
       done: &all-open 'nodes.all(n, !n.spec.unschedulable)'
@@ -69,7 +69,7 @@ steps:
       - {id: sale-is-on, cel: *sale, holdFor: 20s}
     wait: 25s
   - id: autoscale
-    subject: {show: traffic, of: [svc/shop, hpa/shop], fields: [rate, autoscaler], numbers: []}
+    subject: {show: lanes, of: [deploy/shop, svc/shop, hpa/shop], fields: [commands, ready, requests]}
     setup:
       run:
         - >-
@@ -82,7 +82,7 @@ steps:
       - {id: caught-up, cel: 'isReady(deploy["shop"], 6) && visitors.secondsWithoutFailure >= 5'}
     wait: 2m
   - id: power-failure
-    subject: {show: traffic, of: [svc/shop, machine/worker-1, machine/worker-2], fields: [node, times], numbers: []}
+    subject: {show: lanes, of: [deploy/shop, svc/shop], fields: [commands, endpoints, requests, node-grace]}
     setup: {visitors: {to: svc/shop, rate: 2}}
     predict:
       id: how-long

@@ -39,7 +39,7 @@ steps:
       - &replacing {cue: replacing, when: 'pool.status.phase == "Replacing"', speed: 8}
     wait: 3m
   - id: two-replicas
-    subject: {show: cloud, of: [deploy/web, svc/web], fields: [visitors], numbers: [evicted, successor, evicted-next]}
+    subject: {show: lanes, of: [deploy/web, svc/web], fields: [pods, node, requests, start-up], numbers: [deleted, created, request-failed]}
     setup:
       run:
         # The two oldest nodes are replaced first.
