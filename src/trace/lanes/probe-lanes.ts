@@ -83,9 +83,12 @@ function sketchOfRun(attempts: Attempts, run: ContainerRun, life: PodLife): Sket
     if (type === 'readiness' && (run.stop?.at ?? Infinity) < at) return;
     const success = all[index - failureThreshold];
     const { timeoutSeconds = 1 } = probe;
-    // The next attempt waits for the end of the last one.
-    const isSlowed = timeoutSeconds > periodSeconds && problemOf(failure.output) === 'timeout';
-    const pace = isSlowed ? `timeoutSeconds ${timeoutSeconds}` : `periodSeconds ${periodSeconds}`;
+    const eachMs = (at - (success?.at ?? at)) / failureThreshold;
+    const isSlowed =
+      problemOf(failure.output) === 'timeout' &&
+      Math.round(eachMs / 1000) === periodSeconds + timeoutSeconds;
+    const period = `periodSeconds ${periodSeconds}`;
+    const pace = isSlowed ? `(${period} + timeoutSeconds ${timeoutSeconds})` : period;
     const label = success
       ? `${pace} × failureThreshold ${failureThreshold}`
       : say('failedInARow', type, failureThreshold);
