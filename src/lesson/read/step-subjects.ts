@@ -38,11 +38,11 @@ export function withSubjects(
     const kept = keeps && isPicture(previous) ? { ...previous, isKept: true as const } : undefined;
     const declared = own ?? kept ?? inherited;
     const chosen = (declared?.show ?? 'diagram') === 'diagram' ? (preset ?? declared) : declared;
+    // A diagram that has become the subject needs no tab.
+    const { diagram: _, ...others } = extras;
     const subject: StepSubject = {
       ...(chosen ?? defaultSubject(lesson, step, extras, solution[step.id])),
-      ...extras,
-      // A diagram that has become the subject needs no tab.
-      ...(preset && chosen === preset && { diagram: undefined }),
+      ...(preset && chosen === preset ? others : extras),
     };
     previous = subject;
     const before = isPicture(subject) ? subject.before : undefined;
