@@ -82,7 +82,7 @@ steps:
       - {id: restart-again}
     wait: 10s
   - id: add-a-probe
-    subject: {show: lanes, of: deploy/api, fields: [commands, pods, probes, probe-failures]}
+    subject: {show: lanes, of: [deploy/api, svc/api], fields: [pods, probes, endpoints, probe-failures]}
     open: shop/k8s/api.yaml
     goals:
       - id: has-a-probe

@@ -79,7 +79,7 @@ steps:
       answer: one-node
     wait: 10s
   - id: make-room
-    subject: {show: exchange, of: [deploy/batch, pod/checkout], fields: [objects, scheduler]}
+    subject: {show: lanes, of: [deploy/batch, pod/checkout], fields: [commands, pods, pending, grace]}
     setup:
       files: [batch.yaml, checkout.yaml]
       run: ['kubectl delete pods --all --now', 'kubectl create priorityclass high --value=1000', 'kubectl apply -f batch.yaml']

@@ -94,7 +94,7 @@ steps:
       answer: after-30
     wait: 35s
   - id: your-turn
-    subject: {show: lanes, of: [deploy/checkout, svc/checkout], path: recent}
+    subject: {show: lanes, of: [deploy/checkout, svc/checkout], fields: [commands, pods, requests, pre-stop]}
     setup:
       apply: [checkout.yaml]
       run:

@@ -82,7 +82,7 @@ steps:
       - {id: let-it-heal}
     wait: 30s
   - id: your-turn
-    subject: {show: lanes, of: [deploy/search, svc/search], path: history, fields: [commands, pods, requests], laterFields: [liveness]}
+    subject: {show: lanes, of: [deploy/search, svc/search], path: history, fields: [commands, pods], laterFields: [liveness, probe-failures]}
     setup:
       apply: [search.yaml]
       run:

@@ -51,7 +51,7 @@ steps:
       - {cue: ordered, when: 'pool.status.desired > 3', speed: 4}
     wait: 90s
   - id: the-sale
-    subject: {show: cloud, of: [deploy/web, svc/web, hpa/web], fields: [pool, hpa, visitors], numbers: [scaled, pending, node-requested]}
+    subject: {show: cloud, of: [deploy/web, svc/web, hpa/web], fields: [pool, hpa, visitors, times], numbers: [scaled, pending, node-requested]}
     setup:
       run:
         - 'kubectl delete deployment report --ignore-not-found'

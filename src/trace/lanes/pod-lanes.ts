@@ -130,9 +130,11 @@ function signsOfRun(run: ContainerRun): Sign[] {
   return [...signs, ...exitSign(run, signal)];
 }
 
-function deletionLabel({ track, deletion }: PodLife): Phrase {
+/** @param isCovered whether another sign already says that it stops. */
+function deletionLabel({ track, deletion }: PodLife, isCovered: boolean): Phrase | undefined {
   const disruption = lastAt(track.versions, deletion?.at ?? 0)?.facts.disruption;
   if (disruption === 'PreemptionByScheduler') return say('preempted');
+  if (isCovered) return undefined;
   return disruption === undefined ? say('deleted') : say('evicted');
 }
 
@@ -185,7 +187,7 @@ export function podLane(
     : runs.filter(({ isInit, exit }) => !isInit || exit?.code).flatMap(signsOfRun);
   if (deletion) {
     const isCovered = signs.some(({ at }) => Math.abs(at - deletion.at) < reactionMs);
-    const label = isCovered ? undefined : deletionLabel(life);
+    const label = deletionLabel(life, isCovered);
     signs.push({ at: deletion.at, shape: 'event', label, badge: 'deleted' });
   }
   return {
