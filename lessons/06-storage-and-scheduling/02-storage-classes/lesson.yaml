@@ -64,7 +64,8 @@ steps:
       - {id: apply-the-deployment}
     wait: 20s
   - id: delete-the-claim
-    subject: {show: volume, of: pvc/notes}
+    subject: {of: [pvc/notes, pv], fields: [actors], laterFields: [spec.persistentVolumeReclaimPolicy], numbers: []}
+    diagram: {show: volume, of: pvc/notes}
     predict:
       id: what-is-left
       done: '!("notes" in pvc)'
