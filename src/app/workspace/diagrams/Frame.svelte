@@ -142,7 +142,7 @@
     color: var(--quiet);
   }
   /* A second row of controls would take a phone's room for the picture. */
-  @media (width < 480px) {
+  @media (--phone) {
     .options span {
       display: none;
     }
