@@ -84,7 +84,9 @@ test('a finding leads to its moment, its proof and its remedy, also after a relo
     .getByRole('button', { name: /only one/i })
     .click();
   await expect(report(page)).toContainText(/[1-9]\d* of \d+ requests failed/);
-  await expect(report(page).getByRole('figure')).toContainText('With the remedy');
+  await expect(report(page).getByRole('figure', { name: 'Over time' })).toContainText(
+    'With the remedy',
+  );
   await expect(report(page).getByRole('list', { name: 'conditions' })).toBeVisible();
   await expect(report(page).getByRole('link', { name: /^Lesson/ })).toHaveAttribute(
     'target',
