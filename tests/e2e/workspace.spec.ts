@@ -83,18 +83,16 @@ test('sizes, the maximised pane and the view are remembered', async ({ page }) =
   await expect(rows(page)).toHaveCount(12);
 });
 
-test("an earlier release's console height is kept, unless it was the default", async ({ page }) => {
-  await openHeld(page);
-  for (const [dockShare, count] of [
-    [0.28, 12],
-    [0.6, 21],
-  ]) {
-    await page.evaluate(
+for (const [dockShare, count, outcome] of [
+  [0.28, 12, 'dropped if it was the default'],
+  [0.6, 21, 'kept'],
+])
+  test(`an earlier release's console height is ${outcome}`, async ({ page }) => {
+    // An open page would take this write for another tab's, and put its own settings back.
+    await page.addInitScript(
       (stored) => localStorage.setItem('kubarium.settings', stored),
       JSON.stringify({ dockShare, editorShare: 0.44 }),
     );
-    await page.reload();
-    await holdClock(page);
+    await openHeld(page);
     await expect(rows(page)).toHaveCount(count);
-  }
-});
+  });
