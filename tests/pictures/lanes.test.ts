@@ -82,7 +82,7 @@ test('a rollout loses requests without a readiness probe, and is compared with o
     new Pod shop-…t7kr5: starting | ready, port closed | ready
     ready endpoints shop: …hhn4v | …t7kr5
     kube-proxy's rules all nodes: …hhn4v | …t7kr5
-    requests visitors: 30 failed: port closed
+    requests visitors: 30 failed, 25 of them: port closed
     5 s no readinessProbe: ready before it listens
     shop-…t7kr5 → shop-…hhn4v
     shop-…hhn4v → shop
@@ -103,7 +103,7 @@ test('a rollout loses requests without a readiness probe, and is compared with o
     commands: shop:1.1
     old Pod shop-…hhn4v: ready | SIGTERM: exits at once
     new Pod shop-…t7kr5: starting | ready, port closed | ready
-    requests visitors: 30 failed: port closed
+    requests visitors: 30 failed, 25 of them: port closed
     5 s no readinessProbe: ready before it listens
     shop-…t7kr5 → shop-…hhn4v
     shop-…hhn4v → visitors

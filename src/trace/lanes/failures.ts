@@ -68,18 +68,20 @@ export function failuresOf(lives: readonly PodLife[], source: Source): Failure[]
   });
 }
 
-/** Returns the number of failed requests, and their most common cause. */
+/** Returns the number of failed requests, and their most common cause with its own number. */
 export function describeFailures(failures: readonly Failure[], hidesCauses: boolean): Phrase {
   const sum = (list: readonly Failure[]): number =>
     list.reduce((total, { count }) => total + count, 0);
-  const [main = []] = [...new Set(failures.map(({ cause }) => cause))]
-    .map((cause) => failures.filter((each) => each.cause === cause))
+  const keyOf = ({ cause, status }: Failure): string =>
+    cause === 'errorStatus' ? `${status}` : cause;
+  const [main = []] = [...new Set(failures.map(keyOf))]
+    .map((key) => failures.filter((each) => keyOf(each) === key))
     .sort((a, b) => sum(b) - sum(a));
   const [first] = main;
-  const total = sum(failures);
+  const [count, total] = [sum(main), sum(failures)];
   if (hidesCauses || first === undefined) return say('failed', total);
-  if (failures.every(({ exitAt }) => exitAt !== undefined) && main.length < failures.length)
+  if (failures.every(({ exitAt }) => exitAt !== undefined) && count < total)
     return say('lostAtStop', total);
-  if (first.cause === 'errorStatus') return say('errorStatus', total, first.status ?? 0);
-  return sum(main) * 3 >= total * 2 ? say(first.cause, total) : say('failed', total);
+  if (first.cause === 'errorStatus') return say('errorStatus', count, total, first.status ?? 0);
+  return count * 3 >= total * 2 ? say(first.cause, count, total) : say('failed', total);
 }

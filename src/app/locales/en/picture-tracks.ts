@@ -1,6 +1,10 @@
 import type { Wording } from '../../../lib/picture/phrase.ts';
 import type { TrackWords } from '../../../lib/picture/words/tracks.ts';
 
+/** @param count how many of the failures had the cause that follows. */
+const failed = (count: number, total: number): string =>
+  count === total ? `${total} failed` : `${total} failed, ${count} of them`;
+
 export const messages: Wording<TrackWords> = {
   title: 'Over time',
   nothingYet: 'Nothing has happened yet',
@@ -66,14 +70,14 @@ export const messages: Wording<TrackWords> = {
   requests: 'requests',
   requestsFail: 'requests fail',
   failed: (count) => `${count} failed`,
-  noEndpoints: (count) => `${count} failed: no endpoints`,
-  nodeDown: (count) => `${count} failed: sent to the lost node`,
-  cutOff: (count) => `${count} failed: cut off by the exit`,
-  sentToStopped: (count) => `${count} failed: sent to a stopped Pod`,
+  noEndpoints: (count, total) => `${failed(count, total)}: no endpoints`,
+  nodeDown: (count, total) => `${failed(count, total)}: sent to the lost node`,
+  cutOff: (count, total) => `${failed(count, total)}: cut off by the exit`,
+  sentToStopped: (count, total) => `${failed(count, total)}: sent to a stopped Pod`,
   lostAtStop: (count) => `${count} failed: the Pod had stopped`,
-  portClosed: (count) => `${count} failed: port closed`,
-  errorStatus: (count, status) => `${count} failed: HTTP ${status}`,
-  noAnswer: (count) => `${count} failed: no answer`,
+  portClosed: (count, total) => `${failed(count, total)}: port closed`,
+  errorStatus: (count, total, status) => `${failed(count, total)}: HTTP ${status}`,
+  noAnswer: (count, total) => `${failed(count, total)}: no answer`,
   endpoints: 'ready endpoints',
   rules: "kube-proxy's rules",
   allNodes: 'all nodes',

@@ -1,6 +1,10 @@
 import type { Wording } from '../../../lib/picture/phrase.ts';
 import type { TrackWords } from '../../../lib/picture/words/tracks.ts';
 
+/** @param count how many of the failures had the cause that follows. */
+const failed = (count: number, total: number): string =>
+  count === total ? `${total} 个失败` : `${total} 个失败，其中 ${count} 个`;
+
 export const messages: Wording<TrackWords> = {
   title: '时间过程',
   nothingYet: '还没有发生任何事',
@@ -66,14 +70,14 @@ export const messages: Wording<TrackWords> = {
   requests: '请求',
   requestsFail: '请求失败',
   failed: (count) => `${count} 个失败`,
-  noEndpoints: (count) => `${count} 个失败：没有端点`,
-  nodeDown: (count) => `${count} 个失败：发往失联的节点`,
-  cutOff: (count) => `${count} 个失败：因退出而中断`,
-  sentToStopped: (count) => `${count} 个失败：发往已停止的 Pod`,
+  noEndpoints: (count, total) => `${failed(count, total)}：没有端点`,
+  nodeDown: (count, total) => `${failed(count, total)}：发往失联的节点`,
+  cutOff: (count, total) => `${failed(count, total)}：因退出而中断`,
+  sentToStopped: (count, total) => `${failed(count, total)}：发往已停止的 Pod`,
   lostAtStop: (count) => `${count} 个失败：Pod 已停止`,
-  portClosed: (count) => `${count} 个失败：端口未打开`,
-  errorStatus: (count, status) => `${count} 个失败：HTTP ${status}`,
-  noAnswer: (count) => `${count} 个失败：没有响应`,
+  portClosed: (count, total) => `${failed(count, total)}：端口未打开`,
+  errorStatus: (count, total, status) => `${failed(count, total)}：HTTP ${status}`,
+  noAnswer: (count, total) => `${failed(count, total)}：没有响应`,
   endpoints: '就绪的端点',
   rules: 'kube-proxy 的规则',
   allNodes: '所有节点',
