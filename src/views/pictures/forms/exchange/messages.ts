@@ -87,6 +87,8 @@ const burstMs = 3_000;
 /** A component's call says how long it followed the one before it, from this time on. */
 const pauseMs = 10_000;
 
+const isByUser = ({ messages }: RequestMessage): boolean => messages[0]?.from.role === 'user';
+
 /** Sorts calls by time, and counts those that look alike on the first arrow of one of them. */
 export function mergeCalls(calls: readonly RequestMessage[]): RequestMessage[] {
   const merged: { call: RequestMessage; look: string; count: number; lastAt: Ms }[] = [];
@@ -94,7 +96,12 @@ export function mergeCalls(calls: readonly RequestMessage[]): RequestMessage[] {
     const look = JSON.stringify(call.messages);
     const same = merged.findLast((each) => each.look === look);
     const last = merged.at(-1);
-    if (same && (same === last || call.isRetried || call.at - same.call.at < burstMs))
+    // A call that follows a user's request may be its effect, so it must not move before it.
+    const isInBurst =
+      same !== undefined &&
+      call.at - same.call.at < burstMs &&
+      (isByUser(call) || !merged.slice(merged.indexOf(same)).some((each) => isByUser(each.call)));
+    if (same && (same === last || call.isRetried || isInBurst))
       Object.assign(same, { count: same.count + 1, lastAt: call.at });
     else merged.push({ call, look, count: 1, lastAt: call.at });
   }
