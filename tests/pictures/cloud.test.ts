@@ -190,7 +190,7 @@ test('seven nodes fit a laptop with all that explains the autoscaler', async () 
   const text = await print(request, numbers);
   expect(text).toMatch(/✕ 0 failed 0\.3\d node-hours/);
   expect(text).toContain('nodes (was 3) → 7');
-  expect(text).toContain('Pending, pool at its maximum');
+  expect(text).toContain('Pending, Insufficient cpu, pool at its maximum');
   expect(text).toMatch(/4\. The Pod web-POD was placed on worker-\d+\.$/);
   const picture = await draw(request, numbers);
   for (const words of [en, zh]) {

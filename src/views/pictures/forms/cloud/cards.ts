@@ -21,7 +21,7 @@ import { partOf } from '../../object-items.ts';
 import { namedOf, stepStartOf, verdictText } from '../network/shared.ts';
 import { sumOf } from '../service/tallies.ts';
 import type { BalancerFacts, HpaFacts } from './facts.ts';
-import { changedText } from './moments.ts';
+import { beforeReplay, changedText } from './moments.ts';
 import type { Sheet } from './sheet.ts';
 
 const medium = { priority: 'medium' } as const;
@@ -119,9 +119,17 @@ function budgetCards(sheet: Sheet): Group[] {
   });
 }
 
-function poolLimitsText({ pool }: Sheet): Items[number] {
-  const { enabled, min = 0, max = 0 } = pool?.spec.autoscaling ?? {};
-  return pool && text('caption', enabled ? say('limits', min, max) : say('fixedSize'));
+function poolLimitsText({ pool, context }: Sheet): Items[number] {
+  if (pool === undefined) return undefined;
+  const [now = '', before = now] = [pool, context.changes.before(pool) ?? pool].map(({ spec }) => {
+    const { enabled, min = 0, max = 0 } = spec.autoscaling ?? {};
+    return enabled ? say('limits', min, max) : say('fixedSize');
+  });
+  if (JSON.stringify(now) === JSON.stringify(before)) return text('caption', now);
+  return row([
+    text('caption', before, { removedIn: beforeReplay, priority: 'high' }),
+    text('caption', now, { tone: 'accent', addedIn: beforeReplay }),
+  ]);
 }
 
 function poolCard(sheet: Sheet): Group | false {

@@ -19,7 +19,7 @@ interface OwnedMoment extends Moment {
 }
 
 /** Stands for a time before the first numbered moment. */
-const beforeReplay = 'before-replay';
+export const beforeReplay = 'before-replay';
 
 export class Moments {
   /** The numbered ones, in the order of time. */

@@ -58,7 +58,7 @@ export function stateTexts(node: PoolNode, sheet: Sheet): Text[] {
         ? line('NotReady', 'failed', 'not-ready', notReadyAt(node))
         : phase !== 'Deleting' && text('caption', placement('notRegistered'), { tone: 'warning' })),
     context.fields.has('verdicts') &&
-      tells('unneeded') &&
+      (tells('unneeded') || (isGone && node.unneededAt !== undefined)) &&
       (phase !== 'Running' || node.report === undefined) &&
       line(say('nodeVerdict', 'Unneeded'), 'accent', 'unneeded', node.unneededAt),
     node.isOutOfService &&

@@ -174,16 +174,34 @@ export function podsOnNode(node: PoolNode, sheet: Sheet): Group | false {
   return each && counted && foldable('low', each, foldable('medium', counted, gridOf('least')));
 }
 
-/** Returns why a Pod has no node, as far as the picture has the facts. */
-function reasonsOf(placed: PlacedPod, { context, pool, disks }: Sheet): Text[] {
+/** Returns the zone of a Pod's disk, and the resource that the scheduler last found too little of. */
+function obstaclesOf(placed: PlacedPod, { context, disks }: Sheet): Text[] {
   if (context.hidesCauses) return [];
-  const disk = disks.find(({ users }) => users.includes(placed));
+  const versions = context.changes.writesOf(placed.pod).map(({ record }) => record.object as Pod);
+  const { message = '' } =
+    [...versions, placed.pod]
+      .map((pod) => podCondition(pod, 'PodScheduled'))
+      .findLast((condition) => condition?.reason === 'Unschedulable') ?? {};
+  const disk =
+    (placed.machine === '' || /volume.*node affinity/i.test(message)) &&
+    disks.find(({ users }) => users.includes(placed));
+  const [shortage] = /Insufficient \w+/.exec(message) ?? [];
+  return [
+    ...(disk ? [text('caption', say('diskIsIn', disk.zone), { tone: 'warning' })] : []),
+    ...(shortage ? [text('caption', shortage, { tone: 'warning', priority: 'high' })] : []),
+  ];
+}
+
+/** Returns why a Pod has no node, as far as the picture has the facts. */
+function reasonsOf(placed: PlacedPod, sheet: Sheet): Text[] {
+  const { context, pool } = sheet;
+  if (context.hidesCauses) return [];
   const report = context.fields.has('verdicts')
     ? pool?.status?.autoscaler?.pods.find(({ uid }) => uid === placed.pod.metadata.uid)
     : undefined;
   const tone = report?.verdict === 'NodeComing' ? 'accent' : 'warning';
   return [
-    ...(disk ? [text('caption', say('diskIsIn', disk.zone), { tone: 'warning' })] : []),
+    ...obstaclesOf(placed, sheet),
     ...(report ? [text('caption', say('podVerdict', report.verdict), { tone })] : []),
   ];
 }
@@ -241,7 +259,8 @@ function waitedBox(pods: PodGroup, sheet: Sheet): Group {
     ? say('waitedFor', secondsBetween(pendingAt.get(example) ?? 0, scheduledAt))
     : say('waited');
   const later = moments.badge('scheduled', example) ?? moments.at(scheduledAt);
-  return box('outline', [nameText(pods), text('caption', phrase, { addedIn: later })], {
+  const wait = text('caption', phrase, { addedIn: later });
+  return box('outline', [nameText(pods), ...obstaclesOf(example, sheet), wait], {
     id: 'waited',
     names: ['Pending'],
     tone: 'waiting',
