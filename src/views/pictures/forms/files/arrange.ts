@@ -11,19 +11,23 @@ import {
   text,
 } from '../../../../lib/picture/items.ts';
 import { moreText } from '../../../../lib/picture/list.ts';
-import type { Arrangement, Group, Link } from '../../../../lib/picture/picture.ts';
+import type { Arrangement, Group, Link, Text } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/files.ts';
 import { nodeCard, podCard } from '../../cards.ts';
 import { podState } from '../../object-items.ts';
 import { changeOf, filesIn } from '../../read-files.ts';
 import { fileId } from './file-items.ts';
+import { chooseLines } from './lines.ts';
 import type { FileHost } from './places.ts';
 import { mirrorCard, mirrorOf, staticPodId, storedCard } from './pod-items.ts';
 import { drawnStaticPods, isMachine, type Row, rowsOf } from './rows.ts';
 import { cardGap, entries, type Sheet } from './sheet.ts';
 
 export function arrange(sheet: Sheet, places: readonly FileHost[]): Arrangement {
-  const boxes = [...places.map((place) => placeCard(sheet, place)), storedObjects(sheet, places)];
+  const boxes = [
+    ...places.map((place) => placeCard(sheet, place, places)),
+    storedObjects(sheet, places),
+  ];
   const stackable = row(boxes, { id: 'files', wraps: 'whole' });
   const ids = new Set(itemsIn(stackable).map(({ id }) => id));
   const isDrawn = ({ from, to }: Link): boolean => ids.has(from) && ids.has(to);
@@ -56,7 +60,21 @@ function sectionsOf(rows: readonly Row[], count: number): Group {
   ]);
 }
 
-function placeCard(sheet: Sheet, place: FileHost): Group {
+/** Draws a machine's address, if a drawn line has it and could mean another machine. */
+function addressText(
+  sheet: Sheet,
+  { machine }: FileHost,
+  places: readonly FileHost[],
+): Text | false {
+  const ip = sheet.context.observer.machines.get(machine)?.description.ip;
+  if (!ip || places.length < 2 || !sheet.has('lines')) return false;
+  const isNamed = places
+    .flatMap(({ files }) => files.flatMap(({ reading, keys }) => chooseLines(reading, keys, true)))
+    .some((line) => line.text.split(/[^\d.]/).includes(ip));
+  return isNamed && text('value', ip, { tone: 'network', priority: 'high' });
+}
+
+function placeCard(sheet: Sheet, place: FileHost, places: readonly FileHost[]): Group {
   const { context } = sheet;
   const { id, pod, container, machine, system } = place;
   const { isOn = true, bootedAt = -1 } = system ?? {};
@@ -85,6 +103,7 @@ function placeCard(sheet: Sheet, place: FileHost): Group {
     ...options,
     role: say('machine'),
     beside: [
+      addressText(sheet, place, places),
       !isOn && text('title', say('poweredOff'), { tone: 'failed' }),
       reboot && text('title', say('rebooted'), { ...reboot, tone: 'accent' }),
     ],

@@ -72,6 +72,21 @@ function compareLines(before: readonly string[], now: readonly string[]): Line[]
   return lines;
 }
 
+/** If only a line's indentation has changed, returns both versions, with a dot for each space. */
+function withIndentation(line: Line, before: string, now: string): Line[] {
+  const [old, text] = [before, now].map((version) => {
+    const [only, other] = version
+      .split('\n')
+      .filter((each) => each.trim().replace(/^- /, '') === line.text);
+    return other ? undefined : only?.replace(/^ +/, (spaces) => '·'.repeat(spaces.length));
+  });
+  if (old === undefined || text === undefined || old === text) return [line];
+  return [
+    { text: old, change: 'removed' },
+    { text, change: 'added' },
+  ];
+}
+
 /**
  * Returns the lines that have one of the keys. Without keys, returns the changed lines, or a short file.
  * @param isNamed whether the subject names the file itself, and not only its folder.
@@ -91,6 +106,8 @@ export function chooseLines(
     ),
   );
   const all = before && before.text !== now.text ? compareLines(old, lines) : lines.map(unchanged);
+  if (before && keys.length > 0 && all.every(({ change }) => !change))
+    return all.flatMap((line) => withIndentation(line, before.text, now.text));
   const isWhole = keys.length > 0 || (isNamed && lines.length <= maxShortFile);
   return isWhole ? all : all.filter(({ change }) => change);
 }

@@ -40,6 +40,17 @@ export function staticPodsOf({ system, files }: Machine): StaticPod[] {
 
 export const staticPodId = ({ id }: Machine, { file }: StaticPod): string => `${id}/static${file}`;
 
+/** Whether the Pod's mirror showed a failed container when the marks began. */
+function wasCrashing({ name }: StaticPod, { changes }: FormContext): boolean {
+  return changes.deleted.some((object) => {
+    const isMirror = object.kind === 'Pod' && object.metadata.name === name;
+    const before = isMirror ? changes.before(object as Pod) : undefined;
+    return before?.status?.containerStatuses?.some(
+      ({ state }) => state?.waiting?.reason === 'CrashLoopBackOff' || state?.terminated?.exitCode,
+    );
+  });
+}
+
 export function staticPodBox(sheet: Sheet, machine: Machine, pod: StaticPod): Group {
   const { state, startedAt = -1, isRemoved, error } = pod;
   const name = pod.name.replace(`-${machine.system.nodeName}`, '');
@@ -55,6 +66,10 @@ export function staticPodBox(sheet: Sheet, machine: Machine, pod: StaticPod): Gr
         fitted((length) =>
           text('name', shorten(name, length - 2), { removedIn: isRemoved && sign.addedIn }),
         ),
+        isRecent &&
+          state === 'running' &&
+          wasCrashing(pod, sheet.context) &&
+          text('caption', say('crashing'), { removedIn: sign.addedIn, priority: 'medium' }),
         briefText('caption', say(state), state === 'running' ? '✓' : say(state), part),
       ]),
       errorLines(sheet, error),
