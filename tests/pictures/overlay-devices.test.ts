@@ -80,7 +80,7 @@ test.each([
   [
     'ip route del 10.244.1.0/24',
     'ip route add 10.244.1.0/24 via 10.244.1.0 dev flannel.1 onlink',
-    'reply dropped worker-2 ip route default via',
+    'reply dropped worker-2 ip route no route for 10.244.1.2 used instead default via',
   ],
 ])('hides the drop after `%s`, and shows it after the fix', async (fault, fix, cause) => {
   world.run(`ssh worker-2 sudo ${fault}`);

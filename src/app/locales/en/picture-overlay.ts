@@ -28,6 +28,8 @@ export const messages: Wording<OverlayWords> = {
   partition: 'network partition',
   firewall: (rule) => `firewall, ${rule}`,
   firewallOrPolicy: 'firewall or NetworkPolicy',
+  missingRoute: 'no route for',
+  usedInstead: 'used instead',
   noRoute: 'no route',
   noDevice: 'no VXLAN device',
   noNeighbour: 'no such address',

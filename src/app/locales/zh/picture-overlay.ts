@@ -28,6 +28,8 @@ export const messages: Wording<OverlayWords> = {
   partition: '网络分区',
   firewall: (rule) => `防火墙，${rule}`,
   firewallOrPolicy: '防火墙或 NetworkPolicy',
+  missingRoute: '缺少路由',
+  usedInstead: '改用',
   noRoute: '没有路由',
   noDevice: '没有 VXLAN 设备',
   noNeighbour: '地址不存在',

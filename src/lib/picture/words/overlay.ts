@@ -27,6 +27,8 @@ export interface OverlayWords {
   partition: [];
   firewall: [rule: string];
   firewallOrPolicy: [];
+  missingRoute: [];
+  usedInstead: [];
   noRoute: [];
   noDevice: [];
   noNeighbour: [];

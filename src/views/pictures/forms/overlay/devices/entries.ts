@@ -184,11 +184,18 @@ function replyEntry({ firstReply }: Exchange): Entry[] {
 }
 
 /** Returns the line that explains a drop: a rule, a device that is down, or the last route. */
-function causeOf({ detail = {} }: Hop): Pick<Entry, 'title' | 'lines'> | undefined {
+function causeOf({ detail = {}, dst }: Hop): Pick<Entry, 'title' | 'lines'> | undefined {
   const { stoppedBy, downDevice, route } = detail;
   if (stoppedBy) return { title: 'iptables -S', lines: [ruleLine(stoppedBy)] };
   if (downDevice) return { title: 'ip link', lines: [lineOf(`${downDevice} state DOWN`, 'state')] };
-  return route && { title: 'ip route', lines: [lineOf(routeText(route), 'via', 'dev')] };
+  if (route === undefined) return undefined;
+  const line = lineOf(routeText(route), 'via', 'dev');
+  const missing = { label: say('missingRoute'), text: ipOf(dst), marked: [ipOf(dst)] };
+  const isDefault = line.text.startsWith('default ');
+  return {
+    title: 'ip route',
+    lines: isDefault ? [missing, { ...line, label: say('usedInstead') }] : [line],
+  };
 }
 
 /** Returns the entry for a packet or a reply that was dropped. */
