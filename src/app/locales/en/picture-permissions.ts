@@ -16,6 +16,7 @@ export const messages: Wording<PermissionsWords> = {
   allowed: '✓ allowed',
   allowedByRbac: '✓ allowed by RBAC',
   forbidden: '✕ Forbidden',
+  through: (binding) => `through ${binding}`,
   noRule: 'no rule allows it',
   refusedBy: (plugin) => `✕ admission: ${plugin}`,
   reads: 'reads',

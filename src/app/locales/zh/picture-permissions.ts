@@ -16,6 +16,7 @@ export const messages: Wording<PermissionsWords> = {
   allowed: '✓ 允许',
   allowedByRbac: '✓ RBAC 允许',
   forbidden: '✕ Forbidden',
+  through: (binding) => `依据 ${binding}`,
   noRule: '没有规则允许',
   refusedBy: (plugin) => `✕ 准入控制：${plugin}`,
   reads: '读取',

@@ -15,6 +15,7 @@ export interface PermissionsWords {
   allowed: [];
   allowedByRbac: [];
   forbidden: [];
+  through: [binding: string];
   noRule: [];
   refusedBy: [plugin: string];
   reads: [];

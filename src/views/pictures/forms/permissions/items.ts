@@ -186,7 +186,10 @@ export function attemptBox(
   const { id, verdict, formerVerdict, attributes, resources, plugin, account } = attempt;
   const moment = verdict === 'allowed' ? 'allowed' : 'forbidden';
   const hasChanged = formerVerdict && (formerVerdict === 'forbidden') !== (verdict === 'forbidden');
-  const { program, violation } = attempt;
+  const { program, violation, allowedBy } = attempt;
+  // No arrow leads from a ClusterRoleBinding into a namespace.
+  const distant =
+    verdict === 'allowed' && allowedBy?.scope !== attempt.scope ? allowedBy?.binding : undefined;
   const plain = /^(kubectl|Mozilla|)$/.test(program)
     ? say('request')
     : say('requestFrom', shorten(program, 14));
@@ -199,6 +202,9 @@ export function attemptBox(
       namesText('name', resources, undefined, `${attributes.verb} `),
       hasChanged && verdictText(formerVerdict, { tone: 'quiet', removedIn: moment }),
       verdictText(verdict),
+      distant &&
+        !hidesCauses &&
+        text('caption', say('through', shorten(distant.metadata.name, 18)), { priority: 'high' }),
       verdict === 'forbidden' &&
         !hasChanged &&
         !hidesCauses &&
