@@ -100,15 +100,29 @@ function readyCard(service: Service, context: FormContext, badge?: string): Grou
 /** The objects that are meant to protect the Pods. */
 function safeguardBoxes(context: FormContext): Group[] {
   const { fields, changes } = context;
-  const boxOf = (object: ApiObject, title: string, line: Item): Group =>
-    box('card', [text('caption', title), line], {
+  const boxOf = (object: ApiObject, title: string, ...lines: (Item | false)[]): Group =>
+    box('card', [text('caption', title), ...lines], {
       ...partOf(object, context),
       wraps: 'whole',
       keepsSize: true,
     });
   const budgets = namedOf<PodDisruptionBudget>('PodDisruptionBudget', context).map((each) => {
     const field = each.spec?.minAvailable === undefined ? 'maxUnavailable' : 'minAvailable';
-    return boxOf(each, each.kind, text('name', `${field}: ${each.spec?.[field]}`));
+    const [now = '', before = now] = [each, changes.before(each)].map(
+      (one) =>
+        one &&
+        Object.entries(one.spec?.selector?.matchLabels ?? {})
+          .map((pair) => pair.join('='))
+          .join(','),
+    );
+    const selector =
+      now !== before &&
+      row([
+        text('caption', 'selector'),
+        text('value', shorten(before), { removedIn: 'changed' }),
+        text('value', `→ ${shorten(now)}`, { tone: 'accent' }),
+      ]);
+    return boxOf(each, each.kind, text('name', `${field}: ${each.spec?.[field]}`), selector);
   });
   const spreads = namedOf<Deployment>('Deployment', context).flatMap((each) =>
     (each.spec.template.spec?.topologySpreadConstraints ?? [])
