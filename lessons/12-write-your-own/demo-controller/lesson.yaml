@@ -67,7 +67,7 @@ steps:
       - {id: differ, cel: 'blog.spec.size == 4 && isReady(deploy["blog"], 3) && deploy["site-controller"].spec.replicas == 0'}
     wait: 10s
   - id: catch-up
-    subject: {show: exchange, of: ['{blog}', deploy/blog], fields: [objects, watch, previous-step]}
+    subject: {show: exchange, of: ['{blog}', deploy/blog, deploy/site-controller], fields: [objects, watch, previous-step]}
     predict:
       id: how-many-changes
       done: 'isReady(deploy["site-controller"], 1)'

@@ -30,7 +30,7 @@ steps:
       of: [secret/db, secret/bank -n billing]
       path: etcd
       fields: []
-      laterFields: [stored]
+      laterFields: [stored, encryption]
       numbers: []
     goals:
       - {id: password, answer: {type: text, cel: 'answer == fromBase64(secrets.byName("db").data["password"])'}}

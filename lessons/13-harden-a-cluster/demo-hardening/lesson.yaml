@@ -26,7 +26,7 @@ names:
   api: 'machines["control-plane"].kubeApiserver'
 steps:
   - id: read-etcd
-    subject: {of: secret/db, path: etcd, fields: [], laterFields: [stored], numbers: []}
+    subject: {of: secret/db, path: etcd, fields: [], laterFields: [stored, encryption], numbers: []}
     predict:
       id: how-it-is-stored
       done: '"etcd.txt" in files && files["etcd.txt"] != ""'
