@@ -5,7 +5,6 @@ import {
   collectErrors,
   consoleField,
   consoleText,
-  holdClock,
   openHeld,
   openLesson,
   reloadHeld,
