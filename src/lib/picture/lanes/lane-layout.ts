@@ -141,7 +141,7 @@ export class LaneLayout {
     }
   }
 
-  private addBars({ bars }: Lane): void {
+  private addBars({ bars, signs }: Lane): void {
     const { xOf, right } = this.across;
     for (const [index, bar] of bars.entries()) {
       const id = bar.id ?? `${this.id}.bar${index}`;
@@ -154,12 +154,14 @@ export class LaneLayout {
       const text = bar.label === undefined ? '' : this.pen.read(bar.label);
       const needed = widthOf(text) + this.pen.badgeRoom(bar);
       if (needed === 0) continue;
-      // The last bar's label may follow it.
-      const isLast = index === bars.length - 1;
+      // The last bar's label may follow it, but not a failure that ended it: it would name the state after that.
+      const mayFollow =
+        index === bars.length - 1 &&
+        !signs.some(({ at, tone }) => at === bar.to && tone === 'failed');
       const lefts = Array.from({ length: Math.ceil(width / 6) }, (_, step) => x + 4 + step * 6);
       const left =
         this.track.row.place(lefts, needed, x, end - 2) ??
-        (isLast ? this.track.row.place([end + 8], needed, x, right) : undefined);
+        (mayFollow ? this.track.row.place([end + 8], needed, x, right) : undefined);
       const part = { ...bar, tone: 'plain' } as const;
       if (left !== undefined) this.write(this.track, `${id}.label`, text, left, part);
       else if (this.pen.badgeRoom(bar) > 0) this.addLabel(`${id}.label`, text, part, [x]);
