@@ -37,9 +37,11 @@ export function componentCard(machine: ShownMachine): Group {
     box('area', [item], { id: `${name}/${id}`, padding: 'slim', grows: true });
   const caller = end('caller', text('caption', say('calls')));
   const port = end('port', text('value', say('port', isServer(machine) ? apiPort : kubeletPort)));
-  const items = isServer(machine)
-    ? [text('title', say('apiServer')), port, caller]
-    : [text('title', 'kubelet'), caller, port];
+  const [title, ends] = isServer(machine)
+    ? [say('apiServer'), [port, caller]]
+    : ['kubelet', [caller, port]];
+  // The lower arrow's label is between the two arrows.
+  const items = [text('title', title), column(ends, { gap: 13 })];
   return box('card', items, {
     names: [isServer(machine) ? 'api-server' : 'kubelet'],
   });

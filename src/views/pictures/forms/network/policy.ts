@@ -160,7 +160,7 @@ function policyBox(policy: NetworkPolicy, context: FormContext): Group {
   return objectCard(policy, context, [selects, ...lines]);
 }
 
-function policiesBox({ context, enforcer }: Facts): Group {
+function policiesBox({ context, enforcer, clients }: Facts): Group {
   const cards = [
     ...namedOf<NetworkPolicy>('NetworkPolicy', context).map((each) => policyBox(each, context)),
     ...context.outlines
@@ -174,7 +174,8 @@ function policiesBox({ context, enforcer }: Facts): Group {
     context.fields.has('enforcer') &&
       verdictText(!!enforcer, enforcer ? say('enforcedBy', enforcer) : say('notEnforced')),
   ];
-  return box('area', rows, { id: 'policies', padding: [7, 7], keepsSize: true });
+  // It spans many clients, so that their arrows do not cross.
+  return box('area', rows, { id: 'policies', padding: [7, 7], keepsSize: clients.length < 3 });
 }
 
 function peerCard(pod: Pod, context: FormContext, rows: Items): Group {
@@ -233,7 +234,7 @@ export const policy = networkForm(say('policyTitle'), async (context) => {
       ...card,
       badge: sent,
       tone: hasDns ? undefined : tone,
-      links: [{ from: card.id ?? '', to: 'policies', ...way }],
+      links: [{ from: card.id ?? '', to: 'policies', layers: ['clients', 'policies'], ...way }],
     };
   }
   const port = fields.has('port') ? portOf(server, context) : undefined;
@@ -257,7 +258,7 @@ export const policy = networkForm(say('policyTitle'), async (context) => {
       }),
   ];
   const side = { wraps: 'whole', keepsSize: true } as const;
-  const callers = list(clients, clientCard, { ...side, columns: 1, fewest: 2 });
+  const callers = list(clients, clientCard, { ...side, id: 'clients', columns: 1, fewest: 2 });
   return {
     root: row([callers, policiesBox(facts), column(receivers, side)], {
       gap: 'links',
