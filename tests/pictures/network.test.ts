@@ -89,6 +89,17 @@ const cases: readonly Case[] = [
     shows: /✓ allowed/,
   },
   {
+    name: 'that CoreDNS refused a Corefile',
+    form: 'dns',
+    run: [
+      'kubectl get cm coredns -n kube-system -o yaml | sed s/forward/froward/ | kubectl replace -f -',
+      'sleep 130',
+    ],
+    of: ['Pod/client', 'Deployment/coredns', 'ConfigMap/coredns'],
+    fields: ['corefile'],
+    shows: /froward[^]*reload failed/,
+  },
+  {
     name: 'the requests of a load test',
     form: 'traffic',
     run: ['hey -n 20 -c 2 http://worker-1:30080'],

@@ -18,6 +18,8 @@ export const messages: Wording<NetworkWords> = {
   looksUp: (name) => `looks up ${name}`,
   searchDomain: 'search domain added',
   noSuffix: 'none',
+  reloadFailed: 'reload failed',
+  keepsCorefile: 'CoreDNS keeps the old settings',
   notFound: '✕ not found',
   addresses: (count) => `✓ ${count} addresses`,
   restarts: (count) => `${count} ${count === 1 ? 'restart' : 'restarts'}`,

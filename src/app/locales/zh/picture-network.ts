@@ -18,6 +18,8 @@ export const messages: Wording<NetworkWords> = {
   looksUp: (name) => `解析 ${name}`,
   searchDomain: '加上的搜索域',
   noSuffix: '不加',
+  reloadFailed: '重新加载失败',
+  keepsCorefile: 'CoreDNS 沿用旧配置',
   notFound: '✕ 找不到',
   addresses: (count) => `✓ ${count} 个地址`,
   restarts: (count) => `重启 ${count} 次`,

@@ -18,6 +18,8 @@ export interface NetworkWords {
   looksUp: [name: string];
   searchDomain: [];
   noSuffix: [];
+  reloadFailed: [];
+  keepsCorefile: [];
   notFound: [];
   addresses: [count: number];
   restarts: [count: number];

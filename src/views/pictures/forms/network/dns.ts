@@ -4,6 +4,7 @@ import { box, chain, column, foldable, grid, row, text } from '../../../../lib/p
 import { list } from '../../../../lib/picture/list.ts';
 import type { Group, Item, Link, Moment } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/network.ts';
+import { queryRun } from '../../../diagnosis/workloads/objects.ts';
 import { podsOf } from '../../../diagrams/builder.ts';
 import type { DnsLookup } from '../../../diagrams/request-path-data.ts';
 import { lookupOf } from '../../../diagrams/request-path/result.ts';
@@ -99,8 +100,26 @@ const answerList = (shown: readonly Resolution[]): Group =>
     }),
   );
 
+const serverPods = (context: FormContext): Pod[] =>
+  namedOf('Deployment', context)
+    .flatMap((each) => podsOf(each, context.observer))
+    .filter(({ metadata }) => metadata.namespace === 'kube-system' && !metadata.deletionTimestamp)
+    .slice(-2);
+
+/** Whether a DNS server's log says that it refused the last Corefile that it read. */
+async function hasRefusedCorefile(context: FormContext): Promise<boolean> {
+  const runs = await Promise.all(
+    serverPods(context).map((pod) =>
+      queryRun(pod, pod.status?.containerStatuses?.[0]?.containerID, context),
+    ),
+  );
+  return runs.some(({ lines }) =>
+    lines.findLast((line) => /reload/i.test(line))?.includes('reload failed'),
+  );
+}
+
 /** The lines of a ConfigMap that were removed and added. */
-function settingsCard(configMap: ConfigMap, context: FormContext): Group {
+function settingsCard(configMap: ConfigMap, isRefused: boolean, context: FormContext): Group {
   const linesOf = ({ data = {} }: ConfigMap): string[] =>
     Object.values(data).flatMap((value) => value.split('\n').map((line) => line.trim()));
   const [now, before] = [
@@ -116,22 +135,23 @@ function settingsCard(configMap: ConfigMap, context: FormContext): Group {
   const rows = [
     text('caption', Object.keys(configMap.data ?? {}).join(', '), { priority: 'low' }),
     list(lines, (line) => line, { columns: 1, places: 5, wraps: undefined }),
+    isRefused && verdictText(false, say('reloadFailed')),
+    isRefused && text('caption', say('keepsCorefile'), { priority: 'high' }),
   ];
   const card = objectCard(configMap, context, rows, { badge: 'changed', keepsSize: true });
-  return { ...card, links: [{ from: card.id ?? '', to: 'dns', style: 'dashed' }] };
+  return {
+    ...card,
+    links: [{ from: card.id ?? '', to: 'dns', style: 'dashed', isBroken: isRefused }],
+  };
 }
 
 function serverCard(shown: readonly Resolution[], context: FormContext): Group {
   const { fields, observer } = context;
   const service = observer.cluster.find<Service>('Service', 'kube-dns', 'kube-system');
-  const pods = namedOf('Deployment', context)
-    .flatMap((each) => podsOf(each, observer))
-    .filter(({ metadata }) => metadata.namespace === 'kube-system' && !metadata.deletionTimestamp)
-    .slice(-2)
-    .map((pod) => {
-      const restarts = restartsOf(pod) > 0 && text('caption', say('restarts', restartsOf(pod)));
-      return podCard(pod, context, [restarts], { state: podState(pod, context).word });
-    });
+  const pods = serverPods(context).map((pod) => {
+    const restarts = restartsOf(pod) > 0 && text('caption', say('restarts', restartsOf(pod)));
+    return podCard(pod, context, [restarts], { state: podState(pod, context).word });
+  });
   const tableOf = fields.has('search') ? searchTable : answerList;
   const rows = [
     row([
@@ -191,7 +211,7 @@ function lookupMoments(client: Pod | undefined, latest: Resolution | undefined):
   });
 }
 
-export const dns = networkForm(say('dnsTitle'), (context) => {
+export const dns = networkForm(say('dnsTitle'), async (context) => {
   const { fields, observer, objects, changes } = context;
   const client = podsOf(objects[0], observer).findLast(
     ({ metadata }) => !metadata.deletionTimestamp,
@@ -210,7 +230,8 @@ export const dns = networkForm(say('dnsTitle'), (context) => {
     ],
     { columns: 1, wraps: undefined, keepsSize: true },
   );
-  const settings = configMap && settingsCard(configMap, context);
+  const isRefused = !!configMap && !context.hidesCauses && (await hasRefusedCorefile(context));
+  const settings = configMap && settingsCard(configMap, isRefused, context);
   const top = row([way, settings], {
     gap: settings && 'links',
     wraps: 'whole',
