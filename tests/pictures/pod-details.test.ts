@@ -96,3 +96,18 @@ test('a container that exits with 137 by itself was not killed', async () => {
   expect(picture).toContain('exit code 137');
   expect(picture).not.toContain('SIGKILL');
 });
+
+test('the error that kept a container from starting stays after the fix', async () => {
+  cluster.apply(`{apiVersion: v1, kind: Pod, metadata: {name: waits}, spec: {containers: [
+    {name: nginx, image: nginx, envFrom: [{configMapRef: {name: late}}]}]}}`);
+  expect(await after(['sleep 20'], 'Pod/waits', 'start-error')).toContain('"late" not found');
+  expect(await after(['kubectl create cm late', 'sleep 20'], 'Pod/waits', 'start-error')).toMatch(
+    /was CreateContainerConfigError.*"late" not found.*Running/,
+  );
+});
+
+test('a rollout shows the new variables while the old Pod still stops', async () => {
+  cluster.run('kubectl create deploy slow --image=busybox -- sleep infinity', 'sleep 10');
+  const commands = ['kubectl set env deploy/slow MODE=fast', 'sleep 10'];
+  expect(await after(commands, 'Deployment/slow', 'variables')).toMatch(/MODE.*→ fast, Running/);
+});

@@ -7,6 +7,7 @@ export const objects: FormKeys = {
     'labels',
     'selector',
     'ports',
+    'listening',
     'address',
     'external-ip',
     'node',

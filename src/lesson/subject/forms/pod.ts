@@ -8,6 +8,8 @@ export const pod: FormKeys = {
     'kubelet',
     'record',
     'env',
+    'variables',
+    'start-error',
     'events',
     'log',
     'phase',

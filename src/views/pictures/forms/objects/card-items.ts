@@ -4,13 +4,17 @@ import { column, foldable, type Items, row, text } from '../../../../lib/picture
 import { list } from '../../../../lib/picture/list.ts';
 import type { Group, Part, Text } from '../../../../lib/picture/picture.ts';
 import { say as sayCommon } from '../../../../lib/picture/words/all-forms.ts';
+import { say as sayNetwork } from '../../../../lib/picture/words/network.ts';
 import { say } from '../../../../lib/picture/words/objects.ts';
+import { say as sayService } from '../../../../lib/picture/words/service.ts';
 import { objectCard, podCard, serviceCard } from '../../cards.ts';
 import type { FormContext } from '../../form.ts';
 import { heading, isDeleted, podState, shorten } from '../../object-items.ts';
+import { fixedError } from '../../pod-failures.ts';
 import { type Card, hasChanged } from './cards.ts';
 import { releaseBox } from './helm-release.ts';
 import { fieldTable, valueHistory } from './line-items.ts';
+import { externalIp } from './named-fields.ts';
 
 const podPlaces = 7;
 const added = text('caption', sayCommon('added'), { tone: 'accent' });
@@ -38,6 +42,17 @@ const linesOf = ({ lines }: Card, { fields, objects, path }: FormContext): Group
     objects.length > (path ? 1 : 3) ? 0 : 2,
   );
 
+/** Draws the ports on which a Pod listens, and the error that was fixed. */
+function podRows(pod: Pod, context: FormContext): Items {
+  const ports = context.observer.runtime.get(pod.metadata.uid)?.listening ?? [];
+  return [
+    context.fields.has('listening') &&
+      ports.length > 0 &&
+      text('caption', sayService('listensOn', ports.slice(0, 3).join(', ')), { tone: 'network' }),
+    fixedError(pod, context, { priority: 'low' }),
+  ];
+}
+
 /** Whether cards must name their namespaces, because these differ and no frame does. */
 function namesNamespaces({ objects, outlines, fields, path }: FormContext): boolean {
   if (fields.has('namespace') || path === 'kustomize') return false;
@@ -63,7 +78,10 @@ export function drawCard(card: Card, context: FormContext, extras: Items = []): 
         priority: namespace === 'default' ? 'high' : undefined,
       }),
     linesOf(card, context),
+    card.lines.some(({ id, value }) => id === externalIp && value === '<pending>') &&
+      text('caption', sayNetwork('noLoadBalancer'), { tone: 'warning' }),
     ...extras,
+    ...(isPod ? podRows(object as Pod, context) : []),
     creator &&
       !end &&
       card.lines.every(({ edits }) => edits.length === 0) &&
@@ -112,11 +130,16 @@ function ownedPod(pod: Card, context: FormContext): Group {
     ...(word.text === 'ContainerCreating' && { text: say('starting') }),
     badge: signs.removedIn ?? signs.addedIn,
   };
-  return podCard(pod.object as Pod, context, [linesOf(pod, context)], {
-    ...signs,
-    state,
-    badge: signs.removedIn && signs.addedIn,
-    padding: 'slim',
-    title: { ...heading(pod.object), wraps: undefined },
-  });
+  return podCard(
+    pod.object as Pod,
+    context,
+    [linesOf(pod, context), ...podRows(pod.object as Pod, context)],
+    {
+      ...signs,
+      state,
+      badge: signs.removedIn && signs.addedIn,
+      padding: 'slim',
+      title: { ...heading(pod.object), wraps: undefined },
+    },
+  );
 }

@@ -173,7 +173,8 @@ function causeOf(
   { observer }: FormContext,
 ): Pick<Edit, 'moment' | 'actor'> {
   const typed = by && observer.actions.commands.get(by.command)?.text;
-  const [command] = /\b(kubectl|helm)( [a-z]+)?/.exec(`${because?.join(' ')} ${typed}`) ?? [];
+  const [command] =
+    /\b(kubectl|helm)( [a-z]+)?|\bminikube tunnel/.exec(`${because?.join(' ')} ${typed}`) ?? [];
   if (by === undefined && user.startsWith('system:')) return { moment: 'updated', actor: user };
   return { moment: command === 'kubectl apply' ? 'applied' : 'changed', actor: command ?? user };
 }

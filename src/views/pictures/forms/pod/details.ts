@@ -7,8 +7,9 @@ import type { Phrase } from '../../../../lib/picture/phrase.ts';
 import type { Item, ItemPart } from '../../../../lib/picture/picture.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { FormContext } from '../../form.ts';
+import { causeIn, fixedError, startErrorIn } from '../../pod-failures.ts';
 import { type ContainerFacts, containerIn, type PodFacts, statusIn } from './facts.ts';
-import { clip, clipped, fitted } from './sources.ts';
+import { clip, clipped, fitted, wrapped } from './sources.ts';
 
 /** A label, and its value if it is set. An unknown value is not compared. */
 type Setting = readonly [label: Phrase, value: Phrase | undefined, isUnknown?: boolean];
@@ -21,6 +22,8 @@ const settingsByField: Readonly<Record<string, SettingsReader>> = {
     ['command', command.join(' ') || undefined],
     ['args', args.join(' ') || undefined],
   ],
+  variables: ({ env = [] }) =>
+    env.flatMap(({ name, value }): Setting[] => (value ? [[name, value]] : [])).slice(0, 2),
   resources: ({ resources: { requests, limits } = {} }) =>
     ['cpu', 'memory'].flatMap((name): Setting[] => [
       // A request that equals its limit is the default.
@@ -64,7 +67,15 @@ export class Details {
       ...this.files(),
       fields.has('memory') && this.memory(),
       fields.has('processes') && this.processes(),
+      fields.has('start-error') && this.startError(),
     ];
+  }
+
+  private startError(): Item | false {
+    const { pod, containers } = this.facts;
+    const { message } = startErrorIn([statusIn(pod, this.container.name)]) ?? {};
+    if (message === undefined) return containers.length === 1 && fixedError(pod, this.context);
+    return !this.context.hidesCauses && wrapped(causeIn(message), { tone: 'failed' });
   }
 
   private settings(): Item[] {
@@ -78,8 +89,9 @@ export class Details {
     const cells = Object.entries(settingsByField).flatMap(([field, read]) => {
       if (!this.context.fields.has(field)) return [];
       const before = old && read(old, replaced);
-      return read(spec, pod).flatMap(([label, now, isUnknown], index) => {
-        const [, oldValue, wasUnknown] = before?.[index] ?? [];
+      return read(spec, pod).flatMap(([label, now, isUnknown]) => {
+        const [, oldValue, wasUnknown] =
+          before?.find(([other]) => JSON.stringify(other) === JSON.stringify(label)) ?? [];
         const was = before && !isUnknown && !wasUnknown ? oldValue : now;
         if (JSON.stringify(was) === JSON.stringify(now))
           return now === undefined ? [] : [text('caption', label), value(now)];

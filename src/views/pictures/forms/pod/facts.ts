@@ -71,6 +71,7 @@ export interface PodFacts {
 }
 
 const maxPods = 3;
+const settingFields = ['command', 'resources', 'security', 'variables'];
 const runtimeFields = [
   'command',
   'memory',
@@ -100,10 +101,14 @@ export async function readPods(context: FormContext): Promise<PodFacts[]> {
   const { fields, world, observer } = context;
   const histories = podHistories(context.changes);
   const deletedAt = (pod: Pod): Ms => histories.get(pod.metadata.uid)?.deletedAt ?? -1;
-  const rankOf = (pod: Pod): number =>
-    pod.metadata.ownerReferences && isDeleted(pod, context)
-      ? -1
-      : (histories.get(pod.metadata.uid)?.changedAt ?? 0);
+  const drawsSettings = settingFields.some((field) => fields.has(field));
+  const rankOf = (pod: Pod): number => {
+    const { ownerReferences, deletionTimestamp, uid } = pod.metadata;
+    if (ownerReferences && isDeleted(pod, context)) return -2;
+    // A Pod that a rollout stops changes last, but has the old settings.
+    if (ownerReferences && deletionTimestamp && drawsSettings) return -1;
+    return histories.get(uid)?.changedAt ?? 0;
+  };
   const all = subjectPods(context);
   const ranked = all.toSorted((a, b) =>
     fields.has('termination') ? deletedAt(b) - deletedAt(a) : rankOf(b) - rankOf(a),

@@ -6,6 +6,7 @@ import { say as common } from '../../../../lib/picture/words/all-forms.ts';
 import { say } from '../../../../lib/picture/words/pod.ts';
 import type { Drawing, FormContext } from '../../form.ts';
 import { shorten } from '../../object-items.ts';
+import { causeIn } from '../../pod-failures.ts';
 import { clip, fitted } from './sources.ts';
 
 interface PodEvent extends ApiObject {
@@ -22,6 +23,10 @@ interface PodEvent extends ApiObject {
 }
 
 const maxEvents = 3;
+
+/** A failed pull's cause is at the end of a long message. */
+const briefMessage = ({ message = '' }: PodEvent): string =>
+  message.replace(/rpc error: .*failed to resolve reference.*/, (error) => `…${causeIn(error)}`);
 
 /** Draws the first event of each reason about the Pod that has the subject's newest event. */
 export function drawEvents({ objects, observer, fields }: FormContext): Drawing | undefined {
@@ -58,7 +63,7 @@ export function drawEvents({ objects, observer, fields }: FormContext): Drawing 
           text('caption', source.replace('default-', ''), { priority: 'high' }),
         ]),
         fields.has('events') &&
-          fitted((length) => text('value', clip(event.message ?? '', length + 8))),
+          fitted((length) => text('value', clip(briefMessage(event), length + 8))),
       ],
       { id: event.metadata.uid, names: ['event-object'], tone, padding: 'slim' },
     );

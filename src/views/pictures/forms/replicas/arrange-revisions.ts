@@ -87,7 +87,11 @@ function linkTo(tally: Tally, { deployment, current }: Revisions, context: FormC
 
 function strategyItem({ object, first = object }: History<Deployment>): Item {
   const [now, before] = [object, first].map(({ spec }) => spec.strategy?.rollingUpdate);
-  if (!now) return text('value', 'Recreate', { field: { path: 'spec.strategy.type' } });
+  if (!now)
+    return row([
+      text('caption', 'strategy'),
+      text('name', 'Recreate', { field: { path: 'spec.strategy.type' } }),
+    ]);
   const limits = (['maxSurge', 'maxUnavailable'] as const).map((name) =>
     row([text('caption', name), ...valueItems(now[name] ?? '', before?.[name], 'template')], {
       names: [name],
