@@ -67,7 +67,7 @@ steps:
         - "kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 0}'"
         - {wait: 2s}
         - "kubectl patch deployment web -p 'spec: {revisionHistoryLimit: 10}'"
-    subject: {show: replicas, of: deploy/web, fields: [rollout], numbers: [template, stuck]}
+    subject: {show: replicas, of: deploy/web, fields: [rollout], laterFields: [strategy], numbers: [template, stuck]}
     predict:
       id: with-recreate
       done: 'wanted == "nginx:1.91"'

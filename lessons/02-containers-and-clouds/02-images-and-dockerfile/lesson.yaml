@@ -52,7 +52,7 @@ steps:
       - {id: after-the-image}
     wait: 5s
   - id: run-it-in-the-cluster
-    subject: {show: pod, of: deploy/site, fields: [kubelet], numbers: []}
+    subject: {show: pod, of: deploy/site, fields: [kubelet], laterFields: [start-error], numbers: []}
     diagram: {show: image-layers, of: deploy/site}
     predict:
       id: does-it-start

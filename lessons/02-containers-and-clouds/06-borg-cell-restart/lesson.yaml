@@ -29,6 +29,7 @@ steps:
       fields: [bars, old]
       numbers: []
       rows:
+        - [{file: /etc/borg/polls-per-second, later: true}]
         - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.highest', in: borgmaster, as: peak-calls}
           - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.highest', in: api-server, as: peak-calls}
     predict:
@@ -51,6 +52,7 @@ steps:
       fields: [bars, old]
       numbers: []
       rows:
+        - [{file: /etc/borg/polls-per-second}]
         - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.highest', in: borgmaster, as: peak-calls}
           - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.highest', in: api-server, as: peak-calls}
         - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.allHeardAt', in: borgmaster, as: all-heard}
@@ -73,6 +75,7 @@ steps:
       fields: [bars, old]
       numbers: []
       rows:
+        - [{file: /etc/borg/polls-per-second}]
         - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.highest', in: borgmaster, as: peak-calls}
           - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].apiserver.highest', in: api-server, as: peak-calls}
         - - {cel: 'fromYaml(machines["laptop"].files["/tmp/cell-restart.yaml"])[0].borgmaster.allHeardAt', in: borgmaster, as: all-heard}

@@ -50,7 +50,7 @@ steps:
       - {id: not-on-the-laptop, when: 'typed.exists(t, t.contains("localhost")) && !typed.exists(t, t.contains("port-forward"))'}
     wait: 5s
   - id: run-the-tunnel
-    subject: {of: [svc/web, deploy/web], fields: [spec.type, spec.clusterIP, external-ip, pods], numbers: []}
+    subject: {of: [svc/web, deploy/web], fields: [spec.type, spec.clusterIP, external-ip, pods, actors], numbers: []}
     goals:
       - {id: has-address, eventually: 'size(svc["web"].status.loadBalancer.ingress) > 0'}
       - id: reached-by-address

@@ -75,7 +75,7 @@ steps:
       - {id: events-of-the-pod}
     wait: 5s
   - id: fix-the-empty-log
-    subject: {show: pod, of: deploy/billing -n finance, fields: [pods, container-logs], laterFields: [log-lines], numbers: []}
+    subject: {show: pod, of: deploy/billing -n finance, fields: [pods, container-logs], laterFields: [log-lines, variables], numbers: []}
     setup:
       files: [billing.yaml]
       run: ['kubectl create namespace finance', 'kubectl apply -f billing.yaml']

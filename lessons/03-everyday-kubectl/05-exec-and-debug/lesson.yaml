@@ -69,7 +69,7 @@ steps:
         when: 'now > 20 && pods.exists(p, p.metadata.name.startsWith("node-debugger") && p.status.phase in ["Succeeded", "Failed"])'
     wait: 25s
   - id: find-the-port
-    subject: {of: [svc/status, pod/monitor], fields: [image], laterFields: [ports, spec.ephemeralContainers.image], numbers: []}
+    subject: {of: [svc/status, pod/monitor], fields: [image], laterFields: [ports, listening, spec.ephemeralContainers.image], numbers: []}
     setup:
       apply: [status.yaml]
       run: ['kubectl run monitor -l app=status --image=hashicorp/http-echo:1.0 -- -text=healthy']

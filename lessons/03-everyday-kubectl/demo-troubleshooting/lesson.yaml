@@ -36,7 +36,7 @@ steps:
       - {id: switched, cel: *switched}
     wait: 5s
   - id: delete-the-pod
-    subject: {show: pod, of: deploy/orders -n shop, fields: [restarts, kubelet], numbers: []}
+    subject: {show: replicas, of: deploy/orders -n shop, fields: [image], numbers: []}
     predict:
       id: does-it-help
       done: &replaced 'podsOf(orders).exists(p, !start.allPods.exists(s, s.metadata.uid == p.metadata.uid))'

@@ -55,6 +55,7 @@ steps:
       rows:
         - [{file: /home/learner/client.yaml, field: stringData.token}, data.token, {file: /etc/api/token}]
       fields: []
+      laterFields: [signs]
       numbers: []
     diagnosis: on-request
     setup: {files: [client.yaml]}

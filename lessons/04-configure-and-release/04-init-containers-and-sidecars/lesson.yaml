@@ -37,7 +37,7 @@ steps:
       - {id: pod-deleted, when: '!pods.exists(p, p.metadata.uid == start.po["web"].metadata.uid)'}
     wait: 20s
   - id: add-a-helper
-    subject: {show: pod, of: pod/report, fields: [phase, volumes], numbers: []}
+    subject: {show: pod, of: pod/report, fields: [phase, volumes], laterFields: [command], numbers: []}
     setup: {files: [report.yaml]}
     open: report.yaml
     predict:

@@ -45,7 +45,7 @@ steps:
         when: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "web" && c.state.waiting.reason.contains("Image")))'
     wait: 25s
   - id: use-a-stand-in
-    subject: {show: pod, of: deploy/api, fields: [kubelet, processes], numbers: []}
+    subject: {show: pod, of: deploy/api, fields: [kubelet, processes], laterFields: [start-error], numbers: []}
     diagnosis: on-request
     open: shop/api/main.go
     predict:

@@ -46,7 +46,7 @@ steps:
       - {id: wait-then-repeat}
     wait: 10s
   - id: allow-the-frontend
-    subject: {show: policy, of: [deploy/api, pod/frontend, pod/guest, netpol/deny-all, netpol/allow-frontend], laterFields: [port, verdict]}
+    subject: {show: policy, of: [deploy/api, pod/guest, pod/frontend, netpol/deny-all, netpol/allow-frontend], laterFields: [port, verdict]}
     diagnosis: on-request
     setup: {files: [allow-frontend.yaml]}
     open: allow-frontend.yaml
