@@ -38,6 +38,7 @@ export const messages: Wording<TrustWords> = {
   authorization: 'Authorization',
   noRequest: 'no request yet',
   notReached: 'not reached',
+  noRule: 'no rule allows it',
   allowed: '✓ allowed',
   user: 'user',
   group: 'group',

@@ -38,6 +38,7 @@ export const messages: Wording<TrustWords> = {
   authorization: '鉴权',
   noRequest: '还没有请求',
   notReached: '未到达',
+  noRule: '没有规则允许',
   allowed: '✓ 允许',
   user: '用户',
   group: '用户组',

@@ -37,6 +37,7 @@ export interface TrustWords {
   authorization: [];
   noRequest: [];
   notReached: [];
+  noRule: [];
   allowed: [];
   user: [];
   group: [];

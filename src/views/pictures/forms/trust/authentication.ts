@@ -134,7 +134,7 @@ function identityBox(request: JudgedRequest | undefined, { hidesCauses }: FormCo
   });
 }
 
-function permissionBox(request: JudgedRequest | undefined): Group {
+function permissionBox(request: JudgedRequest | undefined, { hidesCauses }: FormContext): Group {
   const title = text('caption', say('authorization'));
   if (request === undefined || request.verdict === 'unauthorized')
     return box('outline', [title, request && text('caption', say('notReached'))], {
@@ -148,6 +148,7 @@ function permissionBox(request: JudgedRequest | undefined): Group {
       title,
       text('value', shorten(actionOf(request))),
       text('name', isForbidden ? '✕ 403 Forbidden' : say('allowed'), { tone }),
+      isForbidden && !hidesCauses && text('caption', say('noRule'), { priority: 'low' }),
     ],
     { id: 'permission', ...newIn(isForbidden ? 'forbidden' : 'allowed', request.at), tone },
   );
@@ -187,7 +188,7 @@ export function arrangeAuthentication(facts: Authentication, context: FormContex
       ]);
   const style = request && request.verdict !== 'unauthorized' ? 'path' : 'dashed';
   const permission = context.fields.has('authorization')
-    ? ([{ style }, permissionBox(request)] as const)
+    ? ([{ style }, permissionBox(request, context)] as const)
     : [];
   const checks = chain([identityBox(request, context), ...permission]);
   const server = box('machine', [text('title', say('apiServer'), { priority: 'high' }), checks], {
