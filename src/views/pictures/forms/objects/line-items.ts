@@ -74,7 +74,9 @@ const prefixes: ReadonlyMap<unknown, string> = new Map([
 function labelOf({ type, label, keys }: FieldValue): Text {
   const names = type === 'label' ? [label, label === 'labels' ? 'label' : 'selector'] : [label];
   const part = { names, field: { path: keys.join('.') } };
-  return fittedText('caption', label, part, prefixes.get(keys.at(-2)));
+  // The end of a long key says more than its domain.
+  const key = label.length > 32 ? label.replace(/^[a-z.\d-]+\.[a-z]+\//, '…/') : label;
+  return fittedText('caption', key, part, prefixes.get(keys.at(-2)));
 }
 
 /**

@@ -44,10 +44,19 @@ interface Specified {
 }
 
 export function relationsOf(cards: readonly Card[]): Relation[] {
-  const existing = cards.filter(({ deletedAt }) => deletedAt === undefined);
-  const all = existing.flatMap((from) => {
+  const isGone = ({ deletedAt }: Card): boolean => deletedAt !== undefined;
+  const existing = relationsAmong(cards.filter((card) => !isGone(card)));
+  const former = relationsAmong(cards.filter(isGone));
+  return [...existing, ...former.filter(({ verb }) => cascading.has(verb))];
+}
+
+/** A deletion can spread along these relations, so they stay between deleted objects. */
+const cascading: ReadonlySet<Relation['verb']> = new Set(['owns', 'defines', 'bound']);
+
+function relationsAmong(cards: readonly Card[]): Relation[] {
+  const all = cards.flatMap((from) => {
     const used = usedBy(from);
-    return existing.flatMap((to): Relation | [] => {
+    return cards.flatMap((to): Relation | [] => {
       const { kind, metadata } = to.object;
       const { uid, namespace } = from.object.metadata;
       if (from === to) return [];
