@@ -44,3 +44,21 @@ test.each<[file: string, fields: string | undefined, expected: RegExp]>([
   expect(picture).toMatch(expected);
   expect(picture).not.toMatch(/FLAW|hunter2|BEGIN|MII/);
 });
+
+test('errors says why a Node is not ready', async () => {
+  harness.run('ssh worker-1 "sudo rm /etc/cni/net.d/*"');
+  harness.advance(20_000);
+  const request = { of: [], files: ['worker-1:/etc/hostname'], since };
+  const print = (...fields: string[]) => printForm(harness, 'files', { ...request, fields });
+  expect(await print('node', 'errors')).toMatch(/NotReady[^]*cni plugin not initialized/);
+  expect(await print('node')).not.toContain('cni plugin');
+});
+
+test("errors keeps kubeadm's error after a later run has succeeded", async () => {
+  const request = { of: [], files: ['worker-1:/etc/hostname'], since: harness.engine.now };
+  harness.run('echo n | ssh worker-1 sudo kubeadm reset', 'ssh worker-1 sudo kubeadm reset -f');
+  harness.advance(20_000);
+  const picture = await printForm(harness, 'files', { ...request, fields: ['kubeadm', 'errors'] });
+  expect(picture).toMatch(/an earlier run failed[^]*aborted[^]*kubeadm reset finished/);
+  expect(picture).not.toContain('FLAW');
+});

@@ -120,3 +120,16 @@ test('random Pods have a cross for each filter that failed, and for no other', a
   }
   expect([...seen].toSorted()).toEqual(Object.keys(crossOf).toSorted());
 });
+
+test('the chosen node has the highest of the recorded scores', async () => {
+  const fresh = new DiagramHarness();
+  const busy = podOf('busy', { nodeName: 'worker-1' }, { cpu: '1' });
+  for (const pod of [busy, podOf('scored', {}, { cpu: '100m' })]) {
+    fresh.apply(JSON.stringify(pod));
+    fresh.advance(3_000);
+  }
+  const request = { of: ['Pod/scored'], path: 'fit', since: 0, fields: ['scores'] };
+  const printed = await printForm(fresh, 'placement', request);
+  expect(printed).toMatch(/^node worker-1.*score \d+(?!.*highest)/m);
+  expect(printed).toMatch(/^node worker-2.*score \d+ highest/m);
+});

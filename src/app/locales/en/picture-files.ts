@@ -58,6 +58,7 @@ export const messages: Wording<FilesWords> = {
   noAddress: 'no address',
   notRegistered: 'not registered',
   notRun: 'not run yet',
+  failedBefore: 'an earlier run failed:',
   phasesDone: 'partly done',
   done: 'finished',
   interrupted: 'stopped with Ctrl+C',

@@ -58,6 +58,7 @@ export const messages: Wording<FilesWords> = {
   noAddress: '没有地址',
   notRegistered: '未注册',
   notRun: '尚未运行',
+  failedBefore: '之前的一次运行失败了：',
   phasesDone: '部分完成',
   done: '已完成',
   interrupted: '已被 Ctrl+C 中断',

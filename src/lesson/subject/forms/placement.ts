@@ -3,6 +3,7 @@ import type { FormKeys } from '../subject.ts';
 /** The fields that only `path: fit` draws. */
 export const fitFields = [
   'verdicts',
+  'scores',
   'requests',
   'memory',
   'usage',

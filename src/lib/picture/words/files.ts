@@ -57,6 +57,7 @@ export interface FilesWords {
   taint: [];
   notRegistered: [];
   notRun: [];
+  failedBefore: [];
   done: [];
   phasesDone: [];
   interrupted: [];

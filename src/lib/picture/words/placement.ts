@@ -49,6 +49,7 @@ export interface PlacementWords {
   notRegistered: [];
   cordoned: [];
   cordonedInFull: [];
+  uncordoned: [];
   taint: [];
   replacedBy: [];
   downloaded: [];
@@ -88,6 +89,8 @@ export interface PlacementWords {
   free: [];
   inUse: [];
   volumeElsewhere: [];
+  score: [];
+  highest: [];
   preempted: [];
   zone: [];
   readyNodes: [];

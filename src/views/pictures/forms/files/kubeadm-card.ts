@@ -40,8 +40,21 @@ export function kubeadmCard(sheet: Sheet, { id, machine }: Machine): Group {
   const isNew = (phase: string): boolean =>
     events.some(({ record }) => record.event === 'done' && record.phase === phase);
   const isTrusted = events.some(({ record }) => record.event === 'trust');
+  const failure = events
+    .flatMap(({ record }) => (record.event === 'end' ? (record.problem ?? []) : []))
+    .at(-1);
+  const earlierError =
+    outcome === 'done' &&
+    failure !== undefined &&
+    errorLines(sheet, firstErrorIn(failure), 'quiet');
   return card(
     [
+      earlierError &&
+        column([text('caption', say('failedBefore'), { tone: 'failed' }), earlierError], {
+          align: 'start',
+          gap: 0,
+          priority: 'low',
+        }),
       line([
         text('name', `kubeadm ${command}`),
         text('title', say(isPartial ? 'phasesDone' : (outcome ?? 'running')), {

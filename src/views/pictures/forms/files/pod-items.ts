@@ -120,7 +120,9 @@ export function storedCard(sheet: Sheet, object: ApiObject): Group {
   const state = object.kind === 'Pod' ? podState(object as Pod, context) : undefined;
   const taints =
     object.kind === 'Node' && sheet.has('taints') ? taintLines(sheet, object as Node) : [];
-  return objectCard(object, context, taints, {
+  const cause =
+    object.kind === 'Node' && !isGone && errorLines(sheet, notReadyCauseOf(object as Node));
+  return objectCard(object, context, [...taints, cause], {
     beside: isGone
       ? [text('caption', sayCommon('deleted'), { tone: 'accent' })]
       : detailsOf(sheet, object),
@@ -130,6 +132,12 @@ export function storedCard(sheet: Sheet, object: ApiObject): Group {
     title: { ...heading(object, 38), removedIn: isGone ? 'removed' : undefined },
     tone: isGone ? 'quiet' : (state?.tone ?? (isNew ? 'accent' : undefined)),
   });
+}
+
+/** Returns why a Node is not ready, as its condition says. */
+function notReadyCauseOf({ status }: Node): string | undefined {
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready');
+  return ready?.status === 'True' ? undefined : ready?.message?.replace(/^.*\bmessage:/, '');
 }
 
 function detailsOf(sheet: Sheet, object: ApiObject): Items {
@@ -148,6 +156,9 @@ function detailsOf(sheet: Sheet, object: ApiObject): Items {
         tone: address ? 'network' : 'quiet',
         priority: 'high',
       }),
+    sheet.has('address') &&
+      (object as Pod).spec.hostNetwork === true &&
+      text('caption', 'hostNetwork', { priority: 'low' }),
   ];
 }
 

@@ -20,12 +20,16 @@ export const stateTones: Readonly<Record<StaticPodReading['state'], Tone>> = {
   failed: 'failed',
 };
 
-export function errorLines(sheet: Sheet, error: string | undefined): Item | false {
+export function errorLines(
+  sheet: Sheet,
+  error: string | undefined,
+  tone: Tone = 'failed',
+): Item | false {
   if (!error || !sheet.has('errors') || sheet.context.hidesCauses) return false;
   return fitted((length) =>
     column(
       wrap(causeOf(error), length, length > 20 ? 3 : 2).map((each) =>
-        text('caption', each, { tone: 'failed' }),
+        text('caption', each, { tone }),
       ),
       { align: 'start', gap: 0 },
     ),

@@ -134,7 +134,7 @@ export function checksOn(node: NodeFacts, facts: FitFacts): Check[] {
     ...resourcesOf(facts).flatMap((resource) => drawing.room(resource)),
     ...(has('usage') ? drawing.usage() : []),
   ];
-  return [...checks, ...drawing.otherFailures()];
+  return [...checks, ...drawing.otherFailures(), ...(has('scores') ? drawing.score() : [])];
 }
 
 function check(items: Items, passes?: boolean): Check {
@@ -144,8 +144,11 @@ function check(items: Items, passes?: boolean): Check {
   return { item: row([...items, sign], { gap: 6, keepsSize: true }), passes };
 }
 
+const isAboutVolume = (reason: string): boolean =>
+  reason.includes("PersistentVolume's node affinity");
+
 function shortReason(plugin: string, reason: string): Phrase {
-  if (reason.includes("PersistentVolume's node affinity")) return say('volumeElsewhere');
+  if (isAboutVolume(reason)) return say('volumeElsewhere');
   return plugin === 'NodeResourcesFit' ? shorten(reason, 24) : plugin;
 }
 
@@ -181,7 +184,11 @@ class NodeChecks {
   }
 
   cordon(): Check[] {
-    if (this.node.spec?.unschedulable !== true) return [];
+    if (this.node.spec?.unschedulable !== true) {
+      if (this.fit.context.changes.before(this.node)?.spec?.unschedulable !== true) return [];
+      const old = text('caption', say('cordoned'), { removedIn: 'uncordoned' });
+      return [check([old, text('caption', say('uncordoned'), { tone: 'accent' })])];
+    }
     const verdicts = [
       this.passes('NodeUnschedulable'),
       this.passes('TaintToleration', 'node.kubernetes.io/unschedulable'),
@@ -289,12 +296,33 @@ class NodeChecks {
 
   /** The scheduler's reasons that no other line has. Call it last. */
   otherFailures(): Check[] {
-    const failures = (this.waiting && this.report?.failures) ?? [];
+    // A Pod that has a node takes room and ports itself, but its volume stays where it is.
+    const failures = (this.report?.failures ?? []).filter(
+      ({ reasons }) => this.waiting !== undefined || reasons.some(isAboutVolume),
+    );
     return failures.flatMap(({ plugin, reasons }) =>
       reasons
         .filter((reason) => !this.shown.has(reason))
         .map((reason) => check([text('caption', shortReason(plugin, reason))], false)),
     );
+  }
+
+  /** The total that the scheduler gave this node, if it had a choice. */
+  score(): Check[] {
+    const { focus, context } = this.fit;
+    const decision = focus && !context.hidesCauses && context.observer.decisionOf(focus.pod);
+    if (!decision || decision.table.feasible < 2) return [];
+    const { nodes } = decision.table;
+    const own = nodes.find(({ node }) => node === this.node.metadata.name);
+    if (own === undefined) return [];
+    const isBest = nodes.every((other) => other === own || other.total < own.total);
+    return [
+      check([
+        text('caption', say('score')),
+        text('name', String(own.total), { tone: isBest ? 'accent' : undefined }),
+        isBest && text('caption', say('highest'), { tone: 'accent' }),
+      ]),
+    ];
   }
 
   private bar(caption: Phrase, value: string, share: number, tone: 'node' | 'ready'): Check {
