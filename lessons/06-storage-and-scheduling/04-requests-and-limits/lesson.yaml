@@ -273,7 +273,7 @@ steps:
       - {cue: starting, when: '"wiki" in deploy', speed: 3}
     wait: 35s
   - id: let-it-start
-    subject: {of: deploy/wiki, fields: [pods, spec.template.spec.containers.resources.limits], laterFields: [spec.template.spec.containers.startupProbe.failureThreshold], numbers: []}
+    subject: {show: lanes, of: deploy/wiki, fields: [commands, pods, liveness, start-up], before: slow-start}
     edition: 2
     setup: {apply: [wiki.yaml]}
     open: wiki.yaml

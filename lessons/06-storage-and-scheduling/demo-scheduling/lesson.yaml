@@ -15,7 +15,7 @@ steps:
     goals:
       - {id: reports-runs, outline: pod/reports, cel: 'po["reports"].status.phase == "Running"'}
   - id: score
-    subject: {show: placement, of: pod/shop, path: fit, fields: [requests, verdicts], numbers: []}
+    subject: {show: placement, of: pod/shop, path: fit, fields: [requests, scores], numbers: []}
     diagram: {show: scheduling, of: pod/shop}
     goals:
       - {id: shop-runs, outline: pod/shop, cel: 'po["shop"].status.phase == "Running" && po["shop"].spec.nodeName != first'}

@@ -77,7 +77,7 @@ steps:
       - {id: file-is-back, cel: 'containers.exists(c, c.namespace == "default" && "/data/todo.txt" in c.files)'}
     wait: 20s
   - id: delete-the-claim
-    subject: {of: [deploy/notes, pvc/notes, pv], fields: [spec.persistentVolumeReclaimPolicy], numbers: []}
+    subject: {of: [pvc/notes, pv], fields: [spec.persistentVolumeReclaimPolicy, actors], numbers: []}
     diagram: {show: volume, of: pvc/notes}
     goals:
       - {id: volume-is-gone, cel: 'size(persistentvolumes) == 0'}

@@ -63,7 +63,13 @@ steps:
       - {id: silence-is-good}
     wait: 10s
   - id: off-and-on
-    subject: {show: files, of: machine/control-plane, fields: [containerd, swap, forwarding, br_netfilter, required], numbers: []}
+    subject:
+      show: files
+      of: machine/control-plane
+      files: ['control-plane:/etc/fstab#swap']
+      fields: [lines, containerd, swap, forwarding, br_netfilter, required]
+      laterFields: [files]
+      numbers: []
     predict:
       id: what-is-left
       done: 'box.boots > start.box.boots'

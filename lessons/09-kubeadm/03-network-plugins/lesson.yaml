@@ -31,7 +31,7 @@ steps:
       - {id: not-with-sudo, when: 'typed.exists(t, t.startsWith("sudo kubectl"))'}
     wait: 5s
   - id: who-waits
-    subject: {show: files, of: [machine/control-plane, pods -n kube-system], fields: [node], laterFields: [address], numbers: []}
+    subject: {show: files, of: [machine/control-plane, pods -n kube-system], fields: [node], laterFields: [address, errors], numbers: []}
     diagnosis: on-request
     reveal: [coredns]
     goals:
@@ -81,6 +81,7 @@ steps:
       of: pod/web
       files: ['control-plane:/etc/cni/net.d', 'control-plane:/root/*.conflist']
       fields: [node, address]
+      laterFields: [errors]
       numbers: []
     predict:
       id: what-web-does

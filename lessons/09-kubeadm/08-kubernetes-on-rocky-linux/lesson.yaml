@@ -45,7 +45,7 @@ steps:
     subject:
       show: files
       files: ['control-plane:/etc/selinux/config#^SELINUX=']
-      fields: [lines, selinux, at-boot, kubelet, enabled]
+      fields: [lines, selinux, at-boot, kubelet, enabled, errors]
       numbers: []
     goals:
       - {id: permissive-now, cel: 'box.selinux.matches("(?i)permissive|disabled")'}
@@ -72,7 +72,7 @@ steps:
       - {id: firewall-is-off, when: 'box.isOn && box.units["firewalld"] == "inactive"'}
     wait: 3s
   - id: your-turn
-    subject: {show: files, of: machine/worker-1, fields: [kubelet, enabled, selinux, ports, at-boot, node], numbers: []}
+    subject: {show: files, of: machine/worker-1, fields: [kubelet, enabled, selinux, ports, at-boot, node], laterFields: [errors], numbers: []}
     setup:
       files: [prepare.sh]
       run: ['ssh worker-1 bash -s < prepare.sh']

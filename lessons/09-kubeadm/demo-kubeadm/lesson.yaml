@@ -35,14 +35,14 @@ steps:
       show: files
       of: [machine/worker-1]
       files: ['worker-1:/etc/kubernetes/pki/ca.crt', 'worker-1:/var/lib/kubelet/pki/kubelet-client-current.pem']
-      fields: [kinds, kubelet]
+      fields: [kinds, kubeadm, kubelet]
       numbers: []
     goals:
       - {id: joined, cel: '"worker-1" in no && machines["worker-1"].kubeadm.outcome == "done"'}
     camera:
       - {cue: joins, when: 'machines["worker-1"].kubeadm.command == "join"', speed: 2}
   - id: first-pod
-    subject: {show: files, of: [machine/control-plane, machine/worker-1, pods], fields: [kubelet], laterFields: [node], numbers: []}
+    subject: {show: files, of: [machine/control-plane, machine/worker-1, pods], fields: [kubelet], laterFields: [node, errors], numbers: []}
     predict:
       id: where-it-runs
       done: 'size(pods) > 0'
