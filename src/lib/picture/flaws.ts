@@ -13,7 +13,7 @@ const nameOf = (shape: Shape): string => (shape.type === 'text' ? `"${shape.text
 
 export function flawsOf(picture: Picture, { shapes, fits, arrangement }: PictureLayout): string[] {
   const ids = shapes.map(({ id }) => id);
-  const labels = shapes.filter(({ type }) => type === 'text' || type === 'badge');
+
   const ends = arrangement.links.flatMap(({ from, to }) => [from, to]);
   const badgeFlaw = (moment: string): string | [] => {
     const { length } = shapes.filter(({ type, addedIn }) => type === 'badge' && addedIn === moment);
@@ -24,11 +24,17 @@ export function flawsOf(picture: Picture, { shapes, fits, arrangement }: Picture
     ...ids.filter((id, index) => ids.indexOf(id) < index).map((id) => `two shapes are ${id}`),
     ...ends.filter((id) => !ids.includes(id)).map((id) => `a link lacks its end ${id}`),
     ...picture.moments.flatMap(({ id }) => badgeFlaw(id)),
-    ...labels.flatMap((a, index) =>
-      labels
-        .slice(0, index)
-        .filter((b) => overlap(a, b))
-        .map((b) => `${nameOf(a)} covers ${nameOf(b)}`),
-    ),
+    ...coveredLabels(shapes).map(([a, b]) => `${nameOf(a)} covers ${nameOf(b)}`),
   ];
+}
+
+/** Returns the pairs of texts and numbers of which one covers the other. */
+export function coveredLabels(shapes: readonly Shape[]): (readonly [Shape, Shape])[] {
+  const labels = shapes.filter(({ type }) => type === 'text' || type === 'badge');
+  return labels.flatMap((a, index) =>
+    labels
+      .slice(0, index)
+      .filter((b) => overlap(a, b))
+      .map((b) => [a, b] as const),
+  );
 }

@@ -54,6 +54,19 @@ describe('folding', () => {
     expect(layOut(root, room, { numbered: ['made'] }).flaws).toEqual(['too small to read']);
   });
 
+  it("leaves out a link's label that would cover a text", () => {
+    const label = text('caption', 'a long label', { priority: 'low' });
+    const root = column(
+      [text('name', 'above the link'), row([card('a'), card('b')], { gap: 30 })],
+      { gap: 0 },
+    );
+    const { texts, flaws } = layOut(root, pictureRooms.full, {
+      links: [{ from: 'a', to: 'b', style: 'path', label }],
+    });
+    expect(texts).toEqual(['above the link', 'a', 'b']);
+    expect(flaws).toEqual([]);
+  });
+
   it('drops a link with its end, but reports one whose end never existed', () => {
     const root = row([card('a'), card('b'.repeat(60), { id: 'b', priority: 'low' })]);
     const links = ['b', 'c'].map((to) => ({ from: 'a', to, style: 'path' }));

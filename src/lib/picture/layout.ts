@@ -1,4 +1,5 @@
 /** Lays a picture out for its room. The page and `lesson check` get the same result. */
+import { coveredLabels } from './flaws.ts';
 import { type Fold, foldArrangement, folds } from './fold.ts';
 import { GridLayout } from './grid-layout.ts';
 
@@ -56,11 +57,16 @@ export function layOutPicture(picture: Picture, room: Size, dictionary: Dictiona
     fit(
       fitLanes(foldArrangement(described, fold, numbered), room, grid, { margin, smallestScale }),
     );
+  const rankOf = (placed: Placed): number => {
+    if (scaleOf(placed) < smallestScale) return scaleOf(placed);
+    // A link's label and a corner's number get no room of their own, so they may cover a text.
+    return coveredLabels(placed.shapes).length > 0 ? smallestScale : Infinity;
+  };
   let best = foldedTo('none');
   for (const fold of folds.slice(1)) {
-    if (scaleOf(best) >= smallestScale) break;
+    if (rankOf(best) === Infinity) break;
     const placed = foldedTo(fold);
-    if (scaleOf(placed) > scaleOf(best)) best = placed;
+    if (rankOf(placed) > rankOf(best)) best = placed;
   }
   // In steps, so that a word that changes does not resize everything.
   const scale = Math.max(smallestScale, Math.floor(scaleOf(best) * 10) / 10);

@@ -148,7 +148,8 @@ export function countCard(tally: Tally, context: FormContext, hasOwnerLink: bool
     ...partOf(object, context),
     frame: 'card',
     padding: 'slim',
-    gap: 'wide',
+    // Below the other rows, a counter needs room for the number on its corner.
+    gap: [14, 9],
     wraps: 'whole',
     addedIn,
     badge: hasOwnerLink ? undefined : addedIn,
