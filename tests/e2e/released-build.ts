@@ -21,7 +21,15 @@ export function buildCommit(commit: string): string {
     execFileSync('git', ['archive', '--output', join(cwd, 'source.tar'), commit]);
     execFileSync('tar', ['-xf', 'source.tar'], { cwd });
     symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'), 'junction');
-    const options = ['--outDir', unfinished, '--emptyOutDir', '--logLevel', 'error'];
+    const options = [
+      '--outDir',
+      unfinished,
+      '--emptyOutDir',
+      '--sourcemap',
+      'false',
+      '--logLevel',
+      'error',
+    ];
     execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', ...options], { cwd });
     renameSync(unfinished, built);
     return built;

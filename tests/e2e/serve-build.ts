@@ -1,4 +1,4 @@
-/** Playwright's global setup: serves `dist` as `npm start` does. */
+/** Playwright's global setup: serves `dist` as `npm start` does, but uncompressed. */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
@@ -16,6 +16,8 @@ export default async function serveBuild(): Promise<() => void> {
   // Idle connections stay open: unlike a browser, `route.fetch` fails if one closes as it is reused.
   const server = createServer({ keepAliveTimeout: 0 }, ({ url = '/' }, out) => {
     out.setHeader('Content-Security-Policy', CSP);
+    // Each test downloads the page again, and decompressing it would take 7% of the CPU time.
+    delete out.req.headers['accept-encoding'];
     void sendFile(BUILD_FOLDER, url, out);
   });
   const port = Number(process.env['E2E_PORT'] ?? 0);
