@@ -30,10 +30,12 @@ const lessonFiles = [
 /** The second play of the transcripts, which only a release needs. */
 const transcriptFiles = ['tests/transcripts/transcripts.test.ts'];
 
-/** The other files that only a release needs: endurance, and the slow gates. */
+/** The other files that only a release needs: endurance, long tables of cases, and another engine. */
 const releaseFiles = [
   'tests/lessons/{diagnosis,habits,incident-check,what-if-suggestions}.test.ts',
   'tests/world/kept-views-memory.test.ts',
+  'tests/experiments/weaknesses.test.ts',
+  'tests/workers/small-stack.test.ts',
 ];
 
 /** The files that depend most on Node's version. The full run gives them to `$OLD_NODE`. */

@@ -1,5 +1,5 @@
 /** `npm run test:release [-- PART… --seeds=FIRST-LAST]` runs the checks that are too slow for every commit. */
-import { ensureBrowser } from './browsers.mjs';
+import { ensureBrowser, tryToGetJsc } from './browsers.mjs';
 import { fail, installPackages } from './set-up.mjs';
 import { releaseParts } from './testing/release-parts.mjs';
 import { runSteps } from './testing/run-steps.mjs';
@@ -29,6 +29,8 @@ if (seeds && !runsAnyOf('chaos', 'page')) fail('Only the parts chaos and page ta
 
 installPackages();
 if (runsAnyOf('browser', 'tabs', 'page')) ensureBrowser('chromium');
+if (runsAnyOf('browser')) ensureBrowser('firefox');
+if (runsAnyOf('node')) tryToGetJsc();
 
 const results = await runSteps(withBuilds(names.flatMap((name) => releaseParts[name](seeds))));
 printTimes('The steps', results);

@@ -4,7 +4,7 @@
  * matching files, from any set. With `--page-is-built`, the slow tests use the page that `npm test` built.
  */
 import { rmSync } from 'node:fs';
-import { ensureBrowser, tryToGetJsc } from './browsers.mjs';
+import { ensureBrowser } from './browsers.mjs';
 import { fail, installPackages, run } from './set-up.mjs';
 import { commandLineTests, fullParts, quickSteps } from './testing/parts.mjs';
 import { runSteps } from './testing/run-steps.mjs';
@@ -46,8 +46,6 @@ function selectSteps() {
 installPackages();
 const steps = selectSteps();
 ensureBrowser('chromium');
-if (parts.includes('page')) ensureBrowser('firefox');
-if (parts.includes('simulation')) tryToGetJsc();
 
 rmSync(reportFolder, { recursive: true, force: true });
 const results = await runSteps(steps);

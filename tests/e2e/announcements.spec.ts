@@ -45,7 +45,9 @@ test('a step, a mistake, the output, a goal and a prediction are each announced 
   expect(buttons.map(({ name }) => name?.value).join()).toContain('kubectl run web --image');
 });
 
-test('a page that fails is announced with its cause, and without an alert', async ({ page }) => {
+test('a page that fails is announced with its cause, and without an alert @release', async ({
+  page,
+}) => {
   const heard = await listen(page);
   await openHeld(page);
   await page.getByRole('tab', { name: 'Browser' }).click();
@@ -57,7 +59,7 @@ test('a page that fails is announced with its cause, and without an alert', asyn
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-test("the editor's field has the text of the file", async ({ page }) => {
+test("the editor's field has the text of the file @release", async ({ page }) => {
   await openLesson(page, 'your-first-manifest');
   await editorShows(page, 'web.yaml');
   const field = page.getByRole('textbox', { name: 'YAML' });

@@ -64,7 +64,7 @@ test('the application view works with the pointer and the keyboard, as text and 
   expect(errors).toEqual([]);
 });
 
-test('twelve services fit a small window with their assumed calls, which open the card', async ({
+test('twelve services fit a small window with their assumed calls, which open the card @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);

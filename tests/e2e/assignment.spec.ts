@@ -4,7 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { atStep, finishStep, inPanel, pressNext } from './lesson-panel.ts';
 import { advanceUntil, collectErrors, holdClock, openHeld, reloadHeld, run } from './page.ts';
 
-test('a practice assignment is made from a session, checked, and opened by its link', async ({
+test('a practice assignment is made from a session, checked, and opened by its link @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);

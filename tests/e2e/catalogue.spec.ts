@@ -125,7 +125,9 @@ test('progress of an earlier release fills the cheat sheet, and survives export,
   expect(errors).toEqual([]);
 });
 
-test('the catalogue opens with one next step, which follows the chosen path', async ({ page }) => {
+test('the catalogue opens with one next step, which follows the chosen path @release', async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('./?lang=en#lessons');

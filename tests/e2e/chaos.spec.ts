@@ -29,7 +29,9 @@ test.use({ trace: 'off', screenshot: 'off' });
 test.describe.configure({ timeout: 0 });
 
 for (const { name, sequence } of runs) {
-  test(`the page keeps its invariants through random actions (${name})`, async ({ browser }) => {
+  test(`the page keeps its invariants through random actions (${name}) @release`, async ({
+    browser,
+  }) => {
     const found = await play(browser, sequence);
     const failure = found && (await shrink(browser, found, Number(CHAOS_SHRINK) * 1_000));
     const steps = (failure?.sequence ?? sequence).join(' ');

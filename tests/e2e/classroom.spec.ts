@@ -92,7 +92,7 @@ test('a learner works through a restart, and the board shows a read-only copy', 
   expect(errors).toEqual([]);
 });
 
-test('the board shows and marks an assignment that only the learners have', async ({
+test('the board shows and marks an assignment that only the learners have @release', async ({
   page,
   browser,
 }) => {
@@ -143,7 +143,10 @@ test('a class of 1.0.0 keeps its learner, with their marks', async ({ page }) =>
   );
 });
 
-test("a second tab, a restart and a classmate's link change no mark", async ({ page, context }) => {
+test("a second tab, a restart and a classmate's link change no mark @release", async ({
+  page,
+  context,
+}) => {
   const address = await start('0');
   const errors = collectExceptions(page);
   await page.goto(address.origin + firstLesson);
@@ -180,7 +183,7 @@ test("a second tab, a restart and a classmate's link change no mark", async ({ p
   expect(errors).toEqual([]);
 });
 
-test('two classes share a browser, and leaving deletes work only on request', async ({
+test('two classes share a browser, and leaving deletes work only on request @release', async ({
   page,
   context,
 }) => {
@@ -324,7 +327,9 @@ test('a member of 63f09cf5 keeps their work, and sends what the class lacks', as
   await context.close();
 });
 
-test("importing a classmate's progress and removing a learner both ask first", async ({ page }) => {
+test("importing a classmate's progress and removing a learner both ask first @release", async ({
+  page,
+}) => {
   const address = await start('0');
   const dialog = page.getByRole('dialog');
   const answer = (name) => dialog.getByRole('button', { name }).click();

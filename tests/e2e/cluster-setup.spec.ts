@@ -19,7 +19,9 @@ test('the view shows what each `kubeadm init` phase created, and why the node is
   expect(errors).toEqual([]);
 });
 
-test("etcd elects a new leader when the leader's machine is powered off", async ({ page }) => {
+test("etcd elects a new leader when the leader's machine is powered off @release", async ({
+  page,
+}) => {
   await openHeld(page, '&world=ha');
   const leader = page.locator('[data-key^="log/"]', { hasText: 'leader' });
   const name = (await leader.locator('text').first().textContent()) ?? '';

@@ -76,7 +76,7 @@ test('the cluster view zooms, shows and explains new objects, and hides Secret v
   await expect(timeline.locator('.playback')).toHaveCSS('opacity', '1');
 });
 
-test('the node view catches up after it was hidden, and highlights the Pods of a label', async ({
+test('the node view catches up after it was hidden, and highlights the Pods of a label @release', async ({
   page,
 }) => {
   await openHeld(page);
@@ -104,7 +104,7 @@ test('the node view catches up after it was hidden, and highlights the Pods of a
   await expect(highlighted).toHaveText([/redis-leader-/, /redis-leader-/]);
 });
 
-test('a resting page shows whole seconds, and a paused one still opens a group on zooming', async ({
+test('a resting page shows whole seconds, and a paused one still opens a group on zooming @release', async ({
   page,
 }) => {
   await openHeld(page);

@@ -195,7 +195,7 @@ test('on a phone, tapping a command runs it', async ({ browser }) => {
   await context.close();
 });
 
-test('typing goes to the console after a click anywhere else', async ({ page }) => {
+test('typing goes to the console after a click anywhere else @release', async ({ page }) => {
   await openHeld(page);
   const waitForOutput = (word: string): Promise<void> =>
     advanceToText(page, new RegExp(`\\n${word}\\s`));
@@ -240,7 +240,7 @@ test('typing goes to the console after a click anywhere else', async ({ page }) 
 test.describe('on a laptop', () => {
   test.use({ viewport: { width: 1366, height: 650 }, deviceScaleFactor: 1.25 });
 
-  test('long output has a cue that leads to its start and back', async ({ page }) => {
+  test('long output has a cue that leads to its start and back @release', async ({ page }) => {
     await openHeld(page);
     const rows = page.locator('.xterm-rows > div');
     const back = page.getByRole('button', { name: 'Back to the prompt' });
@@ -304,7 +304,7 @@ async function startOf(text: Locator): Promise<[x: number, y: number]> {
   return [x + 10, y + 9];
 }
 
-test('pointing at a name or a label in the console or the lesson highlights it', async ({
+test('pointing at a name or a label in the console or the lesson highlights it @release', async ({
   page,
 }) => {
   await openHeld(page, '#lesson=a-pod-drifts-away');
@@ -334,7 +334,7 @@ test('pointing at a name or a label in the console or the lesson highlights it',
 test.describe('on a touch screen', () => {
   test.use({ viewport: { width: 390, height: 750 }, hasTouch: true });
 
-  test('buttons replace keys, only tables stay unwrapped, and a tap highlights', async ({
+  test('buttons replace keys, only tables stay unwrapped, and a tap highlights @release', async ({
     page,
   }) => {
     await page.goto('./?lang=en&empty');

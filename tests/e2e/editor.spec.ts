@@ -142,7 +142,7 @@ const editorLines = async (page: Page): Promise<string[]> => {
   );
 };
 
-test('New file asks for a name, suggests fields, and does not overwrite an existing file', async ({
+test('New file asks for a name, suggests fields, and does not overwrite an existing file @release', async ({
   page,
 }) => {
   await openHeld(page);
@@ -194,7 +194,7 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   await expect(lines).toContainText('kind: ResourceQuota');
 });
 
-test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson", async ({
+test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson @release", async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -383,7 +383,7 @@ test('every command saves the drafts first, except one whose file has changed', 
   await expect.poll(() => editorLines(page)).toEqual(['two-mine!']);
 });
 
-test('a draft is kept if the editor reads its file just before the command replaces it', async ({
+test('a draft is kept if the editor reads its file just before the command replaces it @release', async ({
   page,
 }) => {
   await openEditor(page);
@@ -420,7 +420,7 @@ const advanceToText = (page: Page, pattern: RegExp): Promise<void> =>
 const expectLines = (page: Page, ...lines: string[]): Promise<void> =>
   expect.poll(() => editorLines(page)).toEqual(lines);
 
-test('a draft stays with its session, in another tab and after a new session', async ({
+test('a draft stays with its session, in another tab and after a new session @release', async ({
   page,
   context,
 }) => {
@@ -462,7 +462,7 @@ test('a draft of 1.2.0 opens, and replaces no file without a question', async ({
   await expect(page.locator('.editor .state')).toContainText('earlier version');
 });
 
-test('Apply applies the shown file from another folder and shell, and a drop asks first', async ({
+test('Apply applies the shown file from another folder and shell, and a drop asks first @release', async ({
   page,
 }) => {
   await openEditor(page);
@@ -504,7 +504,7 @@ test("without vim as a condition, an exam's editor shows kubectl's syntax error,
   await expect(page.getByRole('button', { name: 'Fix', exact: true })).toBeHidden();
 });
 
-test('an editor that loads late does not take the rest of a command', async ({ page }) => {
+test('an editor that loads late does not take the rest of a command @release', async ({ page }) => {
   const release = await holdAssets(page, /^monaco-.*\.js$/);
   await openHeld(page);
   await page.getByRole('button', { name: 'Editor', exact: true }).click();

@@ -176,7 +176,7 @@ test('an attempt from before the exam conditions continues without them', async 
   await expect.poll(() => consoleText(page)).toContain('root@worker-1');
 });
 
-test('without the Clipboard API, a click copies a name, and dragging selects it', async ({
+test('without the Clipboard API, a click copies a name, and dragging selects it @release', async ({
   page,
 }) => {
   await page.goto('./?lang=en#exam=ckad-1&seed=7');
@@ -204,7 +204,7 @@ test('without the Clipboard API, a click copies a name, and dragging selects it'
   await expect(path).toHaveAttribute('tabindex', '0');
 });
 
-test('text that is selected while the cluster opens stays selected', async ({ page }) => {
+test('text that is selected while the cluster opens stays selected @release', async ({ page }) => {
   await page.goto('./?lang=en#exam=ckad-1&seed=7');
   await page.evaluate(() => {
     new MutationObserver((_, observer) => {

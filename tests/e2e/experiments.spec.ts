@@ -128,7 +128,7 @@ test('a finding leads to its moment, its proof and its remedy, also after a relo
   expect(errors).toEqual([]);
 });
 
-test('a report stays with its session, and a moment goes into a share link', async ({
+test('a report stays with its session, and a moment goes into a share link @release', async ({
   page,
   context,
 }) => {
@@ -178,7 +178,7 @@ test('a report stays with its session, and a moment goes into a share link', asy
   await expect.poll(() => storedStatuses(page)).toEqual(['finished', 'finished']);
 });
 
-test('the test goes on in the background, and ends on Cancel, a crash or another session', async ({
+test('the test goes on in the background, and ends on Cancel, a crash or another session @release', async ({
   page,
 }) => {
   await openHeld(page);
@@ -213,7 +213,7 @@ test('the test goes on in the background, and ends on Cancel, a crash or another
   await expect(page.locator('.test-application').first()).toContainText('not finished');
 });
 
-test('a world without zones offers to continue in the cloud', async ({ page }) => {
+test('a world without zones offers to continue in the cloud @release', async ({ page }) => {
   await openHeld(page);
   await run(page, `echo kept-$((6*7)) > note; ${deploy}`);
   await start(page, 'Lose a zone');

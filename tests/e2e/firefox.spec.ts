@@ -11,7 +11,7 @@ import { expectSameHistoryInNode, expectSameNodePods, unusualTimeZone } from './
 let firefox: Browser | undefined;
 test.afterEach(() => firefox?.close());
 
-test('a lesson runs in Firefox, survives a reload, and replays in Node to the same hash', async ({
+test('a lesson runs in Firefox, survives a reload, and replays in Node to the same hash @release', async ({
   baseURL,
 }) => {
   firefox = await launch({

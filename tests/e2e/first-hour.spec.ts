@@ -62,7 +62,7 @@ test('a challenge names its cause only on request, and counts that as a hint @re
   await advanceUntil(page, reader.getByText('You used 1 hint.'));
 });
 
-test('an idle page pauses, and says so when the user returns', async ({ page }) => {
+test('an idle page pauses, and says so when the user returns @release', async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();

@@ -107,7 +107,7 @@ test('"I’m stuck" leads from the hints to the cause, and then to Show me', asy
   await expect(button(page, 'Stop and let me try')).toBeVisible();
 });
 
-test('Find the cause compares with a solution, and its answer goes with the next attempt', async ({
+test('Find the cause compares with a solution, and its answer goes with the next attempt @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -141,7 +141,9 @@ test('in a lesson, the message has the editor’s error and its fix @release', a
   await expect(messageOn(page)).toContainText('only when you apply the file');
 });
 
-test('a newcomer’s first lesson has few controls, and a menu has the others', async ({ page }) => {
+test('a newcomer’s first lesson has few controls, and a menu has the others @release', async ({
+  page,
+}) => {
   await page.goto('./?lang=en#lesson=what-is-kubernetes');
   await holdClock(page);
   await atStep(page, 0);

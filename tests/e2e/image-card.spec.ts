@@ -66,7 +66,7 @@ test('visitors are served again once a call is optional, also after a reload', a
   expect(errors).toEqual([]);
 });
 
-test('an invalid value stays with its message, and a start-up time offers the restart', async ({
+test('an invalid value stays with its message, and a start-up time offers the restart @release', async ({
   page,
 }) => {
   await openHeld(page, '&view=application');
@@ -101,7 +101,7 @@ test('an invalid value stays with its message, and a start-up time offers the re
     .toContain('memory: 300Mi startTime: 20s calls: kubernetes: required');
 });
 
-test('the message after "Use a stand-in" and the console’s note open the card', async ({
+test('the message after "Use a stand-in" and the console’s note open the card @release', async ({
   page,
 }) => {
   await openHeld(page);

@@ -94,7 +94,9 @@ test('the cluster view works with a screen reader and the keyboard', async ({ pa
   });
 });
 
-test("a menu's first item is harmless, and a double click triggers no item", async ({ page }) => {
+test("a menu's first item is harmless, and a double click triggers no item @release", async ({
+  page,
+}) => {
   await openHeld(page);
   await run(page, 'kubectl run web --image=nginx:1.27');
   const pod = page.locator('g.pod', { hasText: 'web' }).first();
@@ -132,7 +134,7 @@ test('Ctrl+Z undoes the last action and names it, and Redo restores it', async (
   await expect(page.locator('.notice')).toHaveCount(0);
 });
 
-test('reduced motion turns off animations and transitions', async ({ browser }) => {
+test('reduced motion turns off animations and transitions @release', async ({ browser }) => {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
   const page = await context.newPage();
   await openHeld(page);

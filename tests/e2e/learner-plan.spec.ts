@@ -98,7 +98,9 @@ test('a learner hands in partial work in one file, and restores it elsewhere', a
   await elsewhere.context().close();
 });
 
-test('the tab of a plan leaves room for the way back on a small laptop', async ({ page }) => {
+test('the tab of a plan leaves room for the way back on a small laptop @release', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1024, height: 700 });
   await openPlan(page);
   await expect(page.getByRole('link', { name: 'Marks' })).toBeInViewport({ ratio: 1 });
@@ -106,7 +108,9 @@ test('the tab of a plan leaves room for the way back on a small laptop', async (
   await expect(page.locator('.catalogue')).toHaveCount(0);
 });
 
-test('a new revision names its changes, and keeps the work on a removed task', async ({ page }) => {
+test('a new revision names its changes, and keeps the work on a removed task @release', async ({
+  page,
+}) => {
   await openPlan(page);
   await listNodes(page);
   const [first, second] = samplePlan.weeks;

@@ -83,7 +83,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   expect(errors).toEqual([]);
 });
 
-test('the keyboard leads through a guess and a question, and rereads an earlier step', async ({
+test('the keyboard leads through a guess and a question, and rereads an earlier step @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -137,7 +137,7 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   expect(errors).toEqual([]);
 });
 
-test('on a phone, a step opens with its question, and the guess leads to the command', async ({
+test('on a phone, a step opens with its question, and the guess leads to the command @release', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 750 });
@@ -158,7 +158,7 @@ async function openWithButton(page: Page) {
   return turnTo(inPanel(page, '.hint .command'));
 }
 
-test('a clicked command waits for the prompt, and says why', async ({ page }) => {
+test('a clicked command waits for the prompt, and says why @release', async ({ page }) => {
   const errors = collectErrors(page);
   const button = await openWithButton(page);
   const queue = page.locator('.queue');

@@ -121,7 +121,9 @@ test('a step that began with frozen goals shows their texts', async ({ page }) =
   );
 });
 
-test('fault buttons work, and Next leads to a quiz instead of past it', async ({ page }) => {
+test('fault buttons work, and Next leads to a quiz instead of past it @release', async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   await openLesson(page, 'pull-the-plug');
   for (const step of [0, 1, 2]) {
@@ -149,7 +151,7 @@ test('fault buttons work, and Next leads to a quiz instead of past it', async ({
   expect(errors).toEqual([]);
 });
 
-test('a step blocks the commands it denies, and a lesson links to its prerequisite', async ({
+test('a step blocks the commands it denies, and a lesson links to its prerequisite @release', async ({
   page,
 }) => {
   await openLesson(page, 'one-too-many');

@@ -20,7 +20,7 @@ test('the console has eight rows below a close-up and the chart, and the values 
   await expect.poll(() => consoleText(page)).toContain('Summary:');
 });
 
-test('a diagnosis leaves the narration a whole sentence', async ({ page }) => {
+test('a diagnosis leaves the narration a whole sentence @release', async ({ page }) => {
   await openHeld(page, '#start=shop');
   await run(page, 'kubectl create deploy bad --image=nginx:nope');
   await advanceUntil(page, () => page.locator('.try', { hasText: 'Diagnosis' }).isVisible());

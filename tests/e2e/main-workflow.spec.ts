@@ -104,7 +104,9 @@ test('a command after a rewind creates a branch, and the old branch stays reacha
   await expect(branches).toHaveText('kubectl create deployment two --image=nginx:1.27');
 });
 
-test('hovering over the timeline previews a time without moving there', async ({ page }) => {
+test('hovering over the timeline previews a time without moving there @release', async ({
+  page,
+}) => {
   await openHeld(page);
   // Leave some history before the command to preview.
   await advance(page, 5_000);

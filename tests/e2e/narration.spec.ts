@@ -47,7 +47,7 @@ test("a Pod's creation is narrated, and F8 steps through it from the console", a
   expect(errors).toEqual([]);
 });
 
-test('the playback bar shows a whole sentence at any width, and keeps its height', async ({
+test('the playback bar shows a whole sentence at any width, and keeps its height @release', async ({
   page,
 }) => {
   await openHeld(page);

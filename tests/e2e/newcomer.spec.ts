@@ -33,7 +33,7 @@ test.use({ serviceWorkers: 'allow' });
 
 for (const [language, network, tag] of [
   ['en', 'online', ' @main'],
-  ['zh', 'offline', ''],
+  ['zh', 'offline', ' @release'],
 ]) {
   test(`a learner gets from Begin to a website from their own manifest (${language}, ${network})${tag}`, async ({
     page,

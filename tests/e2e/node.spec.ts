@@ -58,7 +58,7 @@ test("a shared link's code reaches only the simulation, and Pods have the same h
   await expectSameNodePods(page);
 });
 
-test('a wrong download or forbidden WebAssembly stops the world, and loses nothing', async ({
+test('a wrong download or forbidden WebAssembly stops the world, and loses nothing @release', async ({
   page,
   context,
 }) => {

@@ -51,7 +51,9 @@ test('a first visitor deletes a Pod before the worker has loaded, and nothing is
   expect(errors).toEqual([]);
 });
 
-test('the demo does not speak of visitors at a time before they came', async ({ page }) => {
+test('the demo does not speak of visitors at a time before they came @release', async ({
+  page,
+}) => {
   await page.goto('./?lang=en');
   await holdClock(page);
   await page.getByRole('slider', { name: 'Position on the timeline' }).press('Home');
@@ -62,7 +64,7 @@ test('the demo does not speak of visitors at a time before they came', async ({ 
   await advanceUntil(page, story.getByText('No visitor got an error'));
 });
 
-test('a command typed in the demo is kept, also when a starting point is opened', async ({
+test('a command typed in the demo is kept, also when a starting point is opened @release', async ({
   page,
 }) => {
   await page.goto('./?lang=en');
@@ -100,7 +102,9 @@ test('shows the cluster before the worker has loaded, and runs what was typed me
   expect(await page.getByRole('treeitem').allInnerTexts()).toEqual(recorded);
 });
 
-test('shows the progress of the download, and repeats one that is cut off', async ({ page }) => {
+test('shows the progress of the download, and repeats one that is cut off @release', async ({
+  page,
+}) => {
   // Playwright's routes cannot send half a file, and turn the browser's cache off.
   const downloads: ServerResponse[] = [];
   const server = createServer(({ url = '/' }, out) => {
@@ -142,7 +146,9 @@ test('shows the progress of the download, and repeats one that is cut off', asyn
   }
 });
 
-test('keeps trying to download the worker, and offers a reload meanwhile', async ({ page }) => {
+test('keeps trying to download the worker, and offers a reload meanwhile @release', async ({
+  page,
+}) => {
   const worker = /director\.worker/;
   await page.context().route(worker, (route) => route.abort());
   await page.goto('./?lang=en&empty');
@@ -161,7 +167,7 @@ test('keeps trying to download the worker, and offers a reload meanwhile', async
   await expect(reload).toHaveCount(0);
 });
 
-test('Begin shows the first step before the worker has loaded, and a newer choice overtakes it', async ({
+test('Begin shows the first step before the worker has loaded, and a newer choice overtakes it @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -197,7 +203,7 @@ test('Begin shows the first step before the worker has loaded, and a newer choic
   expect(errors).toEqual([]);
 });
 
-test('a refused file returns to the lesson that it overtook', async ({ page }) => {
+test('a refused file returns to the lesson that it overtook @release', async ({ page }) => {
   const errors = collectErrors(page);
   const session = JSON.parse(readFileSync('tests/sessions/37c7164/jobs.json', 'utf8'));
   const release = await holdAssets(page, /director\.worker/);
@@ -215,7 +221,7 @@ test('a refused file returns to the lesson that it overtook', async ({ page }) =
   expect(errors).toEqual([]);
 });
 
-test('an import that a refused file overtakes opens with its notice', async ({ page }) => {
+test('an import that a refused file overtakes opens with its notice @release', async ({ page }) => {
   const errors = collectErrors(page);
   const session = JSON.parse(readFileSync('tests/sessions/37c7164/jobs.json', 'utf8'));
   const refused = JSON.stringify({ ...session, world: 'atlantis' });
@@ -240,7 +246,7 @@ test('an import that a refused file overtakes opens with its notice', async ({ p
   expect(errors).toEqual([]);
 });
 
-test('a linked lesson keeps its text in place, and is not shown from its start to a returning learner', async ({
+test('a linked lesson keeps its text in place, and is not shown from its start to a returning learner @release', async ({
   page,
 }) => {
   const worker = /director\.worker/;
@@ -275,7 +281,9 @@ test('a linked lesson keeps its text in place, and is not shown from its start t
   await atStep(page, 1);
 });
 
-test('a control is busy while its press waits for code or for the worker', async ({ page }) => {
+test('a control is busy while its press waits for code or for the worker @release', async ({
+  page,
+}) => {
   await holdAssets(page, /director\.worker/);
   const release = await holdAssets(page, /^PageHelp-/);
   await page.goto('./?lang=en&empty');
@@ -314,7 +322,9 @@ test('the demo and kubectl work without the extras, and helm waits for them @mai
   expect(errors).toEqual([]);
 });
 
-test('a failed download of the extras is repeated, and the lesson then opens', async ({ page }) => {
+test('a failed download of the extras is repeated, and the lesson then opens @release', async ({
+  page,
+}) => {
   await page.context().route(/extras-/, (route) => route.fulfill({ body: '<h1>Log in</h1>' }));
   await page.goto('./?lang=en#lesson=what-is-kubernetes');
   await expect(page.getByRole('button', { name: 'Reload the page' })).toBeVisible();

@@ -73,7 +73,7 @@ test('the best result survives a reset of the lesson, is handed in, and can be r
   expect(errors).toEqual([]);
 });
 
-test('on plain HTTP, two tabs share their progress, and the lesson opens where the learner worked', async ({
+test('on plain HTTP, two tabs share their progress, and the lesson opens where the learner worked @release', async ({
   page,
   context,
   baseURL,
@@ -150,7 +150,7 @@ test('a full store says so, and the progress file has the unsaved work', async (
   expect(sessions[`lesson/${lesson}/best`].reached).toHaveLength(1);
 });
 
-test('an exam moves between two tabs with its answers, and is handed in once', async ({
+test('an exam moves between two tabs with its answers, and is handed in once @release', async ({
   page,
   context,
 }) => {

@@ -125,7 +125,7 @@ test('a plan is edited in two tabs, and an old link does not take it back', asyn
   expect(errors).toEqual([]);
 });
 
-test('the term with an own assignment fits a link, and keeps its earlier version', async ({
+test('the term with an own assignment fits a link, and keeps its earlier version @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -176,7 +176,7 @@ test('the term with an own assignment fits a link, and keeps its earlier version
   expect(errors).toEqual([]);
 });
 
-test('a plan carries an imported lesson, and is a file if it is too long for a link', async ({
+test('a plan carries an imported lesson, and is a file if it is too long for a link @release', async ({
   page,
   context,
 }) => {

@@ -42,7 +42,9 @@ test('a name and a numbered item highlight their shapes, and the reverse', async
   expect(errors).toEqual([]);
 });
 
-test('a field in the text and its line in the editor highlight each other', async ({ page }) => {
+test('a field in the text and its line in the editor highlight each other @release', async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   await openHeld(page, '#lesson=your-first-manifest');
   await editorShows(page, 'web.yaml');

@@ -42,7 +42,7 @@ test("a presenter's remote steps a demo forwards and back in the projector windo
   expect([...errors, ...projectorErrors]).toEqual([]);
 });
 
-test('the class sees an answer beside its question, and a container large and without an empty chart', async ({
+test('the class sees an answer beside its question, and a container large and without an empty chart @release', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });

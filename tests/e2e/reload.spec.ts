@@ -67,7 +67,9 @@ test('what is typed during a replay survives another reload, and runs once and i
   expect(errors).toEqual([]);
 });
 
-test('a command runs once if the page is reloaded before it is saved', async ({ page }) => {
+test('a command runs once if the page is reloaded before it is saved @release', async ({
+  page,
+}) => {
   await openHeld(page);
   await run(page, 'echo one >> log');
   await waitUntilStored(page, 'echo one');

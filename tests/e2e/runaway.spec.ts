@@ -24,7 +24,7 @@ test('a flood is named, and the page goes back to before its command', async ({ 
   await expectOnlyEarlierWork(page);
 });
 
-test('the replay of a long flood can be cut short', async ({ page }) => {
+test('the replay of a long flood can be cut short @release', async ({ page }) => {
   await openPage(page);
   const typed = (at: number, text: string) => ({
     at,

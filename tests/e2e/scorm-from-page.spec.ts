@@ -22,7 +22,7 @@ async function servePackage(page: Page, host: StaticHost, button: string) {
   return files;
 }
 
-test("a plan's package reports each task's points, and hands in all work", async ({
+test("a plan's package reports each task's points, and hands in all work @release", async ({
   page,
   host,
 }) => {

@@ -91,7 +91,9 @@ test('a held key moves through time, and closes an editor only when it is releas
   await expect(editor).toHaveCount(0);
 });
 
-test('a command a few seconds in the past keeps the events before it', async ({ page }) => {
+test('a command a few seconds in the past keeps the events before it @release', async ({
+  page,
+}) => {
   await openHeld(page);
   await run(page, 'kubectl create configmap first');
   await advance(page, 20_000);

@@ -62,7 +62,7 @@ test("an invalid link shows a notice and keeps the user's session", async ({ pag
   }
 });
 
-test('a change of language translates the notes in the console, and keeps the typed line', async ({
+test('a change of language translates the notes in the console, and keeps the typed line @release', async ({
   page,
 }) => {
   await openHeld(page);

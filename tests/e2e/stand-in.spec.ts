@@ -54,7 +54,7 @@ test('one click repeats a failed docker pull, and keeps a half-typed line @relea
   await expect.poll(() => consoleText(page)).toContain('42nd');
 });
 
-test('the message after a wait names the guess, and opens the card at its field', async ({
+test('the message after a wait names the guess, and opens the card at its field @release', async ({
   page,
 }) => {
   await openHeld(page);

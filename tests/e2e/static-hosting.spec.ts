@@ -22,7 +22,7 @@ function publish(host: StaticHost, id: string): void {
 }
 
 test.describe('hosted in a subfolder of a static web server', () => {
-  test('the page runs a Pod without errors', async ({ page }) => {
+  test('the page runs a Pod without errors @release', async ({ page }) => {
     const errors = collectErrors(page);
     await openHeld(page);
     await run(page, 'kubectl run web --image=nginx');
@@ -30,7 +30,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
     expect(errors).toEqual([]);
   });
 
-  test('the learner is told if the offline copy fails', async ({ page, host }) => {
+  test('the learner is told if the offline copy fails @release', async ({ page, host }) => {
     const needed = readdirSync('dist/assets').find((file) => file.endsWith('.wasm'));
     host.answers.set(`assets/${needed}`, { status: 404 });
     await openHeld(page);
@@ -156,7 +156,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
   });
 });
 
-test('a new release is offered outside exams and embeds, and reloads only with the work saved', async ({
+test('a new release is offered outside exams and embeds, and reloads only with the work saved @release', async ({
   page,
   host,
 }) => {
@@ -232,7 +232,7 @@ for (const [name, answer] of Object.entries(brokenScripts)) {
   });
 }
 
-test('a page without any script shows a text after a while', async ({ page, host }) => {
+test('a page without any script shows a text after a while @release', async ({ page, host }) => {
   for (const file of ['browser-check.js', scriptIn('dist')])
     host.answers.set(file, { status: 404 });
   await page.goto('./');

@@ -43,7 +43,9 @@ test('two tabs continue the same session without overwriting each other', async 
   await expect(inClusterView(other, /^Deployment third/)).toBeAttached();
 });
 
-test('the database is reopened after the browser closes it in the background', async ({ page }) => {
+test('the database is reopened after the browser closes it in the background @release', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const open = IDBFactory.prototype.open;
     const opened: IDBDatabase[] = [];
@@ -63,7 +65,7 @@ test('the database is reopened after the browser closes it in the background', a
   await expect(inClusterView(page, /^Deployment after/)).toBeAttached();
 });
 
-test('the page opens even if IndexedDB never responds', async ({ page }) => {
+test('the page opens even if IndexedDB never responds @release', async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => new EventTarget() as IDBOpenDBRequest;
   });
@@ -76,7 +78,7 @@ test('the page opens even if IndexedDB never responds', async ({ page }) => {
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('"text":"echo still here"');
 });
 
-test('the session is restored even if IndexedDB responds slowly', async ({ page }) => {
+test('the session is restored even if IndexedDB responds slowly @release', async ({ page }) => {
   await openHeld(page);
   await create(page, 'mine');
   await page.addInitScript(() => {
@@ -140,7 +142,7 @@ test('a rewound session reopens at that time and keeps its later history', async
   await expect(inClusterView(page, /^Deployment early/)).toBeAttached();
 });
 
-test('a reload keeps the speed and shows the last state until the replay is finished', async ({
+test('a reload keeps the speed and shows the last state until the replay is finished @release', async ({
   page,
 }) => {
   await openPage(page);
@@ -171,7 +173,7 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await expect(readyPods(page, 'mine')).toHaveCount(1);
 });
 
-test('a long replay shows its progress, echoes what is typed, and can be cancelled', async ({
+test('a long replay shows its progress, echoes what is typed, and can be cancelled @release', async ({
   page,
 }) => {
   await openPage(page);

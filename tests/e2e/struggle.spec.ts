@@ -11,7 +11,9 @@ async function downloadBy(page: Page, name: string): Promise<string> {
   return readFileSync(await (await download).path(), 'utf8');
 }
 
-test('help stays in the result after Show me, a restart and a reload', async ({ page }) => {
+test('help stays in the result after Show me, a restart and a reload @release', async ({
+  page,
+}) => {
   const errors = collectErrors(page);
   await openLesson(page, 'what-is-kubernetes');
   await atStep(page, 0);

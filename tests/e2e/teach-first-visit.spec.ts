@@ -2,7 +2,9 @@
 import { expect, test } from '@playwright/test';
 import { advance, holdClock, openHeld, run } from './page.ts';
 
-test("an assignment can start from a cluster that has the page's visitors", async ({ page }) => {
+test("an assignment can start from a cluster that has the page's visitors @release", async ({
+  page,
+}) => {
   await page.goto('./?lang=en#start=web');
   await holdClock(page);
   await run(page, 'kubectl create configmap answer');

@@ -29,7 +29,7 @@ test('keys that are typed ahead reach vim, nano and the shell in order', async (
   expect(errors).toEqual([]);
 });
 
-test('nano keeps its text through a reload and a failed write, and can discard it', async ({
+test('nano keeps its text through a reload and a failed write, and can discard it @release', async ({
   page,
 }) => {
   await openPage(page);
@@ -64,7 +64,9 @@ test('nano keeps its text through a reload and a failed write, and can discard i
   await expect(editor(page, 'ordinary').locator('.view-lines')).toHaveText('new');
 });
 
-test('the browser asks before Ctrl+W closes the tab, and not before a reload', async ({ page }) => {
+test('the browser asks before Ctrl+W closes the tab, and not before a reload @release', async ({
+  page,
+}) => {
   let dialogs = 0;
   page.on('dialog', (dialog) => {
     dialogs += 1;

@@ -67,7 +67,7 @@ test('tabs keep their lines, mark new output, close, and have a limit', async ({
   await expect(rows(page, 1, /\$\sdraft/)).toBeVisible();
 });
 
-test('a line is shown once if its echo arrives with the whole text of a new branch', async ({
+test('a line is shown once if its echo arrives with the whole text of a new branch @release', async ({
   page,
 }) => {
   await openHeld(page);
@@ -85,7 +85,9 @@ test('a line is shown once if its echo arrives with the whole text of a new bran
   await expect(rows(page, 1, /echo\ssecond/)).toHaveCount(1);
 });
 
-test('a command that has waited leaves the focus in another terminal', async ({ page }) => {
+test('a command that has waited leaves the focus in another terminal @release', async ({
+  page,
+}) => {
   await openLesson(page, 'one-goes-one-comes');
   await startCommand(page, 'sleep 5');
   await advance(page, 100);

@@ -142,8 +142,9 @@ const solutions: Record<string, Solution> = parse(
 ).solutions;
 
 // `lesson check` has no vim, and runs each edit's `same` command instead.
-for (const [name, solution] of Object.entries(solutions)) {
-  test(`the keys of the solution ${name} solve the vim lesson`, async ({ page }) => {
+for (const [number, [name, solution]] of Object.entries(solutions).entries()) {
+  const tag = number === 0 ? '' : ' @release';
+  test(`the keys of the solution ${name} solve the vim lesson${tag}`, async ({ page }) => {
     const errors = collectErrors(page);
     await openLesson(page, id);
     for (const [index, [step, actions]] of Object.entries(solution).entries()) {
@@ -167,7 +168,7 @@ for (const [name, solution] of Object.entries(solutions)) {
   });
 }
 
-test('Show me presses the keys in vim', async ({ page }) => {
+test('Show me presses the keys in vim @release', async ({ page }) => {
   await openLesson(page, id);
   await chooseHelp(page, 'Show me');
   await expect(inPanel(page, '.keys')).toContainText(':wq<Enter>');

@@ -55,7 +55,7 @@ test('a step’s file gets the full height, and without it the console has 11 ro
   expect(errors).toEqual([]);
 });
 
-test('sizes, the maximised pane and the view are remembered', async ({ page }) => {
+test('sizes, the maximised pane and the view are remembered @release', async ({ page }) => {
   await openHeld(page);
   const divider = page.getByRole('separator', { name: 'Size of the console' });
   const { x, y, width } = (await divider.boundingBox())!;
