@@ -92,7 +92,7 @@ test('a learner works through a restart, and the board shows a read-only copy', 
   expect(errors).toEqual([]);
 });
 
-test('the board shows and marks an assignment that only the learners have @release', async ({
+test('the board shows and marks an assignment that only the learners have', async ({
   page,
   browser,
 }) => {

@@ -117,7 +117,7 @@ test('a class is marked from its zip, and the decisions last through a reload an
   expect(errors).toEqual([]);
 });
 
-test('the teacher chooses the encoding of files from Windows, and Excel gets exact numbers @release', async ({
+test('the teacher chooses the encoding of files from Windows, and Excel gets exact numbers', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -156,7 +156,7 @@ test('the teacher chooses the encoding of files from Windows, and Excel gets exa
   expect(errors).toEqual([]);
 });
 
-test('a paused verification shows claims as not verified, and continues after a reload @release', async ({
+test('a paused verification shows claims as not verified, and continues after a reload', async ({
   page,
 }) => {
   await page.goto('./#marks');
@@ -176,7 +176,7 @@ test('a paused verification shows claims as not verified, and continues after a 
   await expect(status(page)).toHaveText('1 marked');
 });
 
-test('without storage, files are marked and the page says that it keeps nothing @release', async ({
+test('without storage, files are marked and the page says that it keeps nothing', async ({
   page,
 }) => {
   await page.addInitScript(() => {

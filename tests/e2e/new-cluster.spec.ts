@@ -42,7 +42,7 @@ test('a sandbox takes its files and objects along, and stays stored', async ({ p
   expect(errors).toEqual([]);
 });
 
-test('a lesson is offered a working cluster @release', async ({ page }) => {
+test('a lesson is offered a working cluster', async ({ page }) => {
   const stores = readFileSync('tests/sessions/b20d641b/formats/browser-stores.json', 'utf8');
   await restoreStorage(page, JSON.parse(stores));
   await openLesson(page, 'persistent-volumes');

@@ -203,7 +203,7 @@ test('Begin shows the first step before the worker has loaded, and a newer choic
   expect(errors).toEqual([]);
 });
 
-test('a refused file returns to the lesson that it overtook @release', async ({ page }) => {
+test('a refused file returns to the lesson that it overtook', async ({ page }) => {
   const errors = collectErrors(page);
   const session = JSON.parse(readFileSync('tests/sessions/37c7164/jobs.json', 'utf8'));
   const release = await holdAssets(page, /director\.worker/);
@@ -221,7 +221,7 @@ test('a refused file returns to the lesson that it overtook @release', async ({ 
   expect(errors).toEqual([]);
 });
 
-test('an import that a refused file overtakes opens with its notice @release', async ({ page }) => {
+test('an import that a refused file overtakes opens with its notice', async ({ page }) => {
   const errors = collectErrors(page);
   const session = JSON.parse(readFileSync('tests/sessions/37c7164/jobs.json', 'utf8'));
   const refused = JSON.stringify({ ...session, world: 'atlantis' });

@@ -176,7 +176,7 @@ test('the term with an own assignment fits a link, and keeps its earlier version
   expect(errors).toEqual([]);
 });
 
-test('a plan carries an imported lesson, and is a file if it is too long for a link @release', async ({
+test('a plan carries an imported lesson, and is a file if it is too long for a link', async ({
   page,
   context,
 }) => {

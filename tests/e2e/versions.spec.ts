@@ -103,9 +103,7 @@ test('a lesson that was left on 1.33 continues on its new version', async ({ pag
   expect(errors).toEqual([]);
 });
 
-test('the review of a task of 1.33 plays the solution on the new version @release', async ({
-  page,
-}) => {
+test('the review of a task of 1.33 plays the solution on the new version', async ({ page }) => {
   test.slow();
   const { sessions } = JSON.parse(
     readFileSync('tests/sessions/63f09cf5/formats/ckad-1.exam.json', 'utf8'),
